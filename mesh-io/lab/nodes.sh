@@ -25,7 +25,7 @@ make_nodes() {
     ip netns add "node$i"
     ip -n "node$i" link set lo up
     # Disable router solicitations. There is no router, and because all nodes share one kernel's timers, they would solicit at the
-    # same moment whenever they joined, causing the broadcast storm described in docs/mesh.md.
+    # same moment whenever they joined, causing the broadcast storm described in docs/operate/mesh.md.
     on "$i" bash -c 'echo 0 >/proc/sys/net/ipv6/conf/default/router_solicitations'
     iw phy "phy$((i - 1))" set netns name "node$i"
     ip -n "node$i" link set "wlan$((i - 1))" name mesh0

@@ -20,7 +20,7 @@ import { expectAccount } from './wallet-probes.js';
 
 const LOAD_PAUSE_MILLIS = 500;
 
-/** Replaces the last authority, as docs/committee-change.md describes for a dead machine. */
+/** Replaces the last authority, as docs/operate/committee-change.md describes for a dead machine. */
 async function replaceLastAuthority(site: Site, dead: ServerProcess): Promise<void> {
   const change = join(site.directory, 'change');
   const plan = ['--committee', site.committeeFile, '--dir', change, '--replace', 'authority-4'];

@@ -1,4 +1,4 @@
-// Records what this version's pages store, for released.spec.ts. See docs/releases.md.
+// Records what this version's pages store, for released.spec.ts. See docs/internals/releasing.md.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatAddress, formatLink } from '../client/src/index.js';

@@ -1,4 +1,4 @@
-// Programs that were written against a released client must keep compiling. docs/releases.md
+// Programs that were written against a released client must keep compiling. docs/internals/releasing.md
 // explains how to record a version.
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

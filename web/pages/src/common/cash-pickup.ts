@@ -1,5 +1,5 @@
 // Addresses and withdrawals are public, so collecting cash takes a secret. The withdrawal's
-// recipient commits to its hash, and the pickup code reveals it to the desk (docs/web-desk.md).
+// recipient commits to its hash, and the pickup code reveals it to the desk (docs/reference/site-api.md).
 import {
   InputError,
   formatAddress,

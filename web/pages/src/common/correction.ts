@@ -1,5 +1,5 @@
 // A visitor confirms the correction of a top-up by withdrawing the excess to a recipient that
-// stands for that top-up. The desk shows the withdrawal as a link (docs/web-desk.md).
+// stands for that top-up. The desk shows the withdrawal as a link (docs/reference/site-api.md).
 import {
   InputError,
   formatAddress,

@@ -1,4 +1,4 @@
-// The format of a language file. docs/contributing.md describes it for translators.
+// The format of a language file. docs/internals/contributing.md describes it for translators.
 
 export type Direction = 'ltr' | 'rtl';
 

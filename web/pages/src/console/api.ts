@@ -1,4 +1,4 @@
-// The client of the console API (docs/web-console.md).
+// The client of the console API (docs/reference/site-api.md).
 import { Observable } from '../common/observable.js';
 import type { CommandName, Queries } from './responses.js';
 

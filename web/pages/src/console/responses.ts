@@ -1,4 +1,4 @@
-// What the page reads of the console API's responses (docs/web-console.md).
+// What the page reads of the console API's responses (docs/reference/site-api.md).
 
 export interface StallSettings {
   name: string;

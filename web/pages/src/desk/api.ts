@@ -1,4 +1,4 @@
-// The client of the desk API (docs/web-desk.md). Amounts are in the token's smallest unit.
+// The client of the desk API (docs/reference/site-api.md). Amounts are in the token's smallest unit.
 import { randomBytes, toHex } from '@meshpay/client';
 
 /** Longer than the node's timeout for the gateway. */

@@ -41,8 +41,8 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 
 /**
- * Enforces the module structure of {@code docs/architecture.md} with ArchUnit: dependencies point
- * downwards only.
+ * Enforces the module structure of {@code docs/internals/architecture.md} with ArchUnit:
+ * dependencies point downwards only.
  */
 @AnalyzeClasses(packages = "io.meshpay", importOptions = DoNotIncludeTests.class)
 @ArchTag("slow")

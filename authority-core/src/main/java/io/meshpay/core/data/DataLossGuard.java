@@ -44,7 +44,7 @@ public final class DataLossGuard implements AutoCloseable {
 
   /** Refers to the recovery procedure for lost data. */
   public static final String SEE_RECOVERY_DOC =
-      "see \"When an authority's data is lost\" in docs/recovery.md";
+      "see \"When an authority's data is lost\" in docs/operate/recovery.md";
 
   public static final String DATA_LOSS_ADVICE =
       "If the newest data is lost, a backup can still serve reads: " + SEE_RECOVERY_DOC;

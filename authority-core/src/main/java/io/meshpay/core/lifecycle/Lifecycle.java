@@ -374,7 +374,7 @@ public final class Lifecycle {
     revocation = reason;
     pipelines.setVoting(false);
     LOG.error(
-        "{} must not vote: {}. See \"When an authority's data is lost\" in docs/recovery.md",
+        "{} must not vote: {}. See \"When an authority's data is lost\" in docs/operate/recovery.md",
         name,
         reason);
     try {

@@ -238,7 +238,7 @@ public final class StateLoader {
     String lastResort =
         next.isPresent() && next.getAsLong() - 1 <= covered
             ? ("move it and all earlier segments out of %s. The snapshot at position %d covers them,"
-                    + " so only their history is lost; see \"A corrupt segment\" in docs/recovery.md")
+                    + " so only their history is lost; see \"A corrupt segment\" in docs/operate/recovery.md")
                 .formatted(markers.folder().resolve(DataMarkerFiles.JOURNAL), covered)
             : DataLossGuard.SEE_RECOVERY_DOC;
     return new DataRefusedException(

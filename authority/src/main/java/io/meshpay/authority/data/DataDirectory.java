@@ -126,7 +126,7 @@ public final class DataDirectory implements AutoCloseable {
           ("data directory %s belongs to a cluster and must never run alone, because it could vote"
                   + " against the other replicas. Start the machine with the authority.toml that"
                   + " has its [cluster] section. If `meshpay cluster create` was interrupted, run it"
-                  + " again; see docs/cluster.md")
+                  + " again; see docs/clusters/setup.md")
               .formatted(wanted));
     }
   }

@@ -108,7 +108,7 @@ public record Membership(
           ("key file %s is outdated: data directory %s belongs to a member of epoch %d, and every"
                   + " committee change replaces the key. Nothing was changed. Restore the key of that"
                   + " epoch. If it is lost, replace this member; see"
-                  + " docs/committee-change.md#a-dead-machine")
+                  + " docs/operate/committee-change.md#replace-a-dead-machine")
               .formatted(config.key(), config.data(), joined.epoch()));
     }
   }
@@ -156,7 +156,7 @@ public record Membership(
       throw OperatorException.configuration(
           ("data directory %s is a backup from an earlier epoch than key %s, which may have voted"
                   + " since. Restore a newer backup, or replace this member; see"
-                  + " docs/committee-change.md#a-dead-machine")
+                  + " docs/operate/committee-change.md#replace-a-dead-machine")
               .formatted(config.data(), config.key()));
     }
     requireDataIfVoted(config, key, true);

@@ -207,7 +207,7 @@ public final class HistoryBackfill {
         isStallLogged = true;
         LOG.warn(
             "too few members serve the history before epoch {}, so this one cannot serve it yet."
-                + " Start them, and mount their archives; see docs/committee-change.md#history",
+                + " Start them, and mount their archives; see docs/reference/messages.md#history-of-earlier-epochs",
             opened.epoch());
       }
     }

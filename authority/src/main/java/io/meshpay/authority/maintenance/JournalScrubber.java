@@ -212,7 +212,7 @@ public final class JournalScrubber {
       if (!damage.equals(corruption)) {
         LOG.error(
             "{}. Payments continue. Do not restart before you have followed"
-                + " docs/operations.md#meshpayjournaldamaged",
+                + " docs/reference/alerts.md#meshpayjournaldamaged",
             damage);
       }
       corruption = damage;

@@ -30,7 +30,7 @@ public final class ContactLog {
       if (!rolledBack.contains(member)) {
         LOG.error(
             "{} reports a shorter journal than before: it has lost data and must not vote. See"
-                + " \"When an authority's data is lost\" in docs/recovery.md",
+                + " \"When an authority's data is lost\" in docs/operate/recovery.md",
             member);
       }
     }
@@ -41,7 +41,8 @@ public final class ContactLog {
     }
     logged = contact;
     if (!view.historyGap().isEmpty()) {
-      LOG.error("{} is {}. See \"A gap in the history\" in docs/recovery.md", name, contact);
+      LOG.error(
+          "{} is {}. See \"A gap in the history\" in docs/operate/recovery.md", name, contact);
     } else if (view.contact() == ContactState.CONNECTED) {
       LOG.info("{} is {}", name, contact);
     } else {

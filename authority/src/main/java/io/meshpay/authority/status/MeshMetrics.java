@@ -13,8 +13,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
 
 /**
- * Registers the {@code meshpay_mesh_…} metrics of a Wi-Fi mesh, which docs/mesh.md lists. An
- * authority on another kind of network has none of them.
+ * Registers the {@code meshpay_mesh_…} metrics of a Wi-Fi mesh, which docs/reference/metrics.md
+ * lists. An authority on another kind of network has none of them.
  */
 public final class MeshMetrics {
   /** Longer paths are counted under this hop count. */

@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "The authority's key moves to the machines, and its old directory never runs again. If the"
           + " command is interrupted, run it again. Each machine uses four consecutive ports, for"
-          + " clients, HTTP, Raft and the machine network. See docs/cluster.md."
+          + " clients, HTTP, Raft and the machine network. See docs/clusters/setup.md."
     },
     footer = {"", "Exit codes: 0 success, 1 the authority is running or not ready, 2 usage error."})
 final class ClusterCreateCommand extends ClusterSubcommand {
@@ -185,7 +185,7 @@ final class ClusterCreateCommand extends ClusterSubcommand {
             .formatted(shown(config.committee())));
     if (cluster.machines().stream().noneMatch(machine -> machine.client().equals(endpoint))) {
       lines.add(
-          "No machine has the member's endpoint, %s. Make it a floating address; see docs/cluster.md."
+          "No machine has the member's endpoint, %s. Make it a floating address; see docs/clusters/setup.md."
               .formatted(endpoint));
     }
     output.result(json, lines);

@@ -109,7 +109,7 @@ final class ClusterReplaceCommand extends ClusterSubcommand {
       throw CommandFailure.refused(
           "REFUSED",
           "each shard has only one replica, so there is nothing to copy from. If its data is lost,"
-              + " replace the member; see docs/cluster.md#two-of-three-lost");
+              + " replace the member; see docs/clusters/operate.md#two-of-three-replicas-lost");
     }
     if (view.status(index) != null) {
       throw CommandFailure.refused(
@@ -124,7 +124,7 @@ final class ClusterReplaceCommand extends ClusterSubcommand {
       throw CommandFailure.noQuorum(
           ("cannot replace %s: each of its shards needs both other replicas in service, or votes"
                   + " could be lost. Start the other machines; if a second one has lost its data"
-                  + " too, see docs/cluster.md#two-of-three-lost")
+                  + " too, see docs/clusters/operate.md#two-of-three-replicas-lost")
               .formatted(name));
     }
   }

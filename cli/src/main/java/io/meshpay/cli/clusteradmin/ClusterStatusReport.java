@@ -107,7 +107,7 @@ final class ClusterStatusReport {
                       + " above and the machines' logs.")
                   .formatted(member)
               : ("Unavailable: these shards of %s have no leader or no majority: %s. Start or reconnect"
-                      + " their machines; if data is lost, see docs/cluster.md#two-of-three-lost.")
+                      + " their machines; if data is lost, see docs/clusters/operate.md#two-of-three-replicas-lost.")
                   .formatted(
                       member,
                       view.unavailableShards().stream()

@@ -168,7 +168,8 @@ record CommitteeCreationReport(
         "Then run the web node, and open http://127.0.0.1:%d on its machine:"
             .formatted(plan.webNodes().getFirst().http()));
     lines.add("  " + Launcher.command("web", "run", "--config", files.webConfig(1)));
-    lines.add("Phones need HTTPS: set url, [http] and [tls] in that file. See docs/web.md.");
+    lines.add(
+        "Phones need HTTPS: set url, [http] and [tls] in that file. See docs/operate/web-node.md.");
     if (plan.gateways() > 0) {
       lines.add(
           ("%s has a copy of the first gateway's API token, for the cash desk. Run it on that"

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Show a card's state and balance, and block, unblock, replace or empty it.",
       "Run it on the gateway's machine. It asks for no proof, so check who the holder is."
     },
-    footer = {"", "docs/cards.md describes cards."})
+    footer = {"", "docs/event/cards.md describes cards."})
 final class SiteCardCommand extends JsonCommand {
   @Mixin GatewayConsole gateway;
 

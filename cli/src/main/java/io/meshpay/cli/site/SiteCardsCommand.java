@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
       "  sudo meshpay site cards --list recipients.xlsx --period 2027-01 --pay",
       "",
       "Exit codes: 0 success, 1 refused or lines left out, 2 invalid usage, 3 unfinished;"
-          + " repeat the command. docs/aid.md describes lists."
+          + " repeat the command. docs/reference/bank-files.md#aid-lists describes lists."
     })
 final class SiteCardsCommand extends JsonCommand {
   @ArgGroup(multiplicity = "1")

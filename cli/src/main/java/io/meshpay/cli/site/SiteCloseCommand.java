@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " and its data is copied to the disk. Then run it with --host on the refund host."
           + " You can repeat either step after an interruption."
     },
-    footer = {"", "docs/event.md describes the refund period."})
+    footer = {"", "docs/event/organise.md describes the refund period."})
 final class SiteCloseCommand extends JsonCommand {
   private static final Duration GATEWAY_TIMEOUT = Duration.ofMinutes(2);
 

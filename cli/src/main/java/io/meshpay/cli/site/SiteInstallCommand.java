@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Run it again to apply a newer bundle, or to see what a service is waiting for. It never"
           + " replaces keys or data, and restarts only what has changed."
     },
-    footer = {"", "docs/install.md describes what it sets up."})
+    footer = {"", "docs/reference/site-file.md describes what it sets up."})
 final class SiteInstallCommand extends JsonCommand {
   @Parameters(
       arity = "0..1",

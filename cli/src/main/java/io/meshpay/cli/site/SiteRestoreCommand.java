@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "The authorities must be running, because they supply what has happened since the backup."
           + " A replacement needs the MeshPay package, but no bundle."
     },
-    footer = {"", "docs/install.md lists what a restore cannot recover."})
+    footer = {"", "docs/event/network.md#restore-a-backup lists what a restore cannot recover."})
 final class SiteRestoreCommand extends JsonCommand {
   @Parameters(
       arity = "0..1",

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Run it on the gateway's machine, as often as you like: it pays nothing twice. The bank file"
           + " also pays visitors' withdrawals. Record cash payouts in the console."
     },
-    footer = {"", "docs/site-payouts.md describes periods, fees and bank files."})
+    footer = {"", "docs/event/money.md describes periods, fees and bank files."})
 final class SiteSettleCommand extends JsonCommand {
   @Mixin GatewayConsole gateway;
 

@@ -62,7 +62,7 @@ final class ClusterRepairIT {
       EmbeddedCluster.await(
           () -> each.state() == AuthorityState.READ_ONLY, () -> each.state().name());
     }
-    CommandRun status = cluster.awaitStatus(1, "docs/cluster.md#replicas-that-differ");
+    CommandRun status = cluster.awaitStatus(1, "docs/clusters/operate.md#replicas-that-differ");
     assertEquals(ExitCode.NO_QUORUM, status.exitCode(), status::toString);
     assertInstanceOf(
         ErrorMessage.class,

@@ -321,7 +321,10 @@ public final class RelayPhone implements AutoCloseable {
     };
   }
 
-  /** A long wait for quota is reported as ACCOUNTS_FULL ("Account quotas" in docs/limits.md). */
+  /**
+   * A long wait for quota is reported as ACCOUNTS_FULL ("Account quotas" in
+   * docs/reference/limits.md).
+   */
   private static boolean isDeferral(ErrorMessage error) {
     return error.code() == ErrorCode.ACCOUNTS_FULL
         || (error.code() == ErrorCode.OVERLOADED && error.detail() != 0);

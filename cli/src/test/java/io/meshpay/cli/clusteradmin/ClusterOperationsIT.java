@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows docs/cluster.md with real machines: convert, hand over, lose a disk, lose a machine. */
+/**
+ * Follows docs/clusters/operate.md with real machines: convert, hand over, lose a disk, lose a
+ * machine.
+ */
 final class ClusterOperationsIT {
   @TempDir Path folder;
   private final Map<Integer, EmbeddedAuthorities> running = new HashMap<>();

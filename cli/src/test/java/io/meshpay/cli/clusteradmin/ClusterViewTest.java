@@ -126,7 +126,7 @@ final class ClusterViewTest {
         new ClusterStatusReport(view(DOWN, DOWN, DOWN)).lines().getLast());
     assertEquals(
         "Unavailable: these shards of authority-1 have no leader or no majority: 0. Start or"
-            + " reconnect their machines; if data is lost, see docs/cluster.md#two-of-three-lost.",
+            + " reconnect their machines; if data is lost, see docs/clusters/operate.md#two-of-three-replicas-lost.",
         new ClusterStatusReport(view(DOWN, DOWN, C)).lines().getLast());
   }
 

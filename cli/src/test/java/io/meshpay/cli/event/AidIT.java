@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows docs/aid.md from a list to the second month, through a kill and a restore. */
+/** Follows docs/event/cards.md from a list to the second month, through a kill and a restore. */
 final class AidIT {
   private static final String JANUARY = "2027-01";
   private static final String FEBRUARY = "2027-02";

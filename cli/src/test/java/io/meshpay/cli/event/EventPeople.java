@@ -144,7 +144,7 @@ final class EventPeople {
     return response;
   }
 
-  /** The pickup code is described in docs/web-desk.md. */
+  /** The pickup code is described in docs/reference/site-api.md. */
   void cashOut(String cashier, Visitor visitor) throws Exception {
     String secret = newKey();
     byte[] hash = MessageDigest.getInstance("SHA-256").digest(HexFormat.of().parseHex(secret));

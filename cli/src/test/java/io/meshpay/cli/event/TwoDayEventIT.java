@@ -307,7 +307,7 @@ final class TwoDayEventIT {
     assertEquals("UNAUTHORIZED", people.refund(printedTill(stall), sale, 100).code());
   }
 
-  /** Follows docs/gateway-backup.md. Nothing that was paid may become payable again. */
+  /** Follows docs/operate/gateway-recovery.md. Nothing that was paid may become payable again. */
   private void restoreLedger(Path backup) throws Exception {
     for (String suffix : List.of("", "-wal", "-shm")) {
       Files.deleteIfExists(site.file(GATEWAY + "/gateway.books" + suffix));

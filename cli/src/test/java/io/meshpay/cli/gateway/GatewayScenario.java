@@ -317,7 +317,7 @@ final class GatewayScenario {
     backups.add(new Backup(file));
   }
 
-  /** Follows docs/gateway-backup.md, sometimes after an attempt to do without it. */
+  /** Follows docs/operate/gateway-recovery.md, sometimes after an attempt to do without it. */
   private void restore() throws Exception {
     int chosen = random.nextInt(Math.max(0, backups.size() - 3), backups.size());
     Backup backup = backups.get(chosen);

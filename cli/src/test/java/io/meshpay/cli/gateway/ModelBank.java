@@ -153,7 +153,10 @@ final class ModelBank {
     queued.clear();
   }
 
-  /** A payout that is returned again gets a later booking day; see "Limits" in docs/bank.md. */
+  /**
+   * A payout that is returned again gets a later booking day; see "Limits of bank files" in
+   * docs/reference/bank-files.md.
+   */
   void returnPayout() {
     if (!paid.isEmpty()) {
       Transfer back = paid.remove(random.nextInt(paid.size()));

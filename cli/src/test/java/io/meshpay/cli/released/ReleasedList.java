@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The lists of public interfaces recorded for each released version, one file per list in that
- * version's directory. A later build may add entries but must keep all of them. docs/releases.md
- * explains how to record a new version.
+ * version's directory. A later build may add entries but must keep all of them.
+ * docs/internals/releasing.md explains how to record a new version.
  */
 public enum ReleasedList {
   COMMANDS,

@@ -99,7 +99,7 @@ public final class ClusterLayout {
     if (!isFenced(folder)) {
       DurableFiles.replace(
           folder.resolve(DataDirectory.JOURNAL),
-          "This data belongs to a cluster and must never run alone. See docs/cluster.md.\n");
+          "This data belongs to a cluster and must never run alone. See docs/clusters/setup.md.\n");
     }
   }
 }

@@ -303,7 +303,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
     if (delivered.fencingToken() == NONE && takeover.position() != delivered.position()) {
       throw new IllegalArgumentException(
           ("this replica started at journal position %d, but its first leader at %d. The machine"
-                  + " with the lower position has lost data: stop it, and see docs/cluster.md")
+                  + " with the lower position has lost data: stop it, and see docs/clusters/operate.md")
               .formatted(delivered.position(), takeover.position()));
     }
   }

@@ -230,7 +230,7 @@ public final class Replica implements TransferService.Source {
     }
     if (conflict != null) {
       withdraw(
-          "the replicas differ, so this one has stopped; see docs/cluster.md#replicas-that-differ (%s)"
+          "the replicas differ, so this one has stopped; see docs/clusters/operate.md#replicas-that-differ (%s)"
               .formatted(conflict),
           null);
       disk.forbidRecovery();

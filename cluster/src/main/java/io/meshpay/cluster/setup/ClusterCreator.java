@@ -202,7 +202,7 @@ public final class ClusterCreator {
     if (DataDirectory.isBackup(config.data()) || DataDirectory.isBackup(data.folder())) {
       throw OperatorException.configuration(
           ("data directory %s is a backup or is known to lack votes, so it must never vote. See"
-                  + " docs/recovery.md")
+                  + " docs/operate/recovery.md")
               .formatted(config.data()));
     }
     if (!data.isUsed()) {

@@ -6,7 +6,7 @@ import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteOperations;
 import java.util.function.LongSupplier;
 
-/** Registers the operations on cards, which {@code docs/cards.md} lists. */
+/** Registers the operations on cards, which {@code docs/reference/site-api.md} lists. */
 public final class CardOperations {
   private CardOperations() {}
 

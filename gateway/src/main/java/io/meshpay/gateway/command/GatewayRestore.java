@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
           + " are put on hold, because the mesh does not show whether the bank has paid them."
           + " You can run the command again at any time."
     },
-    footer = {"", "docs/gateway-backup.md describes the whole procedure."})
+    footer = {"", "docs/operate/gateway-recovery.md describes the whole procedure."})
 final class GatewayRestore extends GatewaySubcommand {
   @Mixin LedgerOptions ledgerOptions;
   @Mixin GatewayMeshOptions mesh;

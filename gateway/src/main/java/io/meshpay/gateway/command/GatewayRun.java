@@ -65,7 +65,7 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "\"committee create --gateways 1\" writes a gateway.toml. Without --config,"
           + " --wallet and --committee are required.",
-      "docs/gateway-api.yaml is the OpenAPI description of the HTTP API."
+      "docs/reference/gateway-api.yaml is the OpenAPI description of the HTTP API."
     })
 final class GatewayRun extends GatewaySubcommand {
   private static final long STOP_TIMEOUT_SECONDS = 15;

@@ -83,7 +83,7 @@ final class RestoreReport {
                   amount,
                   symbol,
                   isSite
-                      ? "docs/install.md shows how to search their accounts"
+                      ? "docs/reference/event-rules.md#withdrawals-missing-after-a-restore shows how to search their accounts"
                       : "run this command again with --payer ADDRESS"));
     }
   }

@@ -36,9 +36,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The gateway's HTTP servers, which serve the API described in {@code docs/gateway-api.yaml}. The
- * plain one also serves the status pages, and API tokens cross it unencrypted, so bind it to an
- * address that only the operator's own systems can reach.
+ * The gateway's HTTP servers, which serve the API described in {@code
+ * docs/reference/gateway-api.yaml}. The plain one also serves the status pages, and API tokens
+ * cross it unencrypted, so bind it to an address that only the operator's own systems can reach.
  */
 public final class HttpApi implements AutoCloseable {
   private static final String TILL_PATHS = "/till/";

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The console's operations for payouts, as described in {@code docs/site-payouts.md}. */
+/** The console's operations for payouts, as described in {@code docs/reference/site-api.md}. */
 public final class PayoutOperations {
   private final HeldSite site;
   private final SalesSubsystem sales;

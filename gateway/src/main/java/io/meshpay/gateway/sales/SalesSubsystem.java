@@ -91,7 +91,7 @@ public final class SalesSubsystem implements AutoCloseable {
     return sales;
   }
 
-  /** Serves the console's operations that {@code docs/site-sales.md} describes. */
+  /** Serves the console's operations that {@code docs/reference/site-api.md} describes. */
   public void register(SiteOperations operations) {
     SalesOperations own = new SalesOperations(this, site, ledger, calls, clockMillis);
     operations

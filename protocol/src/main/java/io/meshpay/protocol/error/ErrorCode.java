@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * any other code is malformed. {@code docs/spec/errors.md} lists the same codes.
  */
 public enum ErrorCode {
-  MALFORMED(1, "The message does not follow the layout in docs/protocol.md; fix the sender."),
+  MALFORMED(1, "The message does not follow the layout in docs/spec/encoding.md; fix the sender."),
   UNSUPPORTED(2, "This authority does not support this message type; do not retry."),
   MESSAGE_TOO_LARGE(
       3,

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Pays out the withdrawals of one ledger, in cash or through a bank that returns some payments, and
- * deals with holds and contradictions as {@code docs/gateway-withdrawals.md} says. It works at
- * every gateway of the ledger at once, from lists that may be out of date.
+ * deals with holds and contradictions as {@code docs/operate/gateway.md} says. It works at every
+ * gateway of the ledger at once, from lists that may be out of date.
  */
 final class GatewayTreasurer {
   private final SimulatedWorld world;

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 
 /**
  * The production ledger of one or more gateways, with the cashiers who request credits and the
- * operator who restores it as {@code docs/gateway-backup.md} says.
+ * operator who restores it as {@code docs/operate/gateway-recovery.md} says.
  */
 final class SimulatedGatewayLedger {
   private static final int RESTORES_MAX = 3;

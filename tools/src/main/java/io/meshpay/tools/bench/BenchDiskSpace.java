@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /** Refuses a load test of a single authority whose orders and journal would not fit on the disk. */
 final class BenchDiskSpace {
-  /** The journal's 400 bytes and the history index's 112, as in docs/reference.md. */
+  /** The journal's 400 bytes and the history index's 112, as in docs/load/performance.md. */
   private static final int PAYMENT_BYTES = 512;
 
   private static final double BYTES_PER_GIGABYTE = 1e9;

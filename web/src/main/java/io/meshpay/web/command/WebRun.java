@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
             + " relay their requests to the authorities and gateways.",
     footer = {
       "",
-      "\"committee create --web 1\" writes a web.toml. docs/web.md lists its settings."
+      "\"committee create --web 1\" writes a web.toml. docs/reference/settings.md lists its settings."
     })
 final class WebRun extends WebSubcommand {
   @Override

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The API of the console, {@code /api/console/*}. It authenticates organisers, answers the node's
- * own operations and forwards the others to the gateway. See {@code docs/web-console.md}.
+ * own operations and forwards the others to the gateway. See {@code docs/reference/site-api.md}.
  */
 public final class ConsoleApi implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 4_096;

@@ -23,7 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The API of the cash desk, {@code /api/desk/*}. {@code docs/web-desk.md} describes the API. */
+/**
+ * The API of the cash desk, {@code /api/desk/*}. {@code docs/reference/site-api.md} describes the
+ * API.
+ */
 public final class DeskApi implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeskApi.class);
   private static final int BODY_BYTES_MAX = 1_024;

@@ -161,7 +161,7 @@ final class DeskJournal implements AutoCloseable {
 
   private OperatorException unusable(String reason) {
     return OperatorException.configuration(
-        "cannot use %s: %s. Restore it from a backup or move it aside, then restart the web node; docs/web-desk.md describes the consequences"
+        "cannot use %s: %s. Restore it from a backup or move it aside, then restart the web node; docs/reference/event-rules.md describes the consequences"
             .formatted(file, reason));
   }
 

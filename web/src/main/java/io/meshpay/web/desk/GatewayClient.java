@@ -22,7 +22,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A blocking client for the gateway's HTTP API ({@code docs/gateway-api.yaml}). Thread-safe. */
+/**
+ * A blocking client for the gateway's HTTP API ({@code docs/reference/gateway-api.yaml}).
+ * Thread-safe.
+ */
 public final class GatewayClient implements AutoCloseable {
   /** The longest page that the gateway returns. */
   static final int PAGE_ENTRIES_MAX = 1_000;

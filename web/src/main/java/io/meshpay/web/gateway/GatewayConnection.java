@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends blocking requests with an API token to a gateway ({@code docs/gateway-api.yaml}).
+ * Sends blocking requests with an API token to a gateway ({@code docs/reference/gateway-api.yaml}).
  * Thread-safe.
  *
  * <p>After an {@link IOException}, a request may or may not have taken effect, so repeat it with

@@ -3,8 +3,8 @@ package io.meshpay.web.relay;
 /**
  * A class of requests with its own queue and window on each link, so that no class delays another.
  *
- * <p>The windows keep the relay within one address's share at a node (docs/limits.md). Together
- * they are below the 1,024 requests of a connection. Only the last three can contain an
+ * <p>The windows keep the relay within one address's share at a node (docs/reference/limits.md).
+ * Together they are below the 1,024 requests of a connection. Only the last three can contain an
  * ARRIVAL_REQUEST, and they add up to less than the 256 long polls of an address.
  */
 enum Lane {

@@ -20,7 +20,7 @@ import io.meshpay.protocol.value.PublicKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the relay forwards a kind of request. docs/security.md lists every kind, and {@code
+ * How the relay forwards a kind of request. docs/reference/exposure.md lists every kind, and {@code
  * UnauthenticatedPhoneTest} compares that list with the relay.
  *
  * @param account the account whose state the response can reveal

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * What a stopped member has promised and signed. Each new state must be durable before the reply
  * that depends on it is sent.
  *
- * <p>{@code docs/safety.md} shows why these rules give every link the same successor, and {@code
- * authority-core/src/model/ballots.pml} model-checks them. Change the model when you change a rule.
+ * <p>{@code docs/safety/invariants.md} shows why these rules give every link the same successor,
+ * and {@code authority-core/src/model/ballots.pml} model-checks them. Change the model when you
+ * change a rule.
  *
  * @param promise the highest ballot seen; the member signs nothing for a lower one
  * @param accepted the digest of the successor accepted in the promised ballot, if any

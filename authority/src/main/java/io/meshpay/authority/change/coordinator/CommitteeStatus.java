@@ -26,7 +26,7 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
 
   static final String HISTORY_GAP_TEXT =
       "it lacks history that the others have deleted. A change that they complete without it gives it"
-          + " their state; see docs/recovery.md#a-gap-in-the-history";
+          + " their state; see docs/operate/recovery.md#a-gap-in-the-history";
 
   /**
    * One authority.

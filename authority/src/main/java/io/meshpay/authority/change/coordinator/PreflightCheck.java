@@ -21,7 +21,7 @@ final class PreflightCheck {
 
   static final String SEALED_ADVICE =
       "Members have already sealed a next committee, so start its members, and all current ones."
-          + " If its members are lost, see docs/committee-change.md#a-change-is-stuck";
+          + " If its members are lost, see docs/operate/committee-change.md#a-change-is-stuck";
 
   private final Committee base;
   private final ChangePlan plan;

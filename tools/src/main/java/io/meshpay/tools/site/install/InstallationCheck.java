@@ -50,7 +50,8 @@ record InstallationCheck(LinuxHost host, MachineManifest manifest) {
   void requireEquipment() throws IOException, CommandFailure {
     if (!Files.isDirectory(host.path("/run/systemd/system")) || !Files.isDirectory(host.data())) {
       throw refusal(
-          "NOT_SUPPORTED", "a site needs systemd and the MeshPay package; see docs/install.md");
+          "NOT_SUPPORTED",
+          "a site needs systemd and the MeshPay package; see docs/event/network.md");
     }
     SystemSettings settings = new SystemSettings(manifest);
     Map<String, String> missing = new TreeMap<>();

@@ -24,9 +24,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Restores a {@link SiteBackup} by the procedure in docs/gateway-backup.md. On the gateway's own
- * machine it replaces only the ledger and adds missing files, because the others are newer than the
- * backup. On a replacement it sets up everything except an authority. It can be repeated.
+ * Restores a {@link SiteBackup} by the procedure in docs/operate/gateway-recovery.md. On the
+ * gateway's own machine it replaces only the ledger and adds missing files, because the others are
+ * newer than the backup. On a replacement it sets up everything except an authority. It can be
+ * repeated.
  */
 public final class SiteRestore {
   private static final String DEFAULT_PLACE = "/dev/disk/by-label/MESHPAY";

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checked contents of {@code site.toml} and its lists; see docs/site-file.md.
+ * The checked contents of {@code site.toml} and its lists; see docs/reference/site-file.md.
  *
  * @param warnings what is allowed, but probably not intended
  * @param places finds the line of a setting such as {@code event.currency}

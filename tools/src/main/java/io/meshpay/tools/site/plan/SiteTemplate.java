@@ -68,7 +68,7 @@ public enum SiteTemplate {
   public String text() {
     return """
     # Your event. Replace the examples, and then run: meshpay site build
-    # Every setting is explained in docs/site-file.md.
+    # Every setting is explained in docs/reference/site-file.md.
     version = 1
 
     [event]
