@@ -32,7 +32,7 @@ export const miniSearch: DefaultTheme.LocalSearchOptions['miniSearch'] = {
     boostDocument: (id: string, term, fields) =>
       // The definition of a name ranks above the pages that use it.
       IDENTIFIER.test(term) && String(fields?.title).toLowerCase().startsWith(term)
-        ? 3
+        ? 0.8
         : (Object.entries(WEIGHTS).find(([directory]) => id.includes(directory))?.[1] ?? 1),
   },
 };
