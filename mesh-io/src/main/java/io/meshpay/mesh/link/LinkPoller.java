@@ -82,7 +82,7 @@ public final class LinkPoller {
     }
   }
 
-  /** Adds a node to poll, such as one of the {@link LaterEpochLinks}. */
+  /** Adds a node to poll, such as a member of a later epoch. */
   public void addSource(int node) {
     sources.computeIfAbsent(node, _ -> new Source(committee.epoch()));
   }
