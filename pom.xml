@@ -39,8 +39,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- A fixed timestamp makes builds reproducible: see reproducible-builds.org. -->
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <!-- The date of the release in CHANGELOG.md. A fixed timestamp makes builds reproducible: see reproducible-builds.org. -->
+    <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
     <skipTests>false</skipTests>
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
 
@@ -454,6 +454,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
+          <configuration>
+            <!-- picocli's annotation processor writes this configuration for GraalVM, which MeshPay does not use. Without it, the
+                 profile "quick", with which releases are built, gives the same jars as the build that the tests run on. -->
+            <excludes>
+              <exclude>META-INF/native-image/**</exclude>
+            </excludes>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

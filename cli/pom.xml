@@ -186,6 +186,22 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The launcher puts every jar in lib on the class path, so a jar whose version a pom has changed must not stay. -->
+            <id>remove-outdated-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <dependset>
+                  <srcfileset dir="${root.dir}" includes="pom.xml */pom.xml"/>
+                  <targetfileset dir="${launcher.dir}/lib"/>
+                </dependset>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Tells the launcher that the build is up to date. -->
             <id>stamp</id>
             <phase>package</phase>
@@ -254,7 +270,7 @@
                 </goals>
                 <configuration>
                   <target>
-                    <delete dir="${project.build.directory}/packages"/>
+                    <delete dir="${launcher.dir}/packages"/>
                   </target>
                 </configuration>
               </execution>
@@ -274,7 +290,7 @@
                 <configuration>
                   <includedScopes>compile,runtime</includedScopes>
                   <excludedGroups>io\.meshpay</excludedGroups>
-                  <outputDirectory>${project.build.directory}/licences</outputDirectory>
+                  <outputDirectory>${launcher.dir}/licences</outputDirectory>
                   <failOnMissing>true</failOnMissing>
                 </configuration>
               </execution>
@@ -295,7 +311,7 @@
                   <arguments>
                     <argument>@${project.basedir}/packages/runtime.jlink</argument>
                     <argument>--output</argument>
-                    <argument>${project.build.directory}/packages/meshpay/runtime</argument>
+                    <argument>${launcher.dir}/packages/meshpay/runtime</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -311,6 +327,34 @@
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                   </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Lists the jars in target/bom.json. packages/release.sh adds the Java runtime and the npm packages. -->
+      <id>sbom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                  <outputDirectory>${launcher.dir}</outputDirectory>
+                  <skipAttach>true</skipAttach>
                 </configuration>
               </execution>
             </executions>

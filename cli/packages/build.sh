@@ -2,8 +2,8 @@
 # Builds the tarball, the Debian package and the container image in cli/target/packages. "mvn -Ppackages package" runs this script
 # after creating the Java runtime there. Arguments: the MeshPay version, and the timestamp for all files.
 #
-# Builds of one commit on one machine are byte-identical, except for lib/authority.jsa and lib/commands.aot and the sizes and
-# digests derived from them. Those class caches depend on the order in which threads load classes during the training run.
+# Two builds of one commit differ in lib/authority.jsa and lib/commands.aot, which depend on the order in which threads load classes
+# during the training run. jlink's runtime/lib/modules and its class archives can differ too. "release.sh --twice" checks the rest.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 version=$1
@@ -27,7 +27,8 @@ normalize_metadata() {
 
 # Without Node.js the build succeeds but omits the browser pages, and an installed package cannot build them later.
 require_pages() {
-  if [ ! -e web/target/classes/io/meshpay/web/pages/index.html ]; then
+  # A jar stores the names of its files uncompressed.
+  if ! grep -qF io/meshpay/web/pages/index.html "cli/target/lib/web-$version.jar"; then
     echo 'packages: the browser pages were not built. Install Node.js 20.19 or newer, and build again.' >&2
     exit 1
   fi
@@ -37,7 +38,10 @@ require_pages() {
 collect_files() {
   cp -r cli/target/lib "$home/lib"
   cp .mvn/meshpay.jvmargs "$home/lib"
-  cp -r meshpay docs README.md LICENSE cli/target/licences/THIRD-PARTY.txt "$home"
+  cp meshpay README.md CHANGELOG.md SECURITY.md LICENSE cli/target/licences/THIRD-PARTY.txt "$home"
+  find docs \( -name node_modules -o -name target -o -name '.*' \) -prune -o \
+    \( -name '*.md' -o -name '*.yaml' -o -name '*.png' -o -name '*.svg' \) -exec cp --parents --target-directory "$home" {} +
+  cp -r target/manual "$home/manual"
   mkdir -p "$home"/{authority,gateway,grafana,tools,web}
   cp -r authority/systemd "$home/authority"
   cp -r gateway/systemd "$home/gateway"
@@ -136,6 +140,7 @@ END
 }
 
 require_pages
+docs/build.sh
 collect_files
 create_class_caches
 make_archive

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Smoke test that uses only the launcher: creates a committee of four, makes and receives a payment, runs a web node over
+# Smoke test that uses only the launcher: creates a committee of four, reads the manual, makes and receives a payment, runs a web node over
 # HTTPS, and stops them all.
 # Arguments: the launcher, and a directory for the committee's files, which must not exist.
 set -euo pipefail
@@ -11,15 +11,14 @@ fail() {
   exit 1
 }
 
-# Tests whether the node with the status port $1 is ready. A minimal system has no curl.
-is_ready() {
-  local response
-  { exec 3<>"/dev/tcp/127.0.0.1/$1"; } 2>/dev/null || return 1
-  printf 'GET /ready HTTP/1.0\r\n\r\n' >&3
-  read -r response <&3 || true
-  exec 3>&-
-  [[ $response == *' 200 '* ]]
-}
+# Prints the response, with its headers, of the status port $1 for the path $2. A minimal system has no curl.
+http_get() (
+  { exec 3<>"/dev/tcp/127.0.0.1/$1"; } 2>/dev/null || exit 1
+  printf 'GET %s HTTP/1.0\r\n\r\n' "$2" >&3
+  cat <&3
+)
+
+is_ready() { [[ $(http_get "$1" /ready) == HTTP/1.?\ 200\ * ]]; }
 
 "$meshpay" committee create --dir "$dir" --authorities 4 --accounts 2 --balance 100 --web 1
 cd "$dir"
@@ -36,6 +35,7 @@ for port in 7401 7411 7421 7431; do
 done
 # The package must contain every native library. Fallbacks caused by the machine itself are acceptable.
 ! grep -E "(cannot|can't) be loaded" authority-*.log || fail 'a native library is missing'
+[[ $(http_get 7401 /docs/) == HTTP/1.?\ 200\ *'<title>'*MeshPay* ]] || fail 'the status port does not serve the manual'
 
 payee=$("$meshpay" wallet address --wallet wallets/0002.wallet)
 "$meshpay" wallet pay --wallet wallets/0001.wallet --committee committee.json --to "$payee" --amount 12.50 --receipt lunch.receipt

@@ -1,22 +1,21 @@
 #!/usr/bin/env bash
-# Tests the packages in cli/target/packages on a minimal Debian without Java or Maven. Runs the smoke test as root from the
-# tarball, and as the service user from the Debian package, which is then upgraded, removed and purged. The image is tested in a
-# separate chroot.
+# Tests the packages on a minimal Debian without Java or Maven. Runs the smoke test as root from the tarball, and as the service
+# user from the Debian package, which is then upgraded, removed and purged. The image is tested in a separate chroot.
+# The optional argument is the packages' directory, by default cli/target/packages.
 # Requires root, debootstrap and openssl. All processes run in private network and PID namespaces, and exit with this script.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
-packages=$here/../target/packages
 
 if [ "${1:-}" != inside ]; then
   work=$(mktemp -d)
   trap 'rm -rf --one-file-system "$work"' EXIT
   debootstrap --variant=minbase stable "$work/root" >"$work/log" || { cat "$work/log"; exit 1; }
   # Private namespaces release all mounts, processes and sockets when their last process exits.
-  unshare --mount --pid --net --fork --kill-child "$0" inside "$work/root"
+  unshare --mount --pid --net --fork --kill-child "$0" inside "$work/root" "${1:-$here/../target/packages}"
   exit
 fi
 
-root=$2
+root=$2 packages=$3
 log() { echo "packages: $1"; }
 in_chroot() { chroot "$root" /usr/bin/env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"; }
 fail() {
@@ -49,6 +48,8 @@ in_chroot /srv/install/main-job.sh /srv/elsewhere/meshpay/meshpay /srv/committee
 rm -r "$root/srv/elsewhere"
 
 log 'smoke test as the service user, from the Debian package'
+dpkg --compare-versions "$(dpkg-deb --field "$packages"/*.deb Version)" gt 0.1.0~SNAPSHOT ||
+  fail 'apt would not upgrade the packages of earlier releases, whose version is 0.1.0~SNAPSHOT'
 in_chroot sh -c 'dpkg --install /srv/install/*.deb'
 in_chroot MESHPAY_OPTS=-XX:AOTMode=on meshpay wallet --version >/dev/null
 in_chroot runuser -u meshpay -- /srv/install/main-job.sh meshpay /var/lib/meshpay/committee
