@@ -1,6 +1,7 @@
 // The pages open whatever released pages stored. record-storage.ts describes the contents.
 import { readFileSync, readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import client from '../client/package.json' with { type: 'json' };
 import { loadStorage } from './browser-storage.js';
 import { recordedKeys, test } from './released-site.js';
 import { expect } from './site.js';
@@ -19,6 +20,7 @@ for (const version of readdirSync(VERSIONS)) {
       const phone = await newPhone();
       await loadStorage(phone, readFileSync(new URL(`${version}/${name}.json`, VERSIONS), 'utf8'));
       await phone.goto(path);
+      await expect(phone.getByRole('banner')).toContainText(`MeshPay ${client.version}`);
       return phone;
     };
     const till = await open('till', '/till');

@@ -1,6 +1,7 @@
 import { equalBytes } from '@meshpay/client';
 import { render, type ComponentChildren, type VNode } from 'preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { version } from '../../../client/package.json';
 import { chainNews } from './account.js';
 import { startBackGesture } from './back.js';
 import { startConnections, useConnectionState, useResume } from './connection.js';
@@ -156,6 +157,7 @@ function Header({ site, relay }: { site?: Site; relay: boolean }): VNode {
       <div class="top-bar">
         <span class="top-bar-name">
           <bdi>{site?.name}</bdi>
+          <small translate={false}>MeshPay {version}</small>
         </span>
         {relay && (
           <span class={`connection connection-${connection}`} role="status">
