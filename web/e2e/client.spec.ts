@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import client from '../client/package.json' with { type: 'json' };
 import {
   Committee,
   formatAddress,
@@ -14,10 +15,35 @@ import {
   Wallet,
 } from '../client/src/index.js';
 import { balanceOf, type Environment, having, SCENARIOS } from '../client/test/wallet/scenarios.js';
-import { test as base, expect } from './site.js';
+import { test as base, expect, meshpay } from './site.js';
 
 const WEB = fileURLToPath(new URL('..', import.meta.url));
 const run = promisify(execFile);
+
+/** The directory that cli/packages/release.sh wrote, if its clients are to be tested. */
+const RELEASE = process.env.MESHPAY_RELEASE;
+
+/** Packs the client and installs it, without a registry. */
+async function installFromCheckout(project: string): Promise<void> {
+  const installed = join(project, 'node_modules/@meshpay/client');
+  mkdirSync(installed, { recursive: true });
+  // An outer npm exports ignore-scripts from web/.npmrc, which would skip the package's own build.
+  const pack = ['pack', '--silent', '--ignore-scripts=false', '--pack-destination', project];
+  const archive = (await run('npm', pack, { cwd: join(WEB, 'client') })).stdout.trim();
+  await run('tar', ['-xzf', join(project, archive), '-C', installed, '--strip-components=1']);
+  // Only the declared dependencies are installed, from the build's copies.
+  const manifest = readFileSync(join(installed, 'package.json'), 'utf8');
+  const { dependencies } = JSON.parse(manifest) as { dependencies: Record<string, string> };
+  for (const name of [...Object.keys(dependencies), 'ws']) {
+    mkdirSync(join(project, 'node_modules', name, '..'), { recursive: true });
+    symlinkSync(join(WEB, 'node_modules', name), join(project, 'node_modules', name));
+  }
+}
+
+async function installFromRelease(project: string, release: string): Promise<void> {
+  const archive = join(release, `meshpay-client-${client.version}.tgz`);
+  await run('npm', ['install', '--prefix', project, archive, 'ws']);
+}
 
 const test = base.extend<{ clients: Environment }>({
   clients: async ({ site }, use) => {
@@ -48,19 +74,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
 
   test('the documented examples pay with the packed package', async ({ site, clients }) => {
     const project = join(site.directory, 'example');
-    const installed = join(project, 'node_modules/@meshpay/client');
-    mkdirSync(installed, { recursive: true });
-    // An outer npm exports ignore-scripts from web/.npmrc, which would skip the package's own build.
-    const pack = ['pack', '--silent', '--ignore-scripts=false', '--pack-destination', project];
-    const archive = (await run('npm', pack, { cwd: join(WEB, 'client') })).stdout.trim();
-    await run('tar', ['-xzf', join(project, archive), '-C', installed, '--strip-components=1']);
-    // Only the declared dependencies are installed, from the build's copies.
-    const manifest = readFileSync(join(installed, 'package.json'), 'utf8');
-    const { dependencies } = JSON.parse(manifest) as { dependencies: Record<string, string> };
-    for (const name of [...Object.keys(dependencies), 'ws']) {
-      mkdirSync(join(project, 'node_modules', name, '..'), { recursive: true });
-      symlinkSync(join(WEB, 'node_modules', name), join(project, 'node_modules', name));
-    }
+    await (RELEASE ? installFromRelease(project, RELEASE) : installFromCheckout(project));
 
     const [key, payee] = [await clients.fundedKey(3_000n), clients.open()];
     writeFileSync(join(project, 'committee.json'), site.committeeJson);
@@ -85,6 +99,34 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
     expect(await pay()).toMatch(/^refused the balance does not cover/);
     expect(await balanceOf(payee)).toBe(2_500n);
   });
+
+  // The checkout's own Java client is tested by PayingProgramTest.
+  if (RELEASE) {
+    test('the Java example pays with the packed library', async ({ site, clients }) => {
+      const [wallet, payee] = [join(site.directory, 'java.wallet'), clients.open()];
+      const { address } = await meshpay<{ address: string }>(
+        'wallet',
+        'create',
+        '--wallet',
+        wallet,
+      );
+      await site.fund(address, '20.00');
+      const { MESHPAY_JAVA = 'java', MESHPAY_CLIENT_CLASS_PATH = '' } = process.env;
+      const source = join(
+        WEB,
+        '../client/src/test/java/io/meshpay/client/example/PayingProgram.java',
+      );
+      const payment = [wallet, site.committeeFile, payee.address, '12.50 USD'];
+      const { stdout } = await run(MESHPAY_JAVA, [
+        '-cp',
+        MESHPAY_CLIENT_CLASS_PATH,
+        source,
+        ...payment,
+      ]);
+      expect(stdout).toMatch(/^meshpay-receipt:/);
+      expect(await balanceOf(payee)).toBe(1_250n);
+    });
+  }
 
   test('a withdrawal is cancelled while the gateway is down', async ({ site, clients }) => {
     const key = await clients.fundedKey(100n);

@@ -2,6 +2,7 @@
 //   npx playwright test -c e2e/scripts.config.ts benchmark
 //   npx playwright test -c e2e/scripts.config.ts console-scale
 //   npx playwright test -c e2e/scripts.config.ts screenshots console-picture
+// cli/packages/test-upgrade.sh runs upgrade.ts.
 import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.js';
 import type { SiteOptions } from './site.js';
@@ -16,6 +17,7 @@ export default defineConfig<object, SiteOptions>({
     'console-scale.ts',
     'record-storage.ts',
     'screenshots.ts',
+    'upgrade.ts',
   ],
   outputDir: '../target/browser-scripts',
   timeout: 900_000,

@@ -5,7 +5,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-export const LAUNCHER = fileURLToPath(new URL('../../meshpay', import.meta.url));
+/** MESHPAY_LAUNCHER runs the tests against an installed package instead of this checkout. */
+export const LAUNCHER =
+  process.env.MESHPAY_LAUNCHER ?? fileURLToPath(new URL('../../meshpay', import.meta.url));
 
 const POLL_MILLIS = 50;
 const TIMEOUT_MILLIS = 120_000;
@@ -35,6 +37,9 @@ export async function until(what: string, holds: () => Promise<boolean>): Promis
 export class ServerProcess {
   private child: ChildProcess | undefined;
 
+  /** The launcher for the next start. */
+  launcher = LAUNCHER;
+
   /** @param statusUrl the base URL of its /ready, /status and /metrics */
   constructor(
     private readonly command: string,
@@ -52,7 +57,7 @@ export class ServerProcess {
     if (!this.isRunning) {
       const output = openSync(log, 'a');
       const jvm = this.command === 'authority' ? AUTHORITY_JVM : SERVER_JVM;
-      this.child = spawn(LAUNCHER, [this.command, 'run', '--config', this.config], {
+      this.child = spawn(this.launcher, [this.command, 'run', '--config', this.config], {
         stdio: ['ignore', output, output],
         env: { ...process.env, MESHPAY_OPTS: jvm },
       });
@@ -71,11 +76,11 @@ export class ServerProcess {
     this.child?.kill(name);
   }
 
-  /** Sends SIGKILL, and waits until the process has ended. */
-  async kill(): Promise<void> {
+  /** Sends the signal, and waits until the process has ended. */
+  async kill(signal: 'SIGKILL' | 'SIGTERM' = 'SIGKILL'): Promise<void> {
     if (this.child && this.isRunning) {
       const ended = once(this.child, 'exit');
-      this.child.kill('SIGKILL');
+      this.child.kill(signal);
       await ended;
     }
   }

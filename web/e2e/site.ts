@@ -23,7 +23,7 @@ import {
 import { WebSocket } from 'ws';
 import { SigningKey, formatAddress } from '../client/src/index.js';
 import { writeCameraFile } from './fake-camera.js';
-import { ServerProcess, meshpay, until } from './server-process.js';
+import { LAUNCHER, ServerProcess, meshpay, until } from './server-process.js';
 
 export { expect, meshpay };
 
@@ -38,6 +38,8 @@ export interface SiteOptions {
 }
 
 const HOST = 'pay.meshpay.test';
+
+export const PRIVATE_READS = '[privacy]\nreads = "owner"\n';
 
 /** Offsets from the base port; the first two follow `committee create --help`. */
 const PORTS = {
@@ -122,11 +124,26 @@ export class Site {
     tokens: string[] = ['USD:2'],
     unpack?: (directory: string, basePort: number) => void,
   ): Promise<Site> {
+    return Site.prepareAndStart(mode, (site) => {
+      if (unpack) unpack(site.directory, site.basePort);
+      else site.create(LAUNCHER, tokens);
+      site.configureWebNode(`${PRIVATE_READS}${unpack ? '' : site.holdStalls(tokens)}`);
+    });
+  }
+
+  /** Starts a site with the launcher of release 7f9eca79: without held stalls or private reads. */
+  static async startReleased(launcher: string): Promise<Site> {
+    return Site.prepareAndStart('https', (site) => {
+      site.create(launcher, ['USD:2']);
+      site.configureWebNode('');
+      for (const server of site.servers) server.launcher = launcher;
+    });
+  }
+
+  private static async prepareAndStart(mode: Mode, prepare: (site: Site) => void): Promise<Site> {
     const site = new Site(mode, await freeBasePort());
     try {
-      if (unpack) unpack(site.directory, site.basePort);
-      else await site.create(tokens);
-      site.configureWebNode(unpack ? '' : site.holdStalls(tokens));
+      prepare(site);
       await site.startAll();
       return site;
     } catch (error) {
@@ -135,10 +152,10 @@ export class Site {
     }
   }
 
-  private async create(tokens: string[]): Promise<void> {
+  private create(launcher: string, tokens: string[]): void {
     const options = `--gateways 1 --web 1 --base-port ${this.basePort}`.split(' ');
     options.push(...tokens.flatMap((token) => ['--token', token]));
-    await meshpay('committee', 'create', '--dir', this.directory, ...options);
+    execFileSync(launcher, ['committee', 'create', '--dir', this.directory, ...options]);
     for (const { config } of this.authorities) this.tuneAuthority(config);
   }
 
@@ -181,7 +198,7 @@ tokenFile = "../gateway-1/till.token"
 certificate = "gateway.pem"`;
   }
 
-  private configureWebNode(gatewaySettings: string): void {
+  private configureWebNode(settings: string): void {
     const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST},IP:127.0.0.1 -keyout key.pem -out certificate.pem`;
     execFileSync('openssl', request.split(' '), {
       cwd: join(this.directory, 'web-1'),
@@ -200,9 +217,7 @@ port = ${this.basePort + PORTS.web}
 [status]
 host = "127.0.0.1"
 port = ${this.basePort + PORTS.webStatus}
-[privacy]
-reads = "owner"
-${gatewaySettings}
+${settings}
 [desk]
 gateway = "${this.gateway.statusUrl}"
 tokenFile = "../gateway-1/token"
@@ -224,7 +239,7 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
     await Promise.all(this.servers.map((server) => server.start()));
   }
 
-  private get servers(): ServerProcess[] {
+  get servers(): ServerProcess[] {
     return [...this.authorities, this.gateway, this.web];
   }
 
