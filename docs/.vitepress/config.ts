@@ -19,7 +19,8 @@ const SITE = 'target/site';
 const LICENCES = 'THIRD-PARTY.txt';
 
 const version = /<version>(.+?)</.exec(read('pom.xml'))?.[1];
-const { sidebar } = tableOfContents();
+const { sidebar, unlisted } = tableOfContents();
+if (unlisted.length > 0) throw new Error(unlisted.join('\n'));
 
 // VitePress takes its pages from one directory, and copies the files in public/ unchanged.
 for (const [file, path] of PUBLISHED) {
@@ -143,6 +144,7 @@ export default defineConfig({
     nav: [{ text: 'Licences', link: `/${LICENCES}`, target: '_self', noIcon: true }],
     sidebar,
     outline: [2, 3],
+    notFound: { quote: 'The page may have moved. Use the search, or start at the home page.' },
     search: {
       provider: 'local',
       // VitePress sends enumerable functions to the browser as text for eval, which the policy
