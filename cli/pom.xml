@@ -198,6 +198,10 @@
                   <srcfileset dir="${root.dir}" includes="pom.xml */pom.xml"/>
                   <targetfileset dir="${launcher.dir}/lib"/>
                 </dependset>
+                <!-- Maven copies only newer jars, but those that another profile has left may be newer and yet outdated. -->
+                <delete>
+                  <fileset dir="${launcher.dir}" includes="lib/*-${project.version}.jar" erroronmissingdir="false"/>
+                </delete>
               </target>
             </configuration>
           </execution>

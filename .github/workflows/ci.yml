@@ -39,7 +39,7 @@ jobs:
           node-version: '20'
       - run: .ci/run
       - if: github.ref_type == 'tag'
-        run: cli/packages/release.sh --twice
+        run: .ci/long release
       - if: github.ref_type == 'tag'
         uses: actions/upload-artifact@v5
         with:

@@ -1,6 +1,5 @@
 // Prints every link, image and mention of a page that does not resolve, and fails if there is one.
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { isExternal, parse, read, resolveLink, ROOT, setAnchors, tableOfContents } from './sources';
 
 /** Matches a page's path in a message, a comment or a URL, unless it is part of a longer path. */
@@ -8,12 +7,21 @@ const MENTION = /(?<![\w-]|[\w-]\/)docs\/[\w/-]+\.md(#[\w-]+)?/g;
 /** Matches the end of a link to the served site, as in the alert rules. */
 const SITE_URL = /(?<=\/)docs\/[\w/-]+\.html(#[\w-]+)?/g;
 
-const gitFiles = (...words: string[]): string[] =>
-  execFileSync('git', words, { cwd: ROOT, encoding: 'utf8' })
-    .split('\0')
-    .filter((file) => file && existsSync(`${ROOT}/${file}`));
+/** A larger file is data, such as the journal of a committee in the checkout. */
+const SOURCE_BYTES_MAX = 1 << 20;
+/** Matches what a build creates. A source package may be named "target" too. */
+const BUILD_OUTPUT = /^(\.git|([^/]+\/)?target|.*\/(node_modules|dist))$/;
 
-const files = gitFiles('ls-files', '-z', '--cached', '--others', '--exclude-standard');
+/** Lists the sources without Git, which an unpacked archive of them lacks. */
+const listFiles = (prefix: string): string[] =>
+  readdirSync(`${ROOT}/${prefix}`, { withFileTypes: true })
+    .filter(({ name }) => !BUILD_OUTPUT.test(prefix + name))
+    .flatMap((entry) => {
+      if (entry.isDirectory()) return listFiles(`${prefix}${entry.name}/`);
+      return entry.isFile() ? [prefix + entry.name] : [];
+    });
+
+const files = listFiles('');
 const anchors = new Map(
   files.filter((file) => file.endsWith('.md')).map((file) => [file, setAnchors(parse(file))]),
 );
@@ -43,12 +51,17 @@ for (const file of anchors.keys()) {
 }
 
 // Files in released/ are the recorded output of earlier versions.
-for (const file of gitFiles('grep', '-zIl', '--untracked', 'docs/', ':!*/released/*')) {
+for (const file of files.filter((each) => !/(resources|e2e|test)\/released\//.test(each))) {
+  if (statSync(`${ROOT}/${file}`).size > SOURCE_BYTES_MAX) continue;
   read(file)
     .split('\n')
     .forEach((text, i) => {
       for (const [mention] of [...text.matchAll(MENTION), ...text.matchAll(SITE_URL)]) {
-        check(`${file}:${i + 1}`, '.', mention.replace('.html', '.md'));
+        check(
+          `${file}:${i + 1}`,
+          '.',
+          mention.replace('/index.html', '/README.md').replace('.html', '.md'),
+        );
       }
     });
 }

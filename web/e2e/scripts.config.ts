@@ -11,6 +11,7 @@ export default defineConfig<object, SiteOptions>({
   ...tests,
   testDir: '.',
   workers: 1,
+  reporter: 'list',
   testMatch: [
     'benchmark.ts',
     'console-picture.ts',

@@ -17,6 +17,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +29,9 @@ import picocli.CommandLine.Parameters;
 final class DocsCommand extends BaseCommand {
   private static final String HOST = "127.0.0.1";
 
+  /** Alerts link to this port if no server is up (grafana/rules/alerts.yml). */
+  private static final int DEFAULT_PORT = 7390;
+
   @Parameters(
       arity = "0..1",
       paramLabel = "PAGE",
@@ -36,8 +40,12 @@ final class DocsCommand extends BaseCommand {
               + " MeshPayQuorumLost.")
   private String page = "";
 
-  @Option(names = "--port", paramLabel = "N", description = "Port to use (default: any free one).")
-  private int port;
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description =
+          "Port to use (default: " + DEFAULT_PORT + ", or any free one if that is taken).")
+  private @Nullable Integer port;
 
   @Option(names = "--no-open", description = "Print the URL without opening a browser.")
   private boolean skipsBrowser;
@@ -45,7 +53,7 @@ final class DocsCommand extends BaseCommand {
   @Override
   protected int run(Output output)
       throws CommandFailure, IOException, OperatorException, InterruptedException {
-    if (port < 0 || port > 65_535) {
+    if (port != null && (port < 0 || port > 65_535)) {
       throw usageError("invalid --port: expected a number from 0 to 65535");
     }
     Manual manual = Manual.installed();
@@ -53,7 +61,7 @@ final class DocsCommand extends BaseCommand {
     Vertx vertx = Vertx.vertx(CommandVertx.options());
     try (StopSignal signal = new StopSignal();
         NodeHttpServer server = new NodeHttpServer(vertx, Limits.STATUS_ONLY, manual::serve)) {
-      String url = "http://" + HOST + ":" + server.listen(HOST, port) + location;
+      String url = "http://" + HOST + ":" + listen(server) + location;
       out().println(url);
       out().flush();
       output.note("Serving the manual. Press Ctrl-C to stop.");
@@ -65,6 +73,17 @@ final class DocsCommand extends BaseCommand {
       var _ = vertx.close();
     }
     return ExitCode.DONE;
+  }
+
+  private int listen(NodeHttpServer server) throws OperatorException, InterruptedException {
+    if (port != null) {
+      return server.listen(HOST, port);
+    }
+    try {
+      return server.listen(HOST, DEFAULT_PORT);
+    } catch (OperatorException taken) {
+      return server.listen(HOST, 0);
+    }
   }
 
   /** Returns the URL path and fragment of a page or an alert. */

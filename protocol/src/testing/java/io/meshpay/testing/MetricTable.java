@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,12 +29,14 @@ public final class MetricTable {
   /** Checks or rewrites a region, with the metrics whose names start with the prefix. */
   public static void check(String region, String prefix, String scrape) throws IOException {
     Map<String, String> rows = new TreeMap<>();
-    Pattern family = Pattern.compile("(?m)^# HELP (" + prefix + "\\w+) ?(.*)\n# TYPE \\1 (\\w+)");
+    Pattern family =
+        Pattern.compile("(?m)^(?:# HELP \\w+ ?(.*)\n)?# TYPE (" + prefix + "\\w+) (\\w+)");
     for (MatchResult metric : family.matcher(scrape).results().toList()) {
-      String name = metric.group(1);
+      String name = metric.group(2);
       // Micrometer adds a gauge with the recent maximum to each timer.
       if (!name.endsWith("_seconds_max")) {
-        String help = GeneratedPage.prose(metric.group(2).replaceFirst("\\.$", ""));
+        String text = Objects.requireNonNullElse(metric.group(1), "");
+        String help = GeneratedPage.prose(text.replaceFirst("\\.$", ""));
         assertFalse(help.isEmpty(), name + " has no description");
         rows.put(
             name,
