@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,13 @@ final class StartupCacheIT {
     Files.delete(archive);
     assertEquals(0, run(ONLY_WITH_CACHE, "wallet", "--version"), said("out") + said("err"));
     assertEquals(0, run("", "authority", "--version"), said("out") + said("err"));
+  }
+
+  @Test
+  void cacheOlderThanTheJarsIsNotUsed() throws Exception {
+    Files.writeString(cache, "the JVM would fail if it were given this cache");
+    Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
+    assertEquals(0, run(ONLY_WITH_CACHE, "wallet", "--version"), said("out") + said("err"));
   }
 
   @Test
