@@ -117,7 +117,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} serves reads only"
-          description: "It was started with --read-only."
+          description: "It was started with --read-only, or its data is a backup or an older copy. See the reason in /ready."
           runbook: docs/reference/alerts.md#meshpayauthorityrecovering
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthorityrecovering
       - alert: MeshPayAuthorityStarting

@@ -135,7 +135,7 @@ tests:
           - exp_labels: {severity: "warning", committee: "c", authority: "a1", state: "recovering"}
             exp_annotations:
               summary: "a1 of c serves reads only"
-              description: "It was started with --read-only."
+              description: "It was started with --read-only, or its data is a backup or an older copy. See the reason in /ready."
               runbook: "docs/reference/alerts.md#meshpayauthorityrecovering"
               runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthorityrecovering"
   - name: "MeshPayAuthorityRecovering: read-only for only a few minutes"
