@@ -12,6 +12,7 @@ import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.MetricTable;
 import io.meshpay.tools.harness.AuthorityHttpClient;
 import io.meshpay.tools.harness.ClusterShape;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,7 +75,7 @@ final class ClusterOperationsIT {
       Path second = cluster.machines().get(1).config();
       StagedDirectory.deleteTree(second.resolveSibling("data"));
       CompletableFuture<CommandRun> replacing =
-          CompletableFuture.supplyAsync(() -> cluster.run(1, "replace", "--wait", "60"));
+          CompletableFuture.supplyAsync(() -> replace(cluster, "--wait", "60"));
       Path data = second.resolveSibling("data");
       while (!replacing.isDone()
           && (!Files.exists(ClusterLayout.identity(data)) || isLocked(data))) {
@@ -86,9 +88,7 @@ final class ClusterOperationsIT {
       expect(ExitCode.DONE, cluster.run(0, "handover", "--shard", "0", "--to", "machine-2"));
       stop(0);
       Path fresh = folder.resolve("fresh");
-      expect(
-          ExitCode.DONE,
-          cluster.run(1, "replace", "--machine", "machine-1", "--dir", fresh.toString()));
+      expect(ExitCode.DONE, replace(cluster, "--machine", "machine-1", "--dir", fresh.toString()));
       Path first = fresh.resolve("authority.toml");
       AuthorityConfig written = AuthorityConfig.read(first);
       Files.writeString(first, written.withPorts(written.mesh().port(), 0).toToml(fresh));
@@ -101,6 +101,21 @@ final class ClusterOperationsIT {
       stop(2);
       pay(committee);
     }
+  }
+
+  /**
+   * Runs {@code cluster replace} on machine-2, again while it finds no quorum. A pause of this JVM
+   * starts an election, during which the command refuses.
+   */
+  private static CommandRun replace(ClusterMemberFixture cluster, String... options) {
+    AtomicReference<CommandRun> last = new AtomicReference<>();
+    Await.until(
+        () -> {
+          last.set(cluster.run(1, "replace", options));
+          return last.get().exitCode() != ExitCode.NO_QUORUM;
+        },
+        last::toString);
+    return last.get();
   }
 
   private static boolean isLocked(Path data) throws IOException {
