@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,14 +107,14 @@ final class ClusterOperationsIT {
    * starts an election, during which the command refuses.
    */
   private static CommandRun replace(ClusterMemberFixture cluster, String... options) {
-    AtomicReference<CommandRun> last = new AtomicReference<>();
+    CommandRun[] last = new CommandRun[1];
     Await.until(
         () -> {
-          last.set(cluster.run(1, "replace", options));
-          return last.get().exitCode() != ExitCode.NO_QUORUM;
+          last[0] = cluster.run(1, "replace", options);
+          return last[0].exitCode() != ExitCode.NO_QUORUM;
         },
-        last::toString);
-    return last.get();
+        () -> String.valueOf(last[0]));
+    return last[0];
   }
 
   private static boolean isLocked(Path data) throws IOException {
