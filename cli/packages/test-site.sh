@@ -122,6 +122,14 @@ payee=$(at north meshpay wallet create --wallet payee.wallet --json | jq -r .add
 wait_for 'the top-up has arrived' top_up 1 "$visitor" 2000
 pay 19.00
 
+step "a phone cannot reach the machine's address in the site's network"
+status_url=$(at desk cat /var/lib/meshpay/machine.json | jq -r '.machines[0].services[] | select(.directory == "web-1").statusUrl')
+prints . at north curl --silent --fail --max-time 5 "$status_url/status"
+at phone ip route replace default via 10.77.0.1
+# 28 is curl's exit code for a timeout.
+expect_exit 28 'Connection timed out|Timeout was reached' at phone curl --silent --show-error --max-time 3 "$status_url/status"
+at phone ip route delete default
+
 step 'a repeated installation restarts nothing, and a newer bundle only the gateway'
 for machine in desk north; do
   before=$(invocations $machine)
@@ -169,6 +177,7 @@ step 'undoing the set-up keeps the data, and installing again resumes'
 prints 'is removed' at desk meshpay site install --undo
 [ -z "$(at desk systemctl list-units --no-legend 'meshpay-*')" ] || fail 'units are left'
 [ -z "$(at desk ip -4 address show scope global)" ] || fail 'addresses are left'
+[ -z "$(at desk ip rule list priority 7700)" ] || fail 'a routing rule is left'
 at desk sh -c '! grep -rl "site install" /etc' || fail 'settings are left'
 prints 'is set up' install_bundle desk
 await_site

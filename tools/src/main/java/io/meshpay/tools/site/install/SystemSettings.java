@@ -113,9 +113,9 @@ public final class SystemSettings {
       return null;
     }
     String address = point.address() + "/" + point.prefixLength();
-    String unit =
-        addInterface(
-            point.networkInterface(), address, point.channel() == null ? null : ACCESS_POINT, "");
+    String hidden = link == null ? "" : " HIDDEN_ADDRESS=" + manifest.machine().address();
+    String radioUnit = point.channel() == null ? null : ACCESS_POINT;
+    String unit = addInterface(point.networkInterface(), address, radioUnit, hidden);
     dropIns.put(DNS, "[Unit]\nAfter=" + unit + "\n");
     return unit;
   }
