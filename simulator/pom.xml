@@ -14,7 +14,7 @@
   <description>Deterministic simulation of a whole committee in one process, reproducible from a seed.</description>
 
   <properties>
-    <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+    <tests.jvm>-XX:+UseSerialGC</tests.jvm>
   </properties>
 
   <dependencies>

@@ -8,6 +8,7 @@ import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
@@ -15,30 +16,40 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a separate copy of the production classes with an {@link InjectedBug} patched into the
- * bytecode, so production code needs no test switches.
+ * Loads a separate copy of the production classes with every {@link InjectedBug} patched into the
+ * bytecode, so production code needs no test switches. A patch takes effect only while {@link
+ * InjectedBugSearch} searches for its bug. One copy serves all bugs, because compiling a copy takes
+ * longer than most searches.
  */
 final class BugInjectingClassLoader extends ClassLoader {
   private static final String OURS = "io.meshpay.";
   private static final String SABOTAGE = BuggyReplacements.class.getName();
+  private static final ClassDesc SEARCH = ClassDesc.of(InjectedBugSearch.class.getName());
+  private static final MethodTypeDesc IS_ACTIVE = MethodTypeDesc.ofDescriptor("(I)Z");
 
-  private final InjectedBug bug;
-  private final Set<InjectedBug.Patch> applied = new HashSet<>();
+  private record Injection(InjectedBug bug, InjectedBug.Patch patch) {}
 
-  BugInjectingClassLoader(InjectedBug bug) {
+  private final List<Injection> injections =
+      Arrays.stream(InjectedBug.values())
+          .flatMap(bug -> bug.patches.stream().map(patch -> new Injection(bug, patch)))
+          .toList();
+  private final Set<Injection> applied = ConcurrentHashMap.newKeySet();
+
+  BugInjectingClassLoader() {
     super(BugInjectingClassLoader.class.getClassLoader());
-    this.bug = bug;
   }
 
-  /** Returns the patches that matched a call in the classes loaded so far. */
-  Set<InjectedBug.Patch> applied() {
-    return applied;
+  /** Returns the bug's patches that have matched no call in the classes loaded so far. */
+  List<InjectedBug.Patch> unapplied(InjectedBug bug) {
+    return bug.patches.stream()
+        .filter(each -> !applied.contains(new Injection(bug, each)))
+        .toList();
   }
 
   @Override
@@ -58,10 +69,12 @@ final class BugInjectingClassLoader extends ClassLoader {
         throw new ClassNotFoundException(name);
       }
       byte[] bytes = file.readAllBytes();
-      List<InjectedBug.Patch> patches =
-          bug.patches.stream()
-              .filter(patch -> patch.caller().isEmpty() || name.equals(patch.caller()))
-              .filter(patch -> mentions(bytes, patch.owner()))
+      // A cheap filter, which avoids transforming most classes.
+      String text = new String(bytes, StandardCharsets.ISO_8859_1);
+      List<Injection> patches =
+          injections.stream()
+              .filter(each -> each.patch().caller().isEmpty() || name.equals(each.patch().caller()))
+              .filter(each -> text.contains(each.patch().owner().replace('.', '/')))
               .toList();
       byte[] defined = name.equals(SABOTAGE) || patches.isEmpty() ? bytes : change(bytes, patches);
       return defineClass(name, defined, 0, defined.length);
@@ -70,12 +83,7 @@ final class BugInjectingClassLoader extends ClassLoader {
     }
   }
 
-  /** A cheap filter that avoids transforming most classes. */
-  private static boolean mentions(byte[] classFile, String className) {
-    return new String(classFile, StandardCharsets.ISO_8859_1).contains(className.replace('.', '/'));
-  }
-
-  private byte[] change(byte[] bytes, List<InjectedBug.Patch> patches) {
+  private byte[] change(byte[] bytes, List<Injection> patches) {
     ClassFile classes =
         ClassFile.of(
             ClassFile.ClassHierarchyResolverOption.of(
@@ -85,21 +93,30 @@ final class BugInjectingClassLoader extends ClassLoader {
         ClassTransform.transformingMethodBodies((code, element) -> change(code, element, patches)));
   }
 
-  private void change(CodeBuilder code, CodeElement element, List<InjectedBug.Patch> patches) {
-    for (InjectedBug.Patch patch : patches) {
-      if (element instanceof InvokeInstruction call
-          && call.opcode() != Opcode.INVOKESTATIC
-          && call.owner().asInternalName().replace('/', '.').equals(patch.owner())
-          && call.name().equalsString(patch.method())) {
+  private void change(CodeBuilder code, CodeElement element, List<Injection> patches) {
+    if (!(element instanceof InvokeInstruction call) || call.opcode() == Opcode.INVOKESTATIC) {
+      code.with(element);
+      return;
+    }
+    Label end = code.newLabel();
+    for (Injection injection : patches) {
+      InjectedBug.Patch patch = injection.patch();
+      if (call.name().equalsString(patch.method())
+          && call.owner().asInternalName().replace('/', '.').equals(patch.owner())) {
         MethodTypeDesc instead = instead(patch.replacement(), call.typeSymbol());
         if (instead != null) {
-          applied.add(patch);
-          code.invokestatic(ClassDesc.of(SABOTAGE), patch.replacement(), instead);
-          return;
+          applied.add(injection);
+          Label inactive = code.newLabel();
+          code.loadConstant(injection.bug().ordinal())
+              .invokestatic(SEARCH, "isActive", IS_ACTIVE)
+              .ifeq(inactive)
+              .invokestatic(ClassDesc.of(SABOTAGE), patch.replacement(), instead)
+              .goto_(end)
+              .labelBinding(inactive);
         }
       }
     }
-    code.with(element);
+    code.with(call).labelBinding(end);
   }
 
   /**

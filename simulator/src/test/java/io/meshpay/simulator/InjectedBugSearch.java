@@ -19,13 +19,23 @@ public final class InjectedBugSearch {
   /** Stands for all faults of the offline scenario. */
   static final String OFFLINE = "offline";
 
+  private static final int NO_BUG = -1;
+
+  /** The ordinal of the {@link InjectedBug} whose patches are in effect. */
+  private static int activeBug = NO_BUG;
+
   private InjectedBugSearch() {}
+
+  /** The patched code calls this method. */
+  public static boolean isActive(int bug) {
+    return bug == activeBug;
+  }
 
   /**
    * Returns the number of runs needed and the violated invariant, or an empty string if all
    * invariants held.
    */
-  public static String hunt(String faultNames, long firstSeed, int runsMax) {
+  public static String hunt(int bug, String faultNames, long firstSeed, int runsMax) {
     Scenario scenario =
         switch (faultNames) {
           case "" -> withoutChanges();
@@ -42,9 +52,13 @@ public final class InjectedBugSearch {
         seed++;
       }
       try {
+        activeBug = bug;
         new Simulation(scenario, seed, EventTrace.DISABLED).run();
       } catch (Invariant.ViolationException broken) {
         if (!faultNames.equals(CLUSTER) || concernsSafety(broken.invariant())) {
+          // The same run must pass without the bug, or something else has caused the violation.
+          activeBug = NO_BUG;
+          new Simulation(scenario, seed, EventTrace.DISABLED).run();
           return "found by run "
               + (run + 1)
               + ": "

@@ -6,23 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.meshpay.testing.Seed;
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.Set;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that the simulator finds each injected bug within 10,000 runs. */
-@Execution(ExecutionMode.CONCURRENT) // Each bug has its own class loader.
 @Tag("slow")
 final class InjectedBugTest {
   private static final int RUNS_MAX = 10_000;
 
   /** All classes that the runs need are loaded after this many runs. */
   private static final int FIRST_RUNS = 50;
+
+  private static final BugInjectingClassLoader PRODUCT = new BugInjectingClassLoader();
 
   static Stream<InjectedBug> bugsWithoutChanges() {
     return Arrays.stream(InjectedBug.values())
@@ -58,16 +57,18 @@ final class InjectedBugTest {
   }
 
   private static void assertDetected(InjectedBug bug) throws Exception {
-    BugInjectingClassLoader product = new BugInjectingClassLoader(bug);
     long seed = Seed.printed();
     Method hunt =
-        product
+        PRODUCT
             .loadClass(InjectedBugSearch.class.getName())
-            .getMethod("hunt", String.class, long.class, int.class);
-    String found = (String) hunt.invoke(null, bug.faults, seed, FIRST_RUNS);
-    assertEquals(Set.copyOf(bug.patches), product.applied(), "no such call");
+            .getMethod("hunt", int.class, String.class, long.class, int.class);
+    String found = (String) hunt.invoke(null, bug.ordinal(), bug.faults, seed, FIRST_RUNS);
+    assertEquals(List.of(), PRODUCT.unapplied(bug), "no such call");
     if (found.isEmpty()) {
-      found = (String) hunt.invoke(null, bug.faults, seed + FIRST_RUNS, RUNS_MAX - FIRST_RUNS);
+      found =
+          (String)
+              hunt.invoke(
+                  null, bug.ordinal(), bug.faults, seed + FIRST_RUNS, RUNS_MAX - FIRST_RUNS);
     }
     System.out.println(bug + " " + found);
     assertFalse(found.isEmpty(), "not found in " + RUNS_MAX + " runs");
