@@ -15,6 +15,7 @@
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+    <typescript.checks.skip>${skipTests}</typescript.checks.skip>
   </properties>
 
   <dependencies>
@@ -72,7 +73,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${typescript.checks.skip}</skip>
               <arguments>
                 <argument>check</argument>
               </arguments>
@@ -82,4 +83,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- -Dit.test=NAME runs only the named integration tests, without the TypeScript checks. -->
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <typescript.checks.skip>true</typescript.checks.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>
