@@ -12,7 +12,11 @@ import java.util.function.Supplier;
  */
 public final class Await {
   private static final long PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+  private static final long PARK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long TIMEOUT_SECONDS = 120;
+
+  /** Backoff: the pause between two checks is the time waited so far, divided by this. */
+  private static final int BACKOFF_DIVISOR = 16;
 
   /** A condition whose check may throw. */
   @FunctionalInterface
@@ -32,18 +36,23 @@ public final class Await {
       throws E {
     long startNanos = System.nanoTime();
     while (!condition.holds()) {
-      if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
+      long waitedNanos = System.nanoTime() - startNanos;
+      if (waitedNanos > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
         fail("timed out after " + TIMEOUT_SECONDS + " s: " + state.get());
       }
-      park();
+      park(Math.clamp(waitedNanos / BACKOFF_DIVISOR, PARK_NANOS, PARK_NANOS_MAX));
     }
   }
 
   /** Parks briefly, in a loop that does more than check a condition. */
   public static void park() {
+    park(PARK_NANOS);
+  }
+
+  private static void park(long nanos) {
     if (Thread.currentThread().isInterrupted()) {
       fail("interrupted while waiting for a condition");
     }
-    LockSupport.parkNanos(PARK_NANOS);
+    LockSupport.parkNanos(nanos);
   }
 }
