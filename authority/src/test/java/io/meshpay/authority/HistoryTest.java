@@ -11,11 +11,11 @@ import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,10 +54,7 @@ final class HistoryTest {
 
   /** Waits for the history index, which lags slightly behind the journal. */
   private void awaitIndexed(TestClient client, int count) throws Exception {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (ask(client, count - 1, 1).certificates().isEmpty()) {
-      assertTrue(System.nanoTime() - deadlineNanos < 0);
-    }
+    Await.until(() -> !ask(client, count - 1, 1).certificates().isEmpty());
   }
 
   private void assertHistory(Authority authority, List<Certificate> paid) throws Exception {

@@ -40,10 +40,8 @@ public final class HttpProbe implements AutoCloseable {
   }
 
   /** Polls until the metrics contain this line. */
-  void awaitMetric(String line) throws IOException, InterruptedException {
-    while (get("/metrics").body().lines().noneMatch(line::equals)) {
-      Await.park();
-    }
+  void awaitMetric(String line) throws Exception {
+    Await.until(() -> get("/metrics").body().lines().anyMatch(line::equals), () -> "no " + line);
   }
 
   public HttpResponse<byte[]> getAccepting(String path, String accept)

@@ -19,11 +19,11 @@ import io.meshpay.protocol.sbe.HistoryRequestDecoder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -118,12 +118,10 @@ final class NewestHistoryTest {
   }
 
   private void awaitIndexed(TestClient client) throws Exception {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    Certificate newest = paid.getLast();
-    while (!ask(client, payer, HistoryRoles.BOTH, 0, 1).payments().stream()
-        .anyMatch(payment -> payment.certificate().equals(newest))) {
-      assertTrue(System.nanoTime() - deadlineNanos < 0);
-    }
+    Await.until(
+        () ->
+            ask(client, payer, HistoryRoles.BOTH, 0, 1).payments().stream()
+                .anyMatch(payment -> payment.certificate().equals(paid.getLast())));
   }
 
   private void assertHistory(Authority authority) throws Exception {

@@ -20,6 +20,7 @@ import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -83,6 +84,7 @@ final class OldSegmentsTest {
           pay(payments);
           paidNanos = System.nanoTime();
         }
+        Await.park();
       }
       pay(payments);
     }
@@ -153,11 +155,8 @@ final class OldSegmentsTest {
 
   /** Waits for the history index, which lags slightly behind the journal. */
   private void awaitIndexed(TestClient client) throws Exception {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
     SyncRequest last = question(paid.size() - 1L);
-    while (client.ask(SyncResponse.class, last).certificates().isEmpty()) {
-      assertTrue(System.nanoTime() - deadlineNanos < 0);
-    }
+    Await.until(() -> !client.ask(SyncResponse.class, last).certificates().isEmpty());
   }
 
   private void assertGoesOn(Authority authority) throws Exception {
@@ -211,20 +210,18 @@ final class OldSegmentsTest {
     try (TestClient client = TestClient.tcp(authority);
         HttpProbe http = new HttpProbe(authority.httpPort())) {
       TestPayments payments = new TestPayments(folder, client);
-      long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-      long paidNanos = System.nanoTime() - SELDOM_NANOS;
-      while (http.json("/status").path("archiveFailures").asString().equals("0")) {
-        assertTrue(System.nanoTime() - deadlineNanos < 0);
-        if (System.nanoTime() - paidNanos > SELDOM_NANOS) {
-          pay(payments);
-          paidNanos = System.nanoTime();
-        }
-      }
+      long[] paidNanos = {System.nanoTime() - SELDOM_NANOS};
+      Await.until(
+          () -> {
+            if (System.nanoTime() - paidNanos[0] > SELDOM_NANOS) {
+              pay(payments);
+              paidNanos[0] = System.nanoTime();
+            }
+            return !http.json("/status").path("archiveFailures").asString().equals("0");
+          });
       assertTrue(Files.exists(firstSegment()));
       Files.move(aside, archive);
-      while (http.json("/status").path("segmentsArchived").asString().equals("0")) {
-        assertTrue(System.nanoTime() - deadlineNanos < 0);
-      }
+      Await.until(() -> !http.json("/status").path("segmentsArchived").asString().equals("0"));
       assertFalse(Files.exists(firstSegment()));
     }
     assertTrue(authority.stop());

@@ -155,10 +155,7 @@ final class RestartTest extends RestartTestBase {
     Authority first = AuthorityFixture.start(folder.with(often));
     TransferCertificate unconfirmed = executeOneAndCertifyAnother(first);
     Path data = folder.config.data();
-    while (!Files.exists(data.resolve("snapshots/00000000000000000003.snapshot"))) {
-      assertEquals(AuthorityState.VOTING, first.state());
-      Await.park();
-    }
+    awaitSnapshot(first);
     assertTrue(first.stop());
     Files.delete(data.resolve("clean-stop.toml"));
     Files.delete(data.resolve("snapshots/00000000000000000003.snapshot"));

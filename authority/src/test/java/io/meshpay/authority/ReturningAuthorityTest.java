@@ -19,15 +19,16 @@ import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,16 +119,13 @@ final class ReturningAuthorityTest {
   }
 
   private JsonNode await(int member, Predicate<JsonNode> condition) throws Exception {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+    List<JsonNode> seen = new ArrayList<>();
     try (HttpProbe http = new HttpProbe(authority(member).httpPort())) {
-      while (true) {
-        JsonNode status = http.json("/status");
-        if (condition.test(status)) {
-          return status;
-        }
-        assertTrue(System.nanoTime() - deadlineNanos < 0, status::toString);
-      }
+      Await.until(
+          () -> seen.add(http.json("/status")) && condition.test(seen.getLast()),
+          () -> seen.getLast().toString());
     }
+    return seen.getLast();
   }
 
   private static Predicate<JsonNode> has(String field, Object value) {

@@ -166,9 +166,7 @@ final class ThawCatchUpTest {
   void stopsVotingWhenItsVoteForAThawIsMissing() throws Exception {
     thawAtFirstMember();
     Authority last = start(LAST);
-    while (last.state() == AuthorityState.VOTING) {
-      Await.park();
-    }
+    Await.until(() -> last.state() != AuthorityState.VOTING);
     assertEquals(AuthorityState.RECOVERING, last.state());
   }
 }

@@ -26,6 +26,7 @@ import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.PlannedPayment;
 import io.meshpay.simulator.world.Scenario;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import io.meshpay.tools.harness.AuthorityProcess;
 import io.meshpay.tools.harness.JavaCommand;
@@ -43,7 +44,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,10 +56,9 @@ final class RealSocketsIT {
   private static final Scenario SCENARIO =
       new Scenario(4, 20, 4, EnumSet.of(Fault.KILL), SignatureMode.REAL);
 
-  /** These limits are generous, for shared machines. */
+  /** Generous, for shared machines. */
   private static final long READY_MILLIS = 240_000;
 
-  private static final long SYNC_TIMEOUT_SECONDS = 60;
   private static final int ATTEMPTS_MAX = 5;
 
   @TempDir private Path folder;
@@ -103,7 +102,7 @@ final class RealSocketsIT {
         back.check();
         whileItStarts.join();
         assertEquals(SCENARIO.wallets() * SCENARIO.payments(), paid.size());
-        assertEquals(Set.of(simulated), awaitInSync(cluster, simulated));
+        awaitDigest(cluster, simulated);
       }
     }
   }
@@ -181,16 +180,17 @@ final class RealSocketsIT {
     }
   }
 
-  /** Waits until all authorities have the expected state digest, and returns the digests seen. */
-  private static Set<String> awaitInSync(LocalCluster cluster, String expected) throws Exception {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SYNC_TIMEOUT_SECONDS);
-    Set<String> digests;
-    do {
-      digests = new TreeSet<>();
-      for (AuthorityProcess authority : cluster.authorities()) {
-        digests.add(authority.http().status().path("stateDigest").asString());
-      }
-    } while (!digests.equals(Set.of(expected)) && System.nanoTime() - deadlineNanos < 0);
-    return digests;
+  /** Fails unless all authorities reach the expected state digest. */
+  private static void awaitDigest(LocalCluster cluster, String expected) throws Exception {
+    Set<String> digests = new TreeSet<>();
+    Await.until(
+        () -> {
+          digests.clear();
+          for (AuthorityProcess authority : cluster.authorities()) {
+            digests.add(authority.http().status().path("stateDigest").asString());
+          }
+          return digests.equals(Set.of(expected));
+        },
+        () -> "expected " + expected + ", but found " + digests);
   }
 }

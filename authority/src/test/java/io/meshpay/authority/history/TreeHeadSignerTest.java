@@ -22,8 +22,8 @@ import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
+import io.meshpay.testing.Await;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,13 +175,8 @@ final class TreeHeadSignerTest {
         TestClient client = TestClient.tcp(authority)) {
       TestPayments payments = new TestPayments(folder, client);
       payments.certify(payments.request(AuditFixture.PAYEE, 300, 0));
-      long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-      String status = http.get("/status").body();
-      while (!"1".equals(size(status))) {
-        assertTrue(System.nanoTime() < deadline, status);
-        status = http.get("/status").body();
-      }
-      assertGenuine(1, status);
+      Await.until(() -> "1".equals(size(http.get("/status").body())));
+      assertGenuine(1, http.get("/status").body());
     } finally {
       assertTrue(authority.stop());
     }

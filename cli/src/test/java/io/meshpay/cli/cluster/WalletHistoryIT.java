@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.testing.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -91,9 +91,8 @@ final class WalletHistoryIT {
    * authority has executed it.
    */
   private void awaitIndexed(String authority) {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (history("--authority", authority).path("payments").size() < PAYMENTS) {
-      assertTrue(System.nanoTime() - deadlineNanos < 0, authority);
-    }
+    Await.until(
+        () -> history("--authority", authority).path("payments").size() >= PAYMENTS,
+        () -> authority);
   }
 }

@@ -112,9 +112,7 @@ final class HttpApiTest {
   void nothingIsBookedWhileTheLedgerIsBehind() throws Exception {
     isLedgerBehind = true;
     payouts.booked();
-    while (!payouts.isLedgerBehind()) {
-      send(to("/health").build());
-    }
+    Await.until(payouts::isLedgerBehind);
     assertEquals(503, credit("first", "1.00").statusCode());
     assertEquals(List.of(), ledger.after(0, 1));
   }
@@ -262,9 +260,7 @@ final class HttpApiTest {
         .markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal(0, false)).id());
     isLedgerBehind = true;
     payouts.booked();
-    while (!payouts.isLedgerBehind()) {
-      send(to("/health").build());
-    }
+    Await.until(payouts::isLedgerBehind);
     assertEquals(503, claim(1, "desk 1"), "the ledger may have lost an earlier payout");
     assertTrue(ledger.withdrawals().after(0, 1).getFirst().isUnpaid());
   }
@@ -421,10 +417,9 @@ final class HttpApiTest {
     }
     URI manual = URI.create("http://127.0.0.1:" + port + "/docs");
     assertEquals(302, send(HttpRequest.newBuilder(manual).build()).statusCode());
-    String shown = "";
-    while (!shown.contains("meshpay_gateway_paid_out_total 1.0")) {
-      shown = send(to("/metrics").build()).body();
-    }
+    HttpRequest metrics = to("/metrics").build();
+    Await.until(() -> send(metrics).body().contains("meshpay_gateway_paid_out_total 1.0"));
+    String shown = send(metrics).body();
     for (String result : new String[] {"booked", "repeated", "refused"}) {
       String line = "meshpay_gateway_credits_total{result=\"%s\"} 1.0".formatted(result);
       assertTrue(shown.contains(line), shown);

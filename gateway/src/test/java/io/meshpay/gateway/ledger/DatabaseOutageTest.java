@@ -88,9 +88,7 @@ final class DatabaseOutageTest {
       await(GatewayState.SERVING);
       List<CreditBooking> again = ledger.book(credits());
       assertTrue(again.stream().noneMatch(CreditBooking::isNew));
-      while (ledger.backlog().owed().count() > 0) {
-        // Each iteration queries the database.
-      }
+      Await.until(() -> ledger.backlog().owed().count() == 0);
       assertEquals(
           credits().stream().map(each -> each.account() + " 1.00 USD").toList(), issuance.payments);
     }
