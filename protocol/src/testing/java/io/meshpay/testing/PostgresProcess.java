@@ -2,11 +2,8 @@ package io.meshpay.testing;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -67,7 +64,8 @@ public final class PostgresProcess implements AutoCloseable {
     }
     Path data = directory.resolve("data");
     run(
-        asUser(isRoot, binDirectory.resolve("initdb"), "-U", USER, "-A", "trust", "-D", data),
+        asUser(
+            isRoot, binDirectory.resolve("initdb"), "-U", USER, "-A", "trust", "--no-sync", data),
         directory);
     Process process =
         start(
@@ -160,22 +158,10 @@ public final class PostgresProcess implements AutoCloseable {
     process.destroy(); // On SIGTERM the server waits for its clients, but none are left.
     process.onExit().join();
     Files.deleteIfExists(Path.of(directory + ".log"));
-    Files.walkFileTree(
-        directory,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException failure)
-              throws IOException {
-            Files.delete(visited);
-            return FileVisitResult.CONTINUE;
-          }
-        });
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.toList().reversed()) {
+        Files.delete(file);
+      }
+    }
   }
 }
