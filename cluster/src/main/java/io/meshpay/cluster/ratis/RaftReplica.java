@@ -100,6 +100,8 @@ public final class RaftReplica implements ReplicatedLog {
         adapter.abandon();
         node.removeGroup(groupId);
       }
+      // Only Ratis has read the earlier segments, and it reports their damage like any failure.
+      files.check(expected);
       throw new IOException(
           "cannot start the replica of shard " + shard + ": " + e.getMessage(), e);
     }

@@ -154,6 +154,29 @@ final class RaftStorageTest {
   }
 
   @Test
+  void damageBeforeTheCheckpointIsReportedAsDamage() throws Exception {
+    machine.commit(1, 1, 200);
+    restart();
+    machine.commit(2, 2, 200);
+    restart(); // The configuration and the checkpoint are now in later segments.
+    machine.replica.stop();
+    machine.checkpointIndex = machine.lastIndex();
+    Path segment = machine.files("log_0-").getFirst();
+    byte[] intact = Files.readAllBytes(segment);
+    byte[] flipped = intact.clone();
+    flipped[intact.length / 2] ^= 1;
+
+    for (byte[] damaged : List.of(flipped, Arrays.copyOf(intact, intact.length / 2))) {
+      Files.write(segment, damaged);
+      assertThrows(DamagedLogException.class, machine::start);
+      // Ratis cuts off a partial entry, which must not make the log acceptable.
+      assertThrows(DamagedLogException.class, machine::start);
+    }
+    Files.write(segment, intact);
+    restart();
+  }
+
+  @Test
   void aForgottenTermOrVoteIsRefused() throws Exception {
     machine.replica.stop();
     Path file = machine.groupFiles().metadata();
