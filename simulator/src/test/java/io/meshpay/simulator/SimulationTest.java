@@ -126,6 +126,15 @@ final class SimulationTest {
     assertTrue(run(Scenario.ALL, 25671).payments() > 0);
   }
 
+  /**
+   * With this seed, a gateway with its own ledger finds a receipt that only one authority holds. A
+   * change then removes that authority and revokes the gateway that signed the receipt.
+   */
+  @Test
+  void withdrawalEndsAlthoughAChangeLosesItsReceipt() {
+    assertTrue(run(Scenario.EPOCHS, 1384486841).payments() > 0);
+  }
+
   @Test
   void sameSeedProducesSameEvents() {
     long seed = Seed.printed();

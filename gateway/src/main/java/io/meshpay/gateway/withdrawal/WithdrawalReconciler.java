@@ -161,6 +161,26 @@ public final class WithdrawalReconciler {
   }
 
   /**
+   * Returns a withdrawal's receipt once a quorum holds it, or null if a quorum has none. A receipt
+   * that one authority has reported can be lost in a committee change. If that change also revoked
+   * its gateway, a ledger that had adopted it could never end the withdrawal.
+   *
+   * @throws IOException if no quorum responded
+   */
+  @Nullable Settlement findAndDeliver(WithdrawalCertificate certificate) throws IOException {
+    Settlement found = mesh.find(certificate);
+    if (found == null) {
+      return null;
+    }
+    return switch (mesh.deliver(certificate, found)) {
+      case ReceiptConfirmation.Acknowledged _ -> found;
+      case ReceiptConfirmation.Contradicted other -> other.prevailing();
+      case ReceiptConfirmation.Unknown _ ->
+          throw new IOException("no quorum has acknowledged the receipt that an authority holds");
+    };
+  }
+
+  /**
    * Books a withdrawal that may be missing from the ledger, with its receipt from the mesh.
    *
    * @param certificate a verified certificate

@@ -150,7 +150,7 @@ public final class WithdrawalService {
 
   private Message.Response decide(Message.Request request) throws LedgerException, IOException {
     WithdrawalCertificate certificate = WithdrawalDecider.certificate(request);
-    Settlement found = mesh.find(certificate);
+    Settlement found = reconciler.findAndDeliver(certificate);
     if (found == null && certificate.epoch() < committee().epoch() && !mesh.isOpen(certificate)) {
       // Retired keys may have leaked, so the certificate alone proves nothing.
       return WithdrawalDecider.refused(request, ErrorCode.UNKNOWN_WITHDRAWAL, 0);

@@ -363,6 +363,25 @@ final class WithdrawalServiceTest {
   }
 
   @Test
+  void receiptOfAMinorityIsNotAdoptedBecauseAChangeCanLoseIt() throws Exception {
+    WithdrawalRepository own = newLedger();
+    own.claim();
+    WithdrawalService second = gateway(SECOND, own);
+    leavePending(gateway(FIRST, withdrawals));
+    mesh.receipts.put(
+        withdrawal.order().digest(), WithdrawalEntryMapper.receipt(only(withdrawals)));
+    mesh.undeliverable.add(withdrawal.order().digest());
+    assertEquals(ErrorCode.NOT_VOTING, refusal(settle(second, withdrawal)));
+    assertEquals(List.of(), own.after(0, 10));
+
+    mesh.undeliverable.clear();
+    mesh.receipts.clear();
+    revokeFirst();
+    assertEquals(1, receipt(settle(second, withdrawal)).gateway());
+    assertEquals(State.PAYABLE, only(own).state());
+  }
+
+  @Test
   void separateLedgersPayARevokedGatewaysWithdrawalOnce() throws Exception {
     leavePending(gateway(FIRST, withdrawals));
     revokeFirst();
