@@ -169,12 +169,16 @@ public final class WithdrawalReconciler {
    */
   @Nullable Settlement findAndDeliver(WithdrawalCertificate certificate) throws IOException {
     Settlement found = mesh.find(certificate);
-    if (found == null) {
-      return null;
-    }
-    return switch (mesh.deliver(certificate, found)) {
-      case ReceiptConfirmation.Acknowledged _ -> found;
-      case ReceiptConfirmation.Contradicted other -> other.prevailing();
+    return found == null ? null : deliverPrevailing(certificate, found);
+  }
+
+  private Settlement deliverPrevailing(WithdrawalCertificate certificate, Settlement receipt)
+      throws IOException {
+    return switch (mesh.deliver(certificate, receipt)) {
+      case ReceiptConfirmation.Acknowledged _ -> receipt;
+      // One authority suffices to report a contradiction.
+      case ReceiptConfirmation.Contradicted(Settlement other) ->
+          other.supersedes(receipt) ? deliverPrevailing(certificate, other) : receipt;
       case ReceiptConfirmation.Unknown _ ->
           throw new IOException("no quorum has acknowledged the receipt that an authority holds");
     };

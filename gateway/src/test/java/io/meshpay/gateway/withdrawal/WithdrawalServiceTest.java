@@ -59,7 +59,11 @@ final class WithdrawalServiceTest {
     final Set<Digest> pruned = new HashSet<>();
     final Set<Digest> forged = new HashSet<>();
     final Set<Integer> revoked = new HashSet<>();
+    final List<Settlement> delivered = new ArrayList<>();
     boolean isDown;
+
+    /** What a lookup reports when it misses the authority that has the prevailing receipt. */
+    @Nullable Settlement superseded;
 
     @Override
     public boolean isOpen(WithdrawalCertificate certificate) {
@@ -74,11 +78,12 @@ final class WithdrawalServiceTest {
       if (pruned.contains(certificate.order().digest())) {
         throw new PrunedException();
       }
-      return receipts.get(certificate.order().digest());
+      return superseded != null ? superseded : receipts.get(certificate.order().digest());
     }
 
     @Override
     public ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt) {
+      delivered.add(receipt);
       Digest order = receipt.orderDigest();
       boolean isRefused =
           revoked.contains(receipt.gateway()) && !receipt.equals(receipts.get(order));
@@ -379,6 +384,16 @@ final class WithdrawalServiceTest {
     revokeFirst();
     assertEquals(1, receipt(settle(second, withdrawal)).gateway());
     assertEquals(State.PAYABLE, only(own).state());
+  }
+
+  @Test
+  void supersedingReceiptIsDeliveredBeforeItIsAdopted() throws Exception {
+    mesh.superseded =
+        Settlement.sign(FIRST, committee.context(), 0, Outcome.SETTLED, withdrawal, nowMicros);
+    putOnMesh(Outcome.VOIDED);
+    Settlement adopted = receipt(settle(gateway(FIRST, withdrawals), withdrawal));
+    assertEquals(State.VOIDED, only(withdrawals).state());
+    assertEquals(adopted.withRequestId(0), mesh.delivered.getLast());
   }
 
   @Test
