@@ -88,6 +88,10 @@ public final class BuggyReplacements {
 
   public static void keepQuota(Object record, int units) {}
 
+  public static String randomId(Object payment) {
+    return UUID.randomUUID().toString();
+  }
+
   public static long asWanted(Object callee, long wanted) {
     return wanted;
   }

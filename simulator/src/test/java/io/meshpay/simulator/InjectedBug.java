@@ -259,6 +259,9 @@ enum InjectedBug {
   A_THAW_OVERDRAWS_THE_ACCOUNT(
       "committee-change,thief,faulty-authorities",
       new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes")),
+  A_SALE_IS_COUNTED_TWICE(
+      "repeated-credits,gateway-kill",
+      new Patch("", "io.meshpay.gateway.ledger.StallPayment", "id", "randomId")),
   AN_OFFLINE_ORDER_IS_SHOWN_BUT_NOT_STORED(
       InjectedBugSearch.OFFLINE,
       new Patch("", "io.meshpay.simulator.world.OfflinePayer", "store", "nothing")),

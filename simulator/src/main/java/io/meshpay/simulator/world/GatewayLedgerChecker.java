@@ -1,6 +1,7 @@
 package io.meshpay.simulator.world;
 
 import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -32,6 +33,10 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
       if (gateway == ledger.gateways().getFirst()) {
         for (PeriodClosing closing : ledger.view.closings(0, Long.MAX_VALUE)) {
           require("unexplained postings", closing.unexplained(), 0, true);
+          checkCashFlow(closing.turnover());
+        }
+        if (ledger.isOfEvent()) {
+          ledger.stall.check(ledger.view);
         }
       }
       if (gateway.isInNewestCommittee()) {
@@ -41,6 +46,15 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
     } catch (LedgerException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** The console adds up the same rows with a query of its own. */
+  private void checkCashFlow(Turnover turnover) throws LedgerException {
+    CashFlow flow = CashFlow.read(gateway.ledger().view, turnover.token());
+    BigInteger redeemed = turnover.returned().add(turnover.withdrawn());
+    require("a received total", turnover.received(), flow.inUnits(), true);
+    require("an issued total", turnover.issued(), flow.issuedUnits(), true);
+    require("a redeemed total", redeemed, flow.redeemedUnits(), true);
   }
 
   /** A credit that is assigned to a revoked gateway may stay unpaid, or paid but not recorded. */

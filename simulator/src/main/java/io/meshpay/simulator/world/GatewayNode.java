@@ -344,6 +344,9 @@ final class GatewayNode implements Node {
         }
         if (started != null) {
           ledger.treasurer.work(primary, reconciler, random);
+          if (ledger.isOfEvent()) {
+            ledger.stall.work(primary, random);
+          }
         }
       } catch (IOException | LedgerException | NotPaidException e) {
         thread.throwIfTerminated();

@@ -4,11 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
+import io.meshpay.gateway.ledger.BankOrderRepository;
+import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.WithdrawalEntryMapper;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.protocol.committee.Token;
@@ -20,7 +21,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -39,6 +42,9 @@ final class GatewayTreasurer {
 
   /** How many entries a complete import has read since the last restore. */
   private int imported;
+
+  /** The console's bank orders that the bank has rejected as a whole. */
+  private final Set<String> rejected = new HashSet<>();
 
   private int references;
 
@@ -64,8 +70,10 @@ final class GatewayTreasurer {
     }
     for (BookedWithdrawal each : ledger.contents().withdrawals()) {
       if (each.isPayable() && each.reference().isEmpty()) {
-        payOut(books.withdrawals(), each, random);
-
+        payOut(books, each, random);
+      } else if (each.isPayable() && rejected.contains(each.reference())) {
+        BankOrderRepository orders = new BankOrderRepository(books);
+        orders.release(requireNonNull(orders.find(each.reference())));
       } else if (each.state() == BookedWithdrawal.State.HELD) {
         endHold(books, each);
       } else {
@@ -74,17 +82,24 @@ final class GatewayTreasurer {
     }
   }
 
-  private void payOut(
-      WithdrawalRepository withdrawals, BookedWithdrawal due, SplittableRandom random)
+  private void payOut(PrimaryLedger books, BookedWithdrawal due, SplittableRandom random)
       throws LedgerException {
     String reference = "payout-" + ++references;
     boolean isCash = random.nextBoolean();
+    boolean isFromConsole = !isCash && ledger.isOfEvent() && random.nextBoolean();
     boolean isGranted = false;
     try {
-      isGranted =
-          isCash
-              ? withdrawals.claimPayout(due.id(), reference)
-              : withdrawals.ordered(due.id(), "", reference);
+      if (isFromConsole) {
+        long units = due.withdrawal().amount();
+        BankOrder order = new BankOrder(reference, ledger.nowMillis(), "treasurer", 1, units);
+        new BankOrderRepository(books).add(reference, order, List.of(due), "");
+        isGranted = true;
+      } else {
+        isGranted =
+            isCash
+                ? books.withdrawals().claimPayout(due.id(), reference)
+                : books.withdrawals().ordered(due.id(), "", reference);
+      }
     } catch (InMemoryLedger.KilledError | LedgerException interrupted) {
       // Without an answer, the reference in the ledger shows whose payout it is.
       isGranted =
@@ -92,7 +107,10 @@ final class GatewayTreasurer {
               .anyMatch(each -> each.reference().equals(reference));
       throw interrupted;
     } finally {
-      if (isGranted) {
+      if (isGranted && isFromConsole && world.isInFaultPhase() && SeededRandom.oneIn(3, random)) {
+        world.trace().log("bank", "rejects the order " + reference);
+        rejected.add(reference);
+      } else if (isGranted) {
         pay(due, isCash, random);
       }
     }

@@ -32,6 +32,7 @@ final class SimulatedGatewayLedger {
   final PrimaryLedger view = database.open();
 
   final GatewayTreasurer treasurer;
+  final SimulatedStall stall;
 
   /** Every credit that was requested. */
   final List<Credit> requests = new ArrayList<>();
@@ -53,6 +54,7 @@ final class SimulatedGatewayLedger {
   SimulatedGatewayLedger(SimulatedWorld world) {
     this.world = world;
     treasurer = new GatewayTreasurer(world, this);
+    stall = new SimulatedStall(world);
   }
 
   /**
@@ -60,6 +62,11 @@ final class SimulatedGatewayLedger {
    */
   long nowMillis() {
     return world.scheduler().nowMicros();
+  }
+
+  /** Returns whether this is an event, which has a stall and a console as well as cashiers. */
+  boolean isOfEvent() {
+    return world.has(Fault.REPEATED_CREDITS);
   }
 
   List<GatewayNode> gateways() {

@@ -1,0 +1,104 @@
+package io.meshpay.simulator.world;
+
+import io.meshpay.gateway.ledger.BasketIndex;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.ledger.SalesIndex;
+import io.meshpay.gateway.ledger.StallPayment;
+import io.meshpay.gateway.ledger.StallTotals;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.invariant.Invariant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * Records every certified transfer as a sale in one ledger's sales index, which must count it once
+ * despite kills, restores and other gateways. The transfers come from the checker, so the reading
+ * of the authorities' histories is not simulated.
+ */
+final class SimulatedStall {
+  private static final String STALL = "stall";
+  private static final String SOURCE = "checker";
+  private static final int DAYS = 2;
+
+  private final SimulatedWorld world;
+
+  /** Only grows, so that a cursor keeps its meaning. */
+  private final List<TransferOrder> history = new ArrayList<>();
+
+  SimulatedStall(SimulatedWorld world) {
+    this.world = world;
+  }
+
+  /** Records the new sales. A till reports a basket before or after its payment, or again. */
+  void work(PrimaryLedger books, SplittableRandom random) throws LedgerException {
+    extendHistory();
+    if (!history.isEmpty() && random.nextBoolean()) {
+      TransferOrder sale = history.get(random.nextInt(history.size()));
+      // A basket with a wrong total must not be counted.
+      long priceUnits = sale.amount() + (SeededRandom.oneIn(4, random) ? 1 : 0);
+      List<SaleItem> basket = List.of(SaleItem.of(SaleItem.Kind.PRODUCT, "tea", priceUnits, 1));
+      new BasketIndex(books.transactions()).report(STALL, "till", sale.orderId(), basket);
+    }
+    recordNewSales(new SalesIndex(books));
+  }
+
+  private void extendHistory() {
+    for (Certificate certificate : world.checker().certificates()) {
+      if (certificate.order() instanceof TransferOrder sale && !history.contains(sale)) {
+        history.add(sale);
+      }
+    }
+  }
+
+  private void recordNewSales(SalesIndex index) throws LedgerException {
+    long cursor = index.checkpoint(STALL, 0).cursors().getOrDefault(SOURCE, 0L);
+    List<StallPayment> sales = history.stream().skip(cursor).map(SimulatedStall::sale).toList();
+    if (!sales.isEmpty()) {
+      var _ = index.record(sales);
+      index.save(STALL, new SalesIndex.Checkpoint(0, Map.of(SOURCE, cursor + sales.size())));
+    }
+  }
+
+  private static StallPayment sale(TransferOrder order) {
+    LocalDate day = LocalDate.ofEpochDay(Math.floorMod(order.amount(), DAYS));
+    return new StallPayment(
+        STALL,
+        order.digest().toHex(),
+        StallPayment.Kind.SALE,
+        order.amount(),
+        order.sequenceNumber(),
+        order,
+        new StallPayment.Dated(0, day, 0));
+  }
+
+  /** Records the remaining sales without faults, and compares each form of the totals. */
+  void check(PrimaryLedger books) throws LedgerException {
+    SalesIndex index = new SalesIndex(books);
+    extendHistory();
+    recordNewSales(index);
+    long units = history.stream().mapToLong(TransferOrder::amount).sum();
+    List<SalesIndex.Entry> rows = index.after(0, null, Integer.MAX_VALUE);
+    StallTotals totals = index.totals(STALL);
+    List<SaleItem> items = new BasketIndex(books.transactions()).of(STALL, null);
+    require("rows", rows.stream().mapToLong(each -> each.payment().units()).sum(), units);
+    require("sales", totals.sales(), history.size());
+    require("takings", totals.netUnits(), units);
+    require("items", SaleItem.totalUnits(items), units);
+    require("item counts", items.stream().mapToLong(SaleItem::quantity).sum(), history.size());
+  }
+
+  private static void require(String what, long indexed, long certified) {
+    if (indexed != certified) {
+      throw Invariant.LEDGER_ADDS_UP.violation(
+          "the %s in the sales index add up to %d instead of %d"
+              .formatted(what, indexed, certified));
+    }
+  }
+}
