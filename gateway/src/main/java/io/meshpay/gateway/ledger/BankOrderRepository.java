@@ -1,6 +1,5 @@
 package io.meshpay.gateway.ledger;
 
-import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +8,11 @@ public final class BankOrderRepository {
   /** A payment order, without its document. */
   public record BankOrder(
       String id, long createdMillis, String createdBy, int payments, long units) {}
+
+  /** Rolls a transaction back without counting as a failure of the database. */
+  private static final class ChangedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
 
   private final TransactionRunner transactions;
 
@@ -26,6 +30,17 @@ public final class BankOrderRepository {
    */
   public void add(String key, BankOrder order, List<BookedWithdrawal> withdrawals, String document)
       throws LedgerException {
+    try {
+      insert(key, order, withdrawals, document);
+    } catch (ChangedException e) {
+      throw new LedgerException(
+          "no bank order was made, because one of its withdrawals has just changed; try again", e);
+    }
+  }
+
+  private void insert(
+      String key, BankOrder order, List<BookedWithdrawal> withdrawals, String document)
+      throws LedgerException {
     String claim =
         "UPDATE withdrawal SET reference = ?, recipient = ?"
             + " WHERE id = ? AND COALESCE(reference, '') = ? AND "
@@ -37,7 +52,7 @@ public final class BankOrderRepository {
                 String to = each.withdrawal().recipient();
                 if (Sql.update(connection, claim, order.id(), to, each.id(), each.reference())
                     == 0) {
-                  throw new SQLException("withdrawal " + each.id() + " has changed; try again");
+                  throw new ChangedException();
                 }
               }
               return Sql.update(

@@ -21,6 +21,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   static final String UNPAID = "outcome = 'settled' AND paid_millis IS NULL";
   static final String PAYABLE = UNPAID + " AND told_millis IS NOT NULL AND hold = 'NONE'";
   static final String HELD = UNPAID + " AND told_millis IS NOT NULL AND hold = 'UNVERIFIED'";
+  private static final String PAYABLE_OR_HELD = "((%s) OR (%s))".formatted(PAYABLE, HELD);
   static final String CONTRADICTED = "hold = 'CONTRADICTED'";
 
   private final TransactionRunner transactions;
@@ -194,21 +195,41 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
 
   @Override
   public boolean paid(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, "id = ? AND ((%s) OR (%s))".formatted(PAYABLE, HELD));
+    return recordPayout(id, reference, null, PAYABLE_OR_HELD);
+  }
+
+  @Override
+  public boolean paidByOrder(long id, String order, String reference) throws LedgerException {
+    return recordPayout(id, reference, order, PAYABLE_OR_HELD);
   }
 
   @Override
   public boolean claimPayout(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, "id = ? AND COALESCE(reference, '') = '' AND " + PAYABLE);
+    return recordPayout(id, reference, "", PAYABLE);
   }
 
-  private boolean recordPayout(long id, String reference, String condition) throws LedgerException {
+  /**
+   * @param before the expected current reference; null for any
+   */
+  private boolean recordPayout(long id, String reference, @Nullable String before, String state)
+      throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
+    String columns = "paid_millis = ?, reference = ?";
+    String condition = "id = ? AND " + state;
     return transactions.commit(
         connection -> {
-          if (update(
-                  connection, "paid_millis = ?, reference = ?", condition, nowMillis, reference, id)
-              == 0) {
+          int changed =
+              before == null
+                  ? update(connection, columns, condition, nowMillis, reference, id)
+                  : update(
+                      connection,
+                      columns,
+                      condition + " AND COALESCE(reference, '') = ?",
+                      nowMillis,
+                      reference,
+                      id,
+                      before);
+          if (changed == 0) {
             return false;
           }
           WithdrawalRecord paid = row(connection, id).withdrawal();

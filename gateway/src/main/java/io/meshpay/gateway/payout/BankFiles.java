@@ -190,7 +190,7 @@ final class BankFiles {
       site.actions().record(key, caller, "bank-paid", "", order.units(), order.id());
     }
     for (BookedWithdrawal each : open) {
-      var _ = withdrawals.paid(each.id(), PayoutEndToEndId.of(each));
+      var _ = withdrawals.paidByOrder(each.id(), order.id(), PayoutEndToEndId.of(each));
     }
   }
 

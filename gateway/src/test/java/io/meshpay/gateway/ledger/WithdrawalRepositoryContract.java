@@ -3,9 +3,11 @@ package io.meshpay.gateway.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.BankEntryResult.Kind;
+import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ interface WithdrawalRepositoryContract {
 
   /** Returns the repository of the current test. */
   WithdrawalRepository withdrawals() throws Exception;
+
+  PrimaryLedger ledger();
 
   private static WithdrawalRecord withdrawal(long number, boolean isVoided, String gateway) {
     return new WithdrawalRecord(
@@ -224,6 +228,43 @@ interface WithdrawalRepositoryContract {
     assertEquals("transfer 4711", repository.after(0, 1).getFirst().reference());
     long voided = repository.recordOutcome(withdrawal(1, true, "mp1one")).id();
     assertFalse(repository.ordered(voided, "", "order 5"));
+  }
+
+  /** A statement is imported while the console marks an order as paid. */
+  @Test
+  default void aReturnedPayoutIsNotPaidByItsOrder() throws Exception {
+    WithdrawalRepository repository = withdrawals();
+    long executed = payable(repository, 0).id();
+    long sentBack = payable(repository, 1).id();
+    assertTrue(repository.ordered(executed, "", "order 1"));
+    assertTrue(repository.ordered(sentBack, "", "order 1"));
+    assertEquals(Kind.PAID, repository.book(sentBack, payment("P1", 2)).kind());
+    assertEquals(Kind.OWED_AGAIN, repository.book(sentBack, returned("R1", 4)).kind());
+    List<BookedWithdrawal> before = repository.after(0, 10);
+
+    assertFalse(repository.paidByOrder(sentBack, "order 1", "transfer 2"));
+    assertEquals(before, repository.after(0, 10));
+    assertTrue(repository.paidByOrder(executed, "order 1", "transfer 1"));
+    assertEquals(State.PAID, state(repository, executed));
+    assertEquals(List.of(before.getLast()), repository.payable(10));
+  }
+
+  @Test
+  default void aBankOrderThatLosesARaceChangesNothing() throws Exception {
+    WithdrawalRepository repository = withdrawals();
+    List<BookedWithdrawal> listed = List.of(payable(repository, 0), payable(repository, 1));
+    assertTrue(repository.claimPayout(listed.getLast().id(), "desk 1"));
+    List<BookedWithdrawal> before = repository.after(0, 10);
+    BankOrderRepository orders = new BankOrderRepository(ledger());
+    BankOrder order = new BankOrder("order 1", 1, "treasurer", 2, 4_000);
+
+    LedgerException refusal =
+        assertThrows(LedgerException.class, () -> orders.add("key", order, listed, "document"));
+    assertEquals(
+        "no bank order was made, because one of its withdrawals has just changed; try again",
+        refusal.getMessage());
+    assertEquals(before, repository.after(0, 10));
+    assertNull(orders.findByKey("key"));
   }
 
   @Test
