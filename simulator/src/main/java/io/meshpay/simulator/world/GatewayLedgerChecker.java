@@ -35,7 +35,7 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
           require("unexplained postings", closing.unexplained(), 0, true);
           checkCashFlow(closing.turnover());
         }
-        if (ledger.isOfEvent()) {
+        if (ledger.hasStallAndConsole) {
           ledger.stall.check(ledger.view);
         }
       }
@@ -52,9 +52,17 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
   private void checkCashFlow(Turnover turnover) throws LedgerException {
     CashFlow flow = CashFlow.read(gateway.ledger().view, turnover.token());
     BigInteger redeemed = turnover.returned().add(turnover.withdrawn());
-    require("a received total", turnover.received(), flow.inUnits(), true);
-    require("an issued total", turnover.issued(), flow.issuedUnits(), true);
-    require("a redeemed total", redeemed, flow.redeemedUnits(), true);
+    long unpaidUnits =
+        gateway.ledger().contents().withdrawals().stream()
+            .filter(each -> each.isUnpaid() && each.withdrawal().token().equals(turnover.token()))
+            .mapToLong(each -> each.withdrawal().amount())
+            .sum();
+    String suffix = " " + turnover.token() + " (against its cash flow)";
+    require("received" + suffix, turnover.received(), flow.inUnits(), true);
+    require("issued" + suffix, turnover.issued(), flow.issuedUnits(), true);
+    require("redeemed" + suffix, redeemed, flow.redeemedUnits(), true);
+    require(
+        "unpaid" + suffix, BigInteger.valueOf(unpaidUnits), flow.units(CashFlow.Item.UNPAID), true);
   }
 
   /** A credit that is assigned to a revoked gateway may stay unpaid, or paid but not recorded. */

@@ -344,7 +344,7 @@ final class GatewayNode implements Node {
         }
         if (started != null) {
           ledger.treasurer.work(primary, reconciler, random);
-          if (ledger.isOfEvent()) {
+          if (ledger.hasStallAndConsole) {
             ledger.stall.work(primary, random);
           }
         }

@@ -63,42 +63,42 @@ final class GatewayTreasurer {
   }
 
   /** Takes each withdrawal one step further. */
-  void work(PrimaryLedger books, WithdrawalReconciler reconciler, SplittableRandom random)
+  void work(PrimaryLedger primary, WithdrawalReconciler reconciler, SplittableRandom random)
       throws LedgerException, IOException {
     if (hasStatementToImport()) {
-      importStatement(books);
+      importStatement(primary);
     }
     for (BookedWithdrawal each : ledger.contents().withdrawals()) {
       if (each.isPayable() && each.reference().isEmpty()) {
-        payOut(books, each, random);
+        payOut(primary, each, random);
       } else if (each.isPayable() && rejected.contains(each.reference())) {
-        BankOrderRepository orders = new BankOrderRepository(books);
+        BankOrderRepository orders = new BankOrderRepository(primary);
         orders.release(requireNonNull(orders.find(each.reference())));
       } else if (each.state() == BookedWithdrawal.State.HELD) {
-        endHold(books, each);
+        endHold(primary, each);
       } else {
         var _ = reconciler.resolve(each);
       }
     }
   }
 
-  private void payOut(PrimaryLedger books, BookedWithdrawal due, SplittableRandom random)
+  private void payOut(PrimaryLedger primary, BookedWithdrawal due, SplittableRandom random)
       throws LedgerException {
     String reference = "payout-" + ++references;
     boolean isCash = random.nextBoolean();
-    boolean isFromConsole = !isCash && ledger.isOfEvent() && random.nextBoolean();
+    boolean isFromConsole = !isCash && ledger.hasStallAndConsole && random.nextBoolean();
     boolean isGranted = false;
     try {
       if (isFromConsole) {
         long units = due.withdrawal().amount();
         BankOrder order = new BankOrder(reference, ledger.nowMillis(), "treasurer", 1, units);
-        new BankOrderRepository(books).add(reference, order, List.of(due), "");
+        new BankOrderRepository(primary).add(reference, order, List.of(due), "");
         isGranted = true;
       } else {
         isGranted =
             isCash
-                ? books.withdrawals().claimPayout(due.id(), reference)
-                : books.withdrawals().ordered(due.id(), "", reference);
+                ? primary.withdrawals().claimPayout(due.id(), reference)
+                : primary.withdrawals().ordered(due.id(), "", reference);
       }
     } catch (InMemoryLedger.KilledError | LedgerException interrupted) {
       // Without an answer, the reference in the ledger shows whose payout it is.
@@ -148,7 +148,7 @@ final class GatewayTreasurer {
                 PayoutEndToEndId.of(due)));
   }
 
-  private void importStatement(PrimaryLedger books) throws LedgerException {
+  private void importStatement(PrimaryLedger primary) throws LedgerException {
     int count = entries.size();
     if (count > 0) {
       String xml =
@@ -158,20 +158,20 @@ final class GatewayTreasurer {
       byte[] file = xml.getBytes(StandardCharsets.UTF_8);
       var _ =
           BankStatement.read(List.of(file), null, world.epoch().committee())
-              .reconcile(books, false);
+              .reconcile(primary, false);
       imported = Math.max(imported, count);
     }
   }
 
   /** The checker stands for the cash book, the bank account and the word of other operators. */
-  private void endHold(PrimaryLedger books, BookedWithdrawal held) throws LedgerException {
-    importStatement(books);
+  private void endHold(PrimaryLedger primary, BookedWithdrawal held) throws LedgerException {
+    importStatement(primary);
     Settlement receipt = WithdrawalEntryMapper.receipt(held);
     if (checker.isPaidOut(receipt)) {
-      var _ = books.withdrawals().paid(held.id(), "");
+      var _ = primary.withdrawals().paid(held.id(), "");
     } else if (checker.isUndisputed(receipt)
         && world.gateways().get(receipt.gateway()).ledger() == ledger) {
-      var _ = books.withdrawals().release(held.id());
+      var _ = primary.withdrawals().release(held.id());
     }
   }
 }

@@ -34,6 +34,9 @@ final class SimulatedGatewayLedger {
   final GatewayTreasurer treasurer;
   final SimulatedStall stall;
 
+  /** True in only half of the runs with credits, because the stall's commits attract the kills. */
+  final boolean hasStallAndConsole;
+
   /** Every credit that was requested. */
   final List<Credit> requests = new ArrayList<>();
 
@@ -55,6 +58,10 @@ final class SimulatedGatewayLedger {
     this.world = world;
     treasurer = new GatewayTreasurer(world, this);
     stall = new SimulatedStall(world);
+    hasStallAndConsole =
+        world.has(Fault.REPEATED_CREDITS)
+            && !world.has(Fault.FULL_ACCOUNT_MAP)
+            && world.seededRandom().streamFor("stall").nextBoolean();
   }
 
   /**
@@ -62,11 +69,6 @@ final class SimulatedGatewayLedger {
    */
   long nowMillis() {
     return world.scheduler().nowMicros();
-  }
-
-  /** Returns whether this is an event, which has a stall and a console as well as cashiers. */
-  boolean isOfEvent() {
-    return world.has(Fault.REPEATED_CREDITS);
   }
 
   List<GatewayNode> gateways() {

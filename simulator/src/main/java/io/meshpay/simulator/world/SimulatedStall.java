@@ -37,16 +37,23 @@ final class SimulatedStall {
   }
 
   /** Records the new sales. A till reports a basket before or after its payment, or again. */
-  void work(PrimaryLedger books, SplittableRandom random) throws LedgerException {
+  void work(PrimaryLedger primary, SplittableRandom random) throws LedgerException {
     extendHistory();
     if (!history.isEmpty() && random.nextBoolean()) {
       TransferOrder sale = history.get(random.nextInt(history.size()));
-      // A basket with a wrong total must not be counted.
-      long priceUnits = sale.amount() + (SeededRandom.oneIn(4, random) ? 1 : 0);
-      List<SaleItem> basket = List.of(SaleItem.of(SaleItem.Kind.PRODUCT, "tea", priceUnits, 1));
-      new BasketIndex(books.transactions()).report(STALL, "till", sale.orderId(), basket);
+      reportBasket(primary, sale, SeededRandom.oneIn(4, random));
     }
-    recordNewSales(new SalesIndex(books));
+    recordNewSales(new SalesIndex(primary));
+  }
+
+  /** A basket with a wrong total must not be counted. */
+  private static void reportBasket(PrimaryLedger primary, TransferOrder sale, boolean isWrong)
+      throws LedgerException {
+    SaleItem item =
+        isWrong
+            ? SaleItem.amount(SaleItem.Kind.KEYPAD, Long.MAX_VALUE)
+            : SaleItem.of(SaleItem.Kind.PRODUCT, "tea", sale.amount(), 1);
+    new BasketIndex(primary.transactions()).report(STALL, "till", sale.orderId(), List.of(item));
   }
 
   private void extendHistory() {
@@ -78,20 +85,32 @@ final class SimulatedStall {
         new StallPayment.Dated(0, day, 0));
   }
 
-  /** Records the remaining sales without faults, and compares each form of the totals. */
-  void check(PrimaryLedger books) throws LedgerException {
-    SalesIndex index = new SalesIndex(books);
+  /**
+   * Records the remaining sales and baskets without faults, and compares each form of the totals.
+   */
+  void check(PrimaryLedger primary) throws LedgerException {
+    SalesIndex index = new SalesIndex(primary);
     extendHistory();
     recordNewSales(index);
+    for (TransferOrder sale : history) {
+      reportBasket(primary, sale, false);
+    }
     long units = history.stream().mapToLong(TransferOrder::amount).sum();
     List<SalesIndex.Entry> rows = index.after(0, null, Integer.MAX_VALUE);
     StallTotals totals = index.totals(STALL);
-    List<SaleItem> items = new BasketIndex(books.transactions()).of(STALL, null);
+    List<SaleItem> items = new BasketIndex(primary.transactions()).of(STALL, null);
     require("rows", rows.stream().mapToLong(each -> each.payment().units()).sum(), units);
     require("sales", totals.sales(), history.size());
     require("takings", totals.netUnits(), units);
     require("items", SaleItem.totalUnits(items), units);
-    require("item counts", items.stream().mapToLong(SaleItem::quantity).sum(), history.size());
+    // Of several sales with one order id, only one has the basket.
+    require(
+        "products",
+        items.stream()
+            .filter(each -> each.kind() == SaleItem.Kind.PRODUCT)
+            .mapToLong(SaleItem::quantity)
+            .sum(),
+        history.stream().map(TransferOrder::orderId).distinct().count());
   }
 
   private static void require(String what, long indexed, long certified) {
