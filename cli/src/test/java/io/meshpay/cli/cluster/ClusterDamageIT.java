@@ -1,7 +1,9 @@
 package io.meshpay.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.Authority;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(RecordedCluster.PORTS)
 final class ClusterDamageIT {
   private static final List<Integer> MACHINES = List.of(2, 3);
+  private static final String RAFT_GROUP_OF_SHARD_1 = "raft/07c30c96-c44c-38ce-9aeb-7f6f7c778894";
 
   private enum Damage {
     FLIP,
@@ -112,6 +115,26 @@ final class ClusterDamageIT {
     assertRefusedOrNoSecondVote(accepted.toString());
 
     refusesALogWithoutItsEndUntilTheMachineIsReplaced(files);
+  }
+
+  /**
+   * Machine 3 is the only possible leader, and its log then starts where that of machine 2 ends.
+   */
+  @Test
+  void aLogWithoutItsClosedSegmentsServesTheOtherMachine() throws Exception {
+    List<Path> segments =
+        voteAndCutThePower().stream()
+            .filter(file -> file.startsWith(cluster.epoch(3).resolve(RAFT_GROUP_OF_SHARD_1)))
+            .filter(file -> file.toFile().getName().matches("log_\\d+-\\d+"))
+            .toList();
+    assertFalse(segments.isEmpty());
+    for (Path segment : segments) {
+      Files.delete(segment);
+    }
+
+    assertNull(start());
+    cluster.assertNoSecondVote(2, 5);
+    cluster.assertNoSecondVote(2, 6);
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -51,6 +52,7 @@ final class ListenerAdapter extends BaseStateMachine {
   private final HighWaterMark mark;
   private final Semaphore backlogRoom = new Semaphore(BACKLOG_BYTES_MAX);
   private final AtomicBoolean reportedBehind = new AtomicBoolean();
+  private final AtomicLong notifiedTerm = new AtomicLong(-1);
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final PendingTruncations truncations = new PendingTruncations();
   private final Object leadershipLock = new Object();
@@ -269,21 +271,25 @@ final class ListenerAdapter extends BaseStateMachine {
   }
 
   /**
-   * A leader sends this when it has purged entries that a follower seems to lack, and once to every
-   * joining peer (LogAppender.shouldInstallSnapshot). The answer null means "no snapshot
-   * installed", and the leader asks again for as long as it cannot append.
+   * A leader sends a snapshot notification once to every joining peer, and repeatedly to a follower
+   * to which it cannot append (LogAppender.shouldInstallSnapshot). That includes a follower that
+   * needs exactly the leader's first entry, because the leader lacks the term of the entry before
+   * it. Ratis tells the state machine nothing in that case (SnapshotInstallationHandler answers
+   * ALREADY_INSTALLED), so {@link PeerRequestGuard} reports the notifications.
    */
-  @Override
-  public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
-      RoleInfoProto role, TermIndex leadersFirstEntry) {
+  void onSnapshotNotification(long leadersTerm, long leadersFirstIndex) {
     RaftServer.Division current = division;
-    if (current != null
-        && current.getRaftLog().getLastCommittedIndex() + 1 < leadersFirstEntry.getIndex()
-        && !stopped.get()
-        && reportedBehind.compareAndSet(false, true)) {
+    if (current == null || leadersTerm < current.getInfo().getCurrentTerm()) {
+      return;
+    }
+    boolean isRepeated = notifiedTerm.getAndSet(leadersTerm) == leadersTerm;
+    long neededIndex = current.getRaftLog().getLastCommittedIndex() + 1;
+    boolean needsCopy =
+        neededIndex < leadersFirstIndex
+            || (neededIndex == leadersFirstIndex && neededIndex > 0 && isRepeated);
+    if (needsCopy && !stopped.get() && reportedBehind.compareAndSet(false, true)) {
       owner.onTooFarBehind();
     }
-    return CompletableFuture.completedFuture(null);
   }
 
   @Override

@@ -52,29 +52,34 @@ import org.jspecify.annotations.Nullable;
  *       in case the voter has lost its disk (RATIS-1995), so a replica that has never run could not
  *       complete a majority. Here a replica that has lost data does not start. The reply therefore
  *       omits the last entry, which {@code LeaderElection.nonEmptyLog} accepts.
+ *   <li><b>A replica learns of every snapshot notification.</b> See {@link
+ *       ListenerAdapter#onSnapshotNotification}.
  * </ul>
  */
 final class PeerRequestGuard implements ServerInterceptor {
   private static final long FLUSH_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** The Raft storage of the groups. */
-  interface Storage {
+  /** This machine's replicas. */
+  interface Replicas {
     /** Makes a group's term and vote durable. */
     void sync(RaftGroupId group) throws IOException;
 
     /** Returns the index of a group's last fsynced entry, and fails if the group has stopped. */
     long durableIndex(RaftGroupId group) throws IOException;
+
+    /** Reports that a leader asks a group's replica to install a snapshot. */
+    void onSnapshotNotification(RaftGroupId group, long leadersTerm, long leadersFirstIndex);
   }
 
   private final RaftPeerId self;
   private final Set<RaftGroupId> started;
-  private final Storage storage;
+  private final Replicas replicas;
   private final Map<RaftGroupId, Object> appendLocks = new ConcurrentHashMap<>();
 
-  PeerRequestGuard(RaftPeerId self, Set<RaftGroupId> started, Storage storage) {
+  PeerRequestGuard(RaftPeerId self, Set<RaftGroupId> started, Replicas replicas) {
     this.started = started;
     this.self = self;
-    this.storage = storage;
+    this.replicas = replicas;
   }
 
   @Override
@@ -102,6 +107,11 @@ final class PeerRequestGuard implements ServerInterceptor {
         } else {
           if (request instanceof AppendEntriesRequestProto heartbeat) {
             guarded.lastHeartbeat = heartbeat;
+          } else if (request instanceof InstallSnapshotRequestProto install) {
+            replicas.onSnapshotNotification(
+                ProtoUtils.toRaftGroupId(install.getServerRequest().getRaftGroupId()),
+                install.getLeaderTerm(),
+                install.getNotification().getFirstAvailableTermIndex().getIndex());
           }
           super.onMessage(request);
         }
@@ -164,7 +174,7 @@ final class PeerRequestGuard implements ServerInterceptor {
         return reply;
       }
       try {
-        long index = Math.min(heartbeat.getPreviousLog().getIndex(), storage.durableIndex(group));
+        long index = Math.min(heartbeat.getPreviousLog().getIndex(), replicas.durableIndex(group));
         return reply.toBuilder().setMatchIndex(index).build();
       } catch (IOException stopped) {
         return reply;
@@ -175,7 +185,7 @@ final class PeerRequestGuard implements ServerInterceptor {
     private void awaitFlush(AppendEntriesReplyProto reply) {
       RaftGroupId group = ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId());
       try {
-        while (storage.durableIndex(group) < reply.getMatchIndex()) {
+        while (replicas.durableIndex(group) < reply.getMatchIndex()) {
           if (isCancelled()) {
             throw new IOException("the leader has cancelled the call");
           }
@@ -211,7 +221,7 @@ final class PeerRequestGuard implements ServerInterceptor {
 
   private void sync(RaftGroupId group) {
     try {
-      storage.sync(group);
+      replicas.sync(group);
     } catch (IOException e) {
       throw Status.INTERNAL
           .withDescription("cannot fsync the vote")

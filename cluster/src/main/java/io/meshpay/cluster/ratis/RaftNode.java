@@ -83,7 +83,7 @@ public final class RaftNode implements AutoCloseable {
             .setMutualTls(true)
             .setProtocols(PinnedTls.PROTOCOL)
             .build());
-    PeerRequestGuard guard = new PeerRequestGuard(self, startedGroups, new GroupStorage());
+    PeerRequestGuard guard = new PeerRequestGuard(self, startedGroups, new RunningReplicas());
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (builder, _) -> builder.intercept(guard));
     // RaftServerProxy.initGroups would start every group that it finds on disk at once, and without
@@ -100,7 +100,7 @@ public final class RaftNode implements AutoCloseable {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
   }
 
-  private final class GroupStorage implements PeerRequestGuard.Storage {
+  private final class RunningReplicas implements PeerRequestGuard.Replicas {
     @Override
     public void sync(RaftGroupId group) throws IOException {
       adapterOf(group).syncVote();
@@ -109,6 +109,15 @@ public final class RaftNode implements AutoCloseable {
     @Override
     public long durableIndex(RaftGroupId group) throws IOException {
       return adapterOf(group).durableIndex();
+    }
+
+    @Override
+    public void onSnapshotNotification(
+        RaftGroupId group, long leadersTerm, long leadersFirstIndex) {
+      ListenerAdapter adapter = adapters.get(group);
+      if (adapter != null) {
+        adapter.onSnapshotNotification(leadersTerm, leadersFirstIndex);
+      }
     }
 
     private ListenerAdapter adapterOf(RaftGroupId group) throws IOException {

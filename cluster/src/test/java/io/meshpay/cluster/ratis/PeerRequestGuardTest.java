@@ -69,8 +69,8 @@ final class PeerRequestGuardTest {
   /** The group stops after it has reported the given flush indexes. */
   private PeerRequestGuard guard(List<Long> flushIndexes) {
     Iterator<Long> flushed = flushIndexes.iterator();
-    PeerRequestGuard.Storage storage =
-        new PeerRequestGuard.Storage() {
+    PeerRequestGuard.Replicas replicas =
+        new PeerRequestGuard.Replicas() {
           @Override
           public void sync(RaftGroupId group) {}
 
@@ -83,8 +83,11 @@ final class PeerRequestGuardTest {
             events.add("flushed " + next);
             return next;
           }
+
+          @Override
+          public void onSnapshotNotification(RaftGroupId group, long term, long firstIndex) {}
         };
-    return new PeerRequestGuard(SELF, Set.of(GROUP), storage);
+    return new PeerRequestGuard(SELF, Set.of(GROUP), replicas);
   }
 
   private static AppendEntriesRequestProto.Builder request(long callId, long previousIndex) {

@@ -13,6 +13,7 @@ import io.meshpay.cluster.ratis.RaftStatus.Role;
 import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.testing.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,6 +174,35 @@ final class RaftGroupTest {
     leader.commit(14, 14, 8);
     third.awaitEntry(14);
     assertEquals(List.of(13, 14), third.listener.numbers());
+  }
+
+  @Test
+  void aReplicaThatEndsJustBeforeTheLeadersLogContinuesFromACopy() throws Exception {
+    third.replica.stop();
+    third.checkpointIndex = third.lastIndex();
+    // A copy replaces the whole log, so the second replica's log starts where the third one's ends.
+    second.replica.stop();
+    second.checkpointIndex = third.checkpointIndex;
+    second.isCopied = true;
+    for (Path segment : second.files("log_")) {
+      Files.delete(segment);
+    }
+    second.checkpointing = true;
+    second.start();
+    leader.commit(2, 2, 8);
+    Await.until(() -> second.checkpointIndex == leader.lastIndex());
+    leader.replica.stop();
+
+    third.start();
+    third.tooFarBehind.get(60, SECONDS);
+    third.replica.stop();
+    third.checkpointIndex = second.checkpointIndex;
+    third.isCopied = true;
+    third.start();
+
+    awaitLeader(List.of(second, third)).commit(3, 3, 8);
+    third.awaitEntry(3);
+    assertEquals(List.of(3), third.listener.numbers());
   }
 
   @Test
