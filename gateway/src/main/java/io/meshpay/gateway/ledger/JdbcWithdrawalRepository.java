@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,41 +196,32 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
 
   @Override
   public boolean paid(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, null, PAYABLE_OR_HELD);
+    return recordPayout(id, reference, PAYABLE_OR_HELD);
   }
 
   @Override
   public boolean paidByOrder(long id, String order, String reference) throws LedgerException {
-    return recordPayout(id, reference, order, PAYABLE_OR_HELD);
+    return recordPayout(id, reference, PAYABLE_OR_HELD + " AND reference = ?", order);
+  }
+
+  @Override
+  public boolean paidWhileHeld(long id, String reference) throws LedgerException {
+    return recordPayout(id, reference, HELD);
   }
 
   @Override
   public boolean claimPayout(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, "", PAYABLE);
+    return recordPayout(id, reference, PAYABLE + " AND COALESCE(reference, '') = ''");
   }
 
-  /**
-   * @param before the expected current reference; null for any
-   */
-  private boolean recordPayout(long id, String reference, @Nullable String before, String state)
+  private boolean recordPayout(long id, String reference, String condition, Object... values)
       throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    String columns = "paid_millis = ?, reference = ?";
-    String condition = "id = ? AND " + state;
+    Object[] all = Stream.concat(Stream.of(nowMillis, reference, id), Stream.of(values)).toArray();
     return transactions.commit(
         connection -> {
-          int changed =
-              before == null
-                  ? update(connection, columns, condition, nowMillis, reference, id)
-                  : update(
-                      connection,
-                      columns,
-                      condition + " AND COALESCE(reference, '') = ?",
-                      nowMillis,
-                      reference,
-                      id,
-                      before);
-          if (changed == 0) {
+          String assignments = "paid_millis = ?, reference = ?";
+          if (update(connection, assignments, "id = ? AND " + condition, all) == 0) {
             return false;
           }
           WithdrawalRecord paid = row(connection, id).withdrawal();

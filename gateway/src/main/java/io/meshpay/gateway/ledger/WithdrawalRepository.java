@@ -60,6 +60,12 @@ public interface WithdrawalRepository {
   boolean paidByOrder(long id, String order, String reference) throws LedgerException;
 
   /**
+   * Like {@link #paid}, but only while the withdrawal is on hold. A statement may have ended the
+   * hold meanwhile, by showing that the bank has returned its payout.
+   */
+  boolean paidWhileHeld(long id, String reference) throws LedgerException;
+
+  /**
    * Records a payout that has not happened yet, so that only one caller goes on to make it. Unlike
    * {@link #paid}, this refuses a withdrawal that is on hold or in a bank order.
    *

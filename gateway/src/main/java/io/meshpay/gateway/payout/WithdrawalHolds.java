@@ -64,7 +64,7 @@ final class WithdrawalHolds {
               "#" + held.id());
       var _ =
           isPaid
-              ? withdrawals.paid(held.id(), reference(held, request))
+              ? withdrawals.paidWhileHeld(held.id(), reference(held, request))
               : withdrawals.release(held.id());
     }
     BookedWithdrawal now = find(request);

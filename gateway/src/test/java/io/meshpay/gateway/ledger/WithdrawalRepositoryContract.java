@@ -135,6 +135,23 @@ interface WithdrawalRepositoryContract {
     assertEquals(State.PAYABLE, repository.adopt(withdrawal(1, false, "mp1other")).state());
   }
 
+  /** A statement is imported while the console marks a held withdrawal as paid. */
+  @Test
+  default void aPayoutThatWasReturnedDuringItsHoldIsNotMarkedAsPaid() throws Exception {
+    WithdrawalRepository repository = withdrawals();
+    long held = payable(repository, 0).id();
+    long sentBack = payable(repository, 1).id();
+    assertEquals(2, repository.holdUnpaid());
+    var _ = repository.book(sentBack, new BankEntry(true, "R1", "R1", LocalDate.of(2100, 1, 1)));
+    List<BookedWithdrawal> before = repository.after(0, 10);
+
+    assertFalse(repository.paidWhileHeld(sentBack, "transfer 2"));
+    assertEquals(before, repository.after(0, 10));
+    assertTrue(repository.paidWhileHeld(held, "transfer 1"));
+    assertEquals(State.PAID, state(repository, held));
+    assertEquals(List.of(before.getLast()), repository.payable(10));
+  }
+
   @Test
   default void aContradictedWithdrawalWaitsForTheOperator() throws Exception {
     WithdrawalRepository repository = withdrawals();

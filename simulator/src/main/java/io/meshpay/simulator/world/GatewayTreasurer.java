@@ -168,7 +168,7 @@ final class GatewayTreasurer {
     importStatement(primary);
     Settlement receipt = WithdrawalEntryMapper.receipt(held);
     if (checker.isPaidOut(receipt)) {
-      var _ = primary.withdrawals().paid(held.id(), "");
+      var _ = primary.withdrawals().paidWhileHeld(held.id(), "");
     } else if (checker.isUndisputed(receipt)
         && world.gateways().get(receipt.gateway()).ledger() == ledger) {
       var _ = primary.withdrawals().release(held.id());
