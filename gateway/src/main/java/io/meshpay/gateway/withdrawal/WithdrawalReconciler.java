@@ -1,6 +1,8 @@
 package io.meshpay.gateway.withdrawal;
 
+import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.flow.ReceiptQuery;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -179,9 +181,28 @@ public final class WithdrawalReconciler {
       // One authority suffices to report a contradiction.
       case ReceiptConfirmation.Contradicted(Settlement other) ->
           other.supersedes(receipt) ? deliverPrevailing(certificate, other) : receipt;
+      case ReceiptConfirmation.Unknown unknown when isEndedAtQuorum(unknown.answers()) -> receipt;
       case ReceiptConfirmation.Unknown _ ->
-          throw new IOException("no quorum has acknowledged the receipt that an authority holds");
+          throw new IOException(
+              "no quorum has acknowledged the receipt that an authority holds; check the network");
     };
+  }
+
+  /**
+   * Returns whether a quorum has ended a withdrawal, although it cannot acknowledge the receipt.
+   * Some of its members have acknowledged another receipt first, or have pruned theirs.
+   */
+  private boolean isEndedAtQuorum(List<AuthorityAnswer> answers) {
+    Committee current = committee.get();
+    if (answers.size() != current.members().size()) {
+      return false; // The committee has changed since.
+    }
+    long holdingPower =
+        answers.stream()
+            .filter(each -> each.state() == AuthorityAnswer.State.AGREED)
+            .mapToLong(each -> current.members().get(each.authority()).votingPower())
+            .sum();
+    return holdingPower + ReceiptQuery.prunedPower(current, answers) >= current.quorum();
   }
 
   /**
@@ -193,7 +214,7 @@ public final class WithdrawalReconciler {
    */
   public @Nullable BookedWithdrawal adopt(WithdrawalCertificate certificate)
       throws LedgerException, IOException {
-    Settlement found = mesh.find(certificate);
+    Settlement found = findAndDeliver(certificate);
     return found == null
         ? null
         : withdrawals.adopt(WithdrawalEntryMapper.of(committee.get(), certificate, found));
@@ -213,7 +234,7 @@ public final class WithdrawalReconciler {
     // The booked receipt may be the one that takes precedence, so the authorities must have seen
     // it.
     var _ = mesh.deliver(certificate, WithdrawalEntryMapper.receipt(booked));
-    Settlement found = mesh.find(certificate);
+    Settlement found = findAndDeliver(certificate);
     if (found == null) {
       throw new IOException("the authorities that responded have no receipt yet; try again later");
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
@@ -62,6 +63,9 @@ final class WithdrawalServiceTest {
     final List<Settlement> delivered = new ArrayList<>();
     boolean isDown;
 
+    /** The authorities' last responses to a delivery that no quorum acknowledges. */
+    List<AuthorityAnswer> answers = List.of();
+
     /** What a lookup reports when it misses the authority that has the prevailing receipt. */
     @Nullable Settlement superseded;
 
@@ -88,7 +92,7 @@ final class WithdrawalServiceTest {
       boolean isRefused =
           revoked.contains(receipt.gateway()) && !receipt.equals(receipts.get(order));
       if (isDown || undeliverable.contains(order) || isRefused) {
-        return new ReceiptConfirmation.Unknown(List.of());
+        return new ReceiptConfirmation.Unknown(answers);
       }
       Settlement before = receipts.putIfAbsent(order, receipt);
       if (before == null || before.equals(receipt)) {
@@ -384,6 +388,39 @@ final class WithdrawalServiceTest {
     revokeFirst();
     assertEquals(1, receipt(settle(second, withdrawal)).gateway());
     assertEquals(State.PAYABLE, only(own).state());
+  }
+
+  @Test
+  void aRestoreAdoptsAReceiptOnlyIfAQuorumHoldsItOrHasPrunedIt() throws Exception {
+    putOnMesh(Outcome.SETTLED);
+    mesh.undeliverable.add(withdrawal.order().digest());
+    mesh.answers = answers(ErrorCode.OVERLOADED);
+    assertThrows(IOException.class, () -> reconciler(withdrawals).adopt(withdrawal));
+    assertEquals(List.of(), withdrawals.after(0, 10));
+
+    mesh.answers = answers(ErrorCode.HISTORY_UNAVAILABLE);
+    var _ = reconciler(withdrawals).adopt(withdrawal);
+    assertEquals(State.HELD, only(withdrawals).state());
+  }
+
+  /** Two authorities hold the receipt, one refuses and one is silent. */
+  private static List<AuthorityAnswer> answers(ErrorCode refusal) {
+    return List.of(
+        new AuthorityAnswer(0, AuthorityAnswer.State.AGREED, null),
+        new AuthorityAnswer(1, AuthorityAnswer.State.AGREED, null),
+        new AuthorityAnswer(2, AuthorityAnswer.State.REFUSED, refusal),
+        new AuthorityAnswer(3, AuthorityAnswer.State.SILENT, null));
+  }
+
+  @Test
+  void aContradictionIsNotResolvedByTheReceiptOfAMinority() throws Exception {
+    var _ = settle(gateway(FIRST, withdrawals), withdrawal);
+    putOnMesh(Outcome.VOIDED);
+    BookedWithdrawal contradicted = reconciler(withdrawals).compare().contradicted().getFirst();
+    mesh.undeliverable.add(withdrawal.order().digest());
+
+    assertThrows(IOException.class, () -> reconciler(withdrawals).resolve(contradicted));
+    assertEquals(contradicted, only(withdrawals));
   }
 
   @Test
