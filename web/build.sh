@@ -4,10 +4,10 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 
-# Vite 8 requires Node.js 20.19 or newer (its package.json, "engines").
+# Vite 8 requires Node.js 20.19, or 22.12 or newer (its package.json, "engines").
 if ! command -v npm >/dev/null ||
-  ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' 2>/dev/null; then
-  echo "[WARNING] Node.js 20.19 or newer was not found, so the browser pages are neither built nor tested. Everything except \"meshpay web\" works."
+  ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 22 || (a === 22 && b >= 12) || (a === 20 && b >= 19) ? 0 : 1)' 2>/dev/null; then
+  echo "[WARNING] Node.js 20.19, or 22.12 or newer, was not found, so the browser pages are neither built nor tested. Everything except \"meshpay web\" works."
   exit 0
 fi
 
