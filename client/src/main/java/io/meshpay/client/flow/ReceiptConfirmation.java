@@ -20,7 +20,7 @@ public sealed interface ReceiptConfirmation {
    */
   record Contradicted(Settlement prevailing) implements ReceiptConfirmation {}
 
-  /** Too few authorities responded before the deadline. Retry later. */
+  /** Too few authorities responded before the deadline, or too many have pruned the receipt. */
   record Unknown(List<AuthorityAnswer> answers) implements ReceiptConfirmation {
     public Unknown {
       answers = List.copyOf(answers);

@@ -87,7 +87,11 @@ public final class ReceiptConfirmationFlow extends ReceiptInquiry<ReceiptConfirm
     if (prevailing != null && (isQuorumImpossible || prevailing.supersedes(receipt))) {
       return new ReceiptConfirmation.Contradicted(prevailing.withRequestId(0));
     }
-    return countedPower >= committee.quorum() ? new ReceiptConfirmation.Acknowledged() : null;
+    if (countedPower >= committee.quorum()) {
+      return new ReceiptConfirmation.Acknowledged();
+    }
+    long prunedPower = ReceiptQuery.prunedPower(committee, authorities.answers());
+    return countedPower + opposedPower + prunedPower == committee.totalPower() ? timedOut() : null;
   }
 
   private void askForHeld(AuthorityRetryState authority, BitSet group, long nowMicros) {

@@ -189,6 +189,30 @@ final class SettlementFlowTest {
   }
 
   @Test
+  void aConfirmationDoesNotWaitForAuthoritiesThatHavePrunedTheReceipt() {
+    Settlement paid = receipt(0, Outcome.SETTLED);
+    holdAll(paid, paid);
+    for (int i = 0; i < 2; i++) {
+      AuthorityStub holding = nodes.get(i);
+      nodes.set(
+          i,
+          request ->
+              request instanceof SettlementRequest
+                  ? List.of(FakeAuthority.error(request, ErrorCode.HISTORY_UNAVAILABLE, 0))
+                  : holding.answer(request));
+    }
+    ReceiptConfirmationFlow flow =
+        new ReceiptConfirmationFlow(committee.committee(), check(), FlowSettings.DEFAULT, 0, paid);
+    FlowHarness harness = new FlowHarness(flow, nodes);
+    long deadlineMicros = harness.nowMicros() + FlowSettings.DEFAULT.deadlineMicros();
+
+    assertTrue(harness.run().nowMicros() < deadlineMicros);
+    List<AuthorityAnswer> answers =
+        assertInstanceOf(ReceiptConfirmation.Unknown.class, flow.outcome()).answers();
+    assertEquals(2, ReceiptQuery.prunedPower(committee.committee(), answers));
+  }
+
+  @Test
   void aSecondPayoutIsNeverConfirmed() {
     Settlement paid = receipt(1, Outcome.SETTLED);
     holdAll(paid, paid);

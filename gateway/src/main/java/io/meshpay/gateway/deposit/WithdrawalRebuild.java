@@ -156,9 +156,20 @@ public final class WithdrawalRebuild {
     if (ledger.withdrawals().find(Address.format(payer), number) == null
         && mesh.calls().findReceipt(payer, number) instanceof ReceiptLookup.Found found
         && mesh.committee().gateways().get(found.receipt().gateway()).key().equals(self)
-        && reconciler.adopt(certificate) != null) {
+        && adopt(certificate)) {
       adopted++;
       measure();
+    }
+  }
+
+  private boolean adopt(WithdrawalCertificate certificate)
+      throws LedgerException, NotPaidException {
+    try {
+      return reconciler.adopt(certificate) != null;
+    } catch (IOException noQuorum) {
+      throw new NotPaidException(
+          NotPaidException.NO_QUORUM,
+          "the restore is unfinished, and must be repeated: " + noQuorum.getMessage());
     }
   }
 

@@ -176,12 +176,15 @@ public final class WithdrawalReconciler {
 
   private Settlement deliverPrevailing(WithdrawalCertificate certificate, Settlement receipt)
       throws IOException {
+    Committee asked = committee.get();
     return switch (mesh.deliver(certificate, receipt)) {
       case ReceiptConfirmation.Acknowledged _ -> receipt;
-      // One authority suffices to report a contradiction.
+      // One authority suffices to report a superseding receipt. Any other contradiction comes from
+      // more than a third of the voting power, which then holds this receipt or an equivalent one.
       case ReceiptConfirmation.Contradicted(Settlement other) ->
           other.supersedes(receipt) ? deliverPrevailing(certificate, other) : receipt;
-      case ReceiptConfirmation.Unknown unknown when isEndedAtQuorum(unknown.answers()) -> receipt;
+      case ReceiptConfirmation.Unknown unknown when isEndedAtQuorum(asked, unknown.answers()) ->
+          receipt;
       case ReceiptConfirmation.Unknown _ ->
           throw new IOException(
               "no quorum has acknowledged the receipt that an authority holds; check the network");
@@ -192,17 +195,16 @@ public final class WithdrawalReconciler {
    * Returns whether a quorum has ended a withdrawal, although it cannot acknowledge the receipt.
    * Some of its members have acknowledged another receipt first, or have pruned theirs.
    */
-  private boolean isEndedAtQuorum(List<AuthorityAnswer> answers) {
-    Committee current = committee.get();
-    if (answers.size() != current.members().size()) {
-      return false; // The committee has changed since.
+  private boolean isEndedAtQuorum(Committee asked, List<AuthorityAnswer> answers) {
+    if (committee.get().epoch() != asked.epoch()) {
+      return false; // The answers may be those of either committee.
     }
     long holdingPower =
         answers.stream()
             .filter(each -> each.state() == AuthorityAnswer.State.AGREED)
-            .mapToLong(each -> current.members().get(each.authority()).votingPower())
+            .mapToLong(each -> asked.members().get(each.authority()).votingPower())
             .sum();
-    return holdingPower + ReceiptQuery.prunedPower(current, answers) >= current.quorum();
+    return holdingPower + ReceiptQuery.prunedPower(asked, answers) >= asked.quorum();
   }
 
   /**
