@@ -180,15 +180,8 @@ final class RaftGroupTest {
   void aReplicaThatEndsJustBeforeTheLeadersLogContinuesFromACopy() throws Exception {
     third.replica.stop();
     third.checkpointIndex = third.lastIndex();
-    // A copy replaces the whole log, so the second replica's log starts where the third one's ends.
-    second.replica.stop();
-    second.checkpointIndex = third.checkpointIndex;
-    second.isCopied = true;
-    for (Path segment : second.files("log_")) {
-      Files.delete(segment);
-    }
+    restartFromACopy(second);
     second.checkpointing = true;
-    second.start();
     leader.commit(2, 2, 8);
     Await.until(() -> second.checkpointIndex == leader.lastIndex());
     leader.replica.stop();
@@ -203,6 +196,35 @@ final class RaftGroupTest {
     awaitLeader(List.of(second, third)).commit(3, 3, 8);
     third.awaitEntry(3);
     assertEquals(List.of(3), third.listener.numbers());
+  }
+
+  @Test
+  void aJoiningReplicaAtTheLeadersCheckpointNeedsNoFurtherCopy() throws Exception {
+    restartFromACopy(second);
+    leader.commit(2, 2, 8);
+    second.awaitEntry(2);
+    leader.replica.transferLeadership(second.peer.id()).get(60, SECONDS);
+    Await.until(second.listener::isLeading);
+    third.close();
+    TestMachine replacement = add(new Peer("new", third.peer.address()), TestMachine.TLS);
+    replacement.checkpointIndex = second.checkpointIndex;
+    replacement.isCopied = true;
+    replacement.start();
+
+    second.replica.replacePeer(third.peer.id(), replacement.peer).get(60, SECONDS);
+    replacement.awaitEntry(2);
+    assertFalse(replacement.tooFarBehind.isDone());
+  }
+
+  /** Makes a replica's log start after the last entry that it has now. */
+  private static void restartFromACopy(TestMachine machine) throws IOException {
+    machine.replica.stop();
+    machine.checkpointIndex = machine.lastIndex();
+    machine.isCopied = true;
+    for (Path segment : machine.files("log_")) {
+      Files.delete(segment);
+    }
+    machine.start();
   }
 
   @Test
