@@ -228,6 +228,10 @@ public final class DepositProcessor {
         return true;
       } catch (NotPaidException e) {
         boolean isSigned = issuance.nextNumber() != number;
+        if (isSigned && e.code().equals(NotPaidException.OUTCOME_UNKNOWN)) {
+          deferIfGapAccepted(owed, number, listener);
+          return false;
+        }
         if (refusal == null && isSigned && isRefusalOfOrder(e)) {
           abandon(e);
           refusal = e;
@@ -253,6 +257,24 @@ public final class DepositProcessor {
         number = null;
       }
     }
+  }
+
+  /**
+   * Handles a credit whose sequence number was used by a payment that the wallet lacks. The credit
+   * keeps the number, so it is never paid again. That payment may also be a credit that the ledger
+   * has lost, so nothing else is paid until a restore has found it or accepted the gap.
+   */
+  private void deferIfGapAccepted(OwedCredit owed, long number, Listener listener)
+      throws LedgerException, NotPaidException {
+    String reason =
+        "credit %d may have been paid, but its certificate is missing; ".formatted(owed.id());
+    if (!new RecoveryRepository(ledger).isOtherOrder(issuance.address(), number)) {
+      throw new NotPaidException(
+          NotPaidException.OUTCOME_UNKNOWN,
+          reason + "stop the gateway, and run \"meshpay gateway restore\"");
+    }
+    String advice = reason + "ask the payee, and do not credit it again unless it is missing";
+    defer(owed, new NotPaidException(NotPaidException.OUTCOME_UNKNOWN, advice), false, listener);
   }
 
   /**

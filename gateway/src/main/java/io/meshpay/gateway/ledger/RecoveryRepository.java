@@ -107,6 +107,12 @@ public final class RecoveryRepository {
         number);
   }
 
+  /** Whether {@link #recordOtherOrder} was called for a sequence number. */
+  public boolean isOtherOrder(String gateway, long number) throws LedgerException {
+    String sql = "SELECT 1 FROM other_order WHERE gateway = ? AND number = ?";
+    return !transactions.query(sql, _ -> true, gateway, number).isEmpty();
+  }
+
   /** A credit that is not known to be paid, and the order that was assigned to it, if any. */
   private record Unpaid(long id, Credit credit, @Nullable String gateway, long number) {
     boolean isAssignedTo(MeshPayment payment) {

@@ -164,6 +164,31 @@ final class DepositProcessorTest {
   }
 
   @Test
+  void aCreditWithoutItsCertificateBlocksTheOthersOnlyUntilTheGapIsAccepted() throws Exception {
+    FakeIssuerAccount issuance = new FakeIssuerAccount(new SplittableRandom(1), Integer.MAX_VALUE);
+    issuance.lostNumbers.add(0L);
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0)) {
+      ledger.book(credits());
+      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
+      for (int attempt = 0; attempt < 2; attempt++) {
+        NotPaidException refusal =
+            assertThrows(NotPaidException.class, () -> depositor.payOut((_, _) -> {}));
+        assertEquals(NotPaidException.OUTCOME_UNKNOWN, refusal.code());
+        assertEquals(1, issuance.payments.size());
+      }
+
+      new RecoveryRepository(ledger).recordOtherOrder(issuance.address(), 0);
+      assertEquals(CREDITS - 1, depositor.payOut((_, _) -> {}));
+      assertEquals(0, depositor.payOut((_, _) -> {}));
+      assertEquals(1, ledger.owed(issuance.address(), CREDITS).size());
+
+      issuance.lostNumbers.clear();
+      assertEquals(1, depositor.payOut((_, _) -> {}));
+    }
+    assertEquals(wanted().stream().sorted().toList(), credited(issuance));
+  }
+
+  @Test
   void creditsArePaidWhileRefundsCannotBeFetched() throws Exception {
     FakeIssuerAccount issuance = new FakeIssuerAccount(new SplittableRandom(1), Integer.MAX_VALUE);
     issuance.isHistoryPruned = true;

@@ -38,6 +38,9 @@ public final class FakeIssuerAccount implements IssuerAccount {
   /** Whether every authority refuses to list the payments to this account. */
   boolean isHistoryPruned;
 
+  /** The sequence numbers whose certificates nobody has after they were executed. */
+  final Set<Long> lostNumbers = new HashSet<>();
+
   private @Nullable String pending;
 
   private final SplittableRandom random;
@@ -128,6 +131,9 @@ public final class FakeIssuerAccount implements IssuerAccount {
       pending = address + " " + amount;
       resume();
       maybeCrash();
+    }
+    if (lostNumbers.contains(number)) {
+      throw new NotPaidException(NotPaidException.OUTCOME_UNKNOWN, "it is not in the history");
     }
     if (number > payments.size() || !payments.get((int) number).equals(address + " " + amount)) {
       throw new NotPaidException(NotPaidException.NUMBER_SPENT, "it went to another payment");

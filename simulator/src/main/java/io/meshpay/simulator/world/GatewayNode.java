@@ -407,6 +407,10 @@ final class GatewayNode implements Node {
         throw Invariant.LEDGER_ADDS_UP.violation(name() + " reports that " + failure.getMessage());
       }
       world.scheduler().after(0, ledger::beginRestore);
+    } else if (code.equals(NotPaidException.OUTCOME_UNKNOWN)
+        && !world.isInFaultPhase()
+        && !ledger.isBeingRestored()) {
+      world.scheduler().after(0, ledger::beginRestore);
     }
   }
 

@@ -6,7 +6,9 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.withdrawal.WithdrawalEntryMapper;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
@@ -84,8 +86,7 @@ final class SimulatedGatewayLedger {
             requests.isEmpty() ? List.of() : view.after(0, Integer.MAX_VALUE);
         List<GatewayNode> owing = new ArrayList<>();
         for (GatewayNode gateway : gateways()) {
-          if (credits.stream().anyMatch(each -> each.receipt() == null)
-              && !view.owed(gateway.address(), 1).isEmpty()) {
+          if (credits.stream().anyMatch(each -> each.receipt() == null) && isOwing(gateway)) {
             owing.add(gateway);
           }
         }
@@ -95,6 +96,19 @@ final class SimulatedGatewayLedger {
     } catch (LedgerException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** A credit whose sequence number is in an accepted gap stays owed, because it may be paid. */
+  private boolean isOwing(GatewayNode gateway) throws LedgerException {
+    for (OwedCredit each : view.owed(gateway.address(), Integer.MAX_VALUE)) {
+      Long number = each.number();
+      if (!isGapAccepted
+          || number == null
+          || !new RecoveryRepository(view).isOtherOrder(gateway.address(), number)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the ledger has no work for a gateway. */
