@@ -261,8 +261,9 @@ public final class DepositProcessor {
 
   /**
    * Handles a credit whose sequence number was used by a payment that the wallet lacks. The credit
-   * keeps the number, so it is never paid again. That payment may also be a credit that the ledger
-   * has lost, so nothing else is paid until a restore has found it or accepted the gap.
+   * keeps the number until that certificate shows which payment it was. It may be a credit that the
+   * ledger has lost, so nothing else is paid until the ledger accounts for the number: a restore
+   * has accepted the gap, or the gateway has abandoned the order.
    */
   private void deferIfGapAccepted(OwedCredit owed, long number, Listener listener)
       throws LedgerException, NotPaidException {
@@ -273,7 +274,7 @@ public final class DepositProcessor {
           NotPaidException.OUTCOME_UNKNOWN,
           reason + "stop the gateway, and run \"meshpay gateway restore\"");
     }
-    String advice = reason + "ask the payee, and do not credit it again unless it is missing";
+    String advice = reason + "see OUTCOME_UNKNOWN in docs/reference/gateway.md#refusals";
     defer(owed, new NotPaidException(NotPaidException.OUTCOME_UNKNOWN, advice), false, listener);
   }
 
