@@ -28,12 +28,15 @@
     <module>command-kit</module>
     <module>authority</module>
     <module>gateway</module>
+    <module>browser</module>
     <module>web</module>
     <module>cluster</module>
     <module>simulator</module>
+    <module>committee</module>
     <module>load-generator</module>
-    <module>tools</module>
+    <module>site</module>
     <module>cli</module>
+    <module>system-tests</module>
   </modules>
 
   <properties>
@@ -208,7 +211,22 @@
       </dependency>
       <dependency>
         <groupId>io.meshpay</groupId>
-        <artifactId>tools</artifactId>
+        <artifactId>browser</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>committee</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>site</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>cli</artifactId>
         <version>${project.version}</version>
       </dependency>
 

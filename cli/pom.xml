@@ -11,11 +11,10 @@
   </parent>
 
   <artifactId>cli</artifactId>
-  <description>The meshpay command: its entry point, and the wallet, committee, cluster, mesh and shell subcommands.</description>
+  <description>The meshpay command: its entry point, help and packages, and the wallet, mesh, shell and demo subcommands.</description>
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
-    <browser.tests.skip>${skipTests}</browser.tests.skip>
     <!-- Where the launcher looks for the libraries, whichever profile has built them. -->
     <launcher.dir>${project.basedir}/target</launcher.dir>
   </properties>
@@ -55,7 +54,11 @@
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
-      <artifactId>tools</artifactId>
+      <artifactId>committee</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>site</artifactId>
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
@@ -96,7 +99,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Test helpers shared with client and load-generator. -->
+            <!-- Test helpers shared with other modules. -->
             <id>add-shared-testing</id>
             <phase>generate-test-sources</phase>
             <goals>
@@ -106,6 +109,7 @@
               <sources>
                 <source>${root.dir}/client/src/fixtures/java</source>
                 <source>${root.dir}/load-generator/src/testing/java</source>
+                <source>${root.dir}/cli/src/testing/java</source>
               </sources>
             </configuration>
           </execution>
@@ -165,20 +169,6 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <id>browser-tests</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${browser.tests.skip}</skip>
-              <executable>${root.dir}/web/build.sh</executable>
-              <arguments>
-                <argument>browser-tests</argument>
-              </arguments>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -220,41 +210,10 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- Integration tests start processes through the launcher, so they need the libraries collected in the package
-             phase. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <meshpay.packaged>true</meshpay.packaged>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile>
-      <!-- -Dit.test=NAME runs only the named integration tests, without the browser tests. -->
-      <id>named-integration-tests</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <browser.tests.skip>true</browser.tests.skip>
-      </properties>
-    </profile>
     <profile>
       <!-- Builds packages with a bundled Java runtime in target/packages: mvn -Ppackages package -DskipTests
            They target the build machine's platform, which must be Linux with dpkg-deb. Unlike jdeb, which needs every file mode

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Without an argument, builds the manual's static site in target/manual. "check" reports every broken link, anchor and image in the
-# repository, and lints the site's configuration with the tools of web/.
+# repository, and lints the site's configuration with the tools of browser/.
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -15,7 +15,7 @@ install_packages() {
 
 command -v npm >/dev/null || fail 'npm is not on the PATH. Install Node.js 20.19 or newer, or read the Markdown files in docs/.'
 install_packages .
-PATH=$PWD/node_modules/.bin:$PWD/../web/node_modules/.bin:$PATH
+PATH=$PWD/node_modules/.bin:$PWD/../browser/node_modules/.bin:$PATH
 
 case $* in
   '')
@@ -31,10 +31,10 @@ case $* in
   check)
     # Node.js 20 cannot run TypeScript.
     esbuild .vitepress/check.ts --bundle --platform=node --format=esm --packages=external | node --input-type=module
-    install_packages ../web
+    install_packages ../browser
     tsc
     eslint --max-warnings 0 .vitepress
-    prettier --config ../web/.prettierrc --check --log-level warn .vitepress
+    prettier --config ../browser/.prettierrc --check --log-level warn .vitepress
     ;;
   *) fail "unknown argument \"$*\": expected none, or check" ;;
 esac

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>load-generator</artifactId>
-  <description>Load generation, latency measurement, reports and comparison of runs.</description>
+  <description>Load generation, reports and comparison of runs, with the commands bench, lab and monitor.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,10 @@
     <dependency>
       <groupId>io.meshpay</groupId>
       <artifactId>command-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>committee</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
@@ -58,6 +62,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -67,7 +76,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Test helpers shared with cli. -->
+            <!-- Test helpers shared with cli and system-tests. -->
             <id>add-load-testing</id>
             <phase>generate-test-sources</phase>
             <goals>

@@ -11,11 +11,10 @@
   </parent>
 
   <artifactId>web</artifactId>
-  <description>The web node, the browser pages (wallet, till and cash desk) and the TypeScript client.</description>
+  <description>The web node, which serves the pages over TLS and relays their messages.</description>
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
-    <typescript.checks.skip>${skipTests}</typescript.checks.skip>
   </properties>
 
   <dependencies>
@@ -32,9 +31,8 @@
       <artifactId>command-kit</artifactId>
     </dependency>
     <dependency>
-      <!-- The client module declares this QR code library as optional. -->
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
+      <groupId>io.meshpay</groupId>
+      <artifactId>browser</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -47,55 +45,23 @@
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <executable>${project.basedir}/build.sh</executable>
-        </configuration>
+        <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>build-pages</id>
-            <phase>generate-resources</phase>
+            <!-- Test helpers shared with site. -->
+            <id>add-shared-testing</id>
+            <phase>generate-test-sources</phase>
             <goals>
-              <goal>exec</goal>
+              <goal>add-test-source</goal>
             </goals>
             <configuration>
-              <arguments>
-                <argument>pages</argument>
-                <argument>${project.build.outputDirectory}/io/meshpay/web/pages</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- tsc, ESLint, Prettier and Vitest. The browser tests need the launcher, so the cli module runs them. -->
-            <id>check-typescript</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${typescript.checks.skip}</skip>
-              <arguments>
-                <argument>check</argument>
-              </arguments>
+              <sources>
+                <source>${root.dir}/web/src/testing/java</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- -Dit.test=NAME runs only the named integration tests, without the TypeScript checks. -->
-      <id>named-integration-tests</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <typescript.checks.skip>true</typescript.checks.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

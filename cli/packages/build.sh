@@ -28,7 +28,7 @@ normalize_metadata() {
 # Without Node.js the build succeeds but omits the browser pages, and an installed package cannot build them later.
 require_pages() {
   # A jar stores the names of its files uncompressed.
-  if ! grep -qF io/meshpay/web/pages/index.html "cli/target/lib/web-$version.jar"; then
+  if ! grep -qF io/meshpay/web/pages/index.html "cli/target/lib/browser-$version.jar"; then
     echo 'packages: the browser pages were not built. Install Node.js 20.19 or newer, and build again.' >&2
     exit 1
   fi
@@ -45,7 +45,7 @@ collect_files() {
   mkdir -p "$home"/{authority,gateway,grafana,tools,web}
   cp -r authority/systemd "$home/authority"
   cp -r gateway/systemd "$home/gateway"
-  cp -r tools/systemd "$home/tools"
+  cp -r site/systemd "$home/tools" # Installed units name this path.
   cp -r web/systemd web/site "$home/web"
   find grafana -mindepth 1 -maxdepth 1 ! -name test -exec cp -r {} "$home/grafana" \;
 }
@@ -73,7 +73,7 @@ make_deb() {
   cp -al "$home" "$root/opt/meshpay"
   ln -s /opt/meshpay/meshpay "$root/usr/bin/meshpay"
   ln -s /opt/meshpay/completion.bash "$root/usr/share/bash-completion/completions/meshpay"
-  cp {authority,gateway,tools,web}/systemd/meshpay-* "$root/usr/lib/systemd/system"
+  cp {authority,gateway,site,web}/systemd/meshpay-* "$root/usr/lib/systemd/system"
   cp cli/packages/debian/copyright "$root/usr/share/doc/meshpay"
   cp cli/packages/debian/{postinst,prerm,postrm} "$root/DEBIAN"
   sed -e "s/@VERSION@/$debian_version/" -e "s/@ARCHITECTURE@/$architecture/" \

@@ -56,9 +56,9 @@ build() (
   mv cli/target/packages/meshpay[-_]* target/release
   make_maven_repository
   # web/.npmrc turns off scripts, but the package's own script compiles it.
-  (cd web/client && npm pack --silent --ignore-scripts=false --pack-destination ../../target/release)
+  (cd browser/client && npm pack --silent --ignore-scripts=false --pack-destination ../../target/release)
   jq --from-file cli/packages/sbom.jq --rawfile runtime cli/target/packages/meshpay/runtime/release \
-    --slurpfile pages web/package-lock.json --rawfile manual target/manual/THIRD-PARTY.txt \
+    --slurpfile pages browser/package-lock.json --rawfile manual target/manual/THIRD-PARTY.txt \
     cli/target/bom.json >"target/release/meshpay-$version.cdx.json"
   cd target/release
   sha256sum meshpay* >SHA256SUMS

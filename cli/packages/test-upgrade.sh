@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Upgrades a running site from the previous release to this checkout, while phones keep paying (web/e2e/upgrade.ts).
+# Upgrades a running site from the previous release to this checkout, while phones keep paying (system-tests/browser/upgrade.ts).
 # It builds that release from the git history, unless MESHPAY_RELEASED_HOME names a built checkout or an installation of it.
 # Requires Chromium. The arguments go to Playwright.
 set -euo pipefail

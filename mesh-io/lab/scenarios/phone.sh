@@ -4,7 +4,7 @@
 # topology: 1-2-3-4-5 5-6 7-8
 # shellcheck disable=SC2154 # lab_* and committee come from init.sh and nodes.sh
 
-web=${lab%/mesh-io/lab}/web
+web=${lab%/mesh-io/lab}/web browser=${lab%/mesh-io/lab}/browser
 name=pay.example.org
 for tool in hostapd dnsmasq busybox openssl node; do
   command -v "$tool" >/dev/null || {
@@ -12,8 +12,8 @@ for tool in hostapd dnsmasq busybox openssl node; do
     exit 2
   }
 done
-[ -d "$web/node_modules/ws" ] || {
-  log "the client's libraries are not installed; run: npm ci --prefix $web"
+[ -d "$browser/node_modules/ws" ] || {
+  log "the client's libraries are not installed; run: npm ci --prefix $browser"
   exit 2
 }
 
@@ -54,10 +54,10 @@ on_phone() {
 install_client() {
   local modules=/run/phone/node_modules
   mkdir -p $modules/@meshpay/client
-  ln -s "$web"/node_modules/{@noble,@scure,ws} $modules
-  cp "$web/client/package.json" $modules/@meshpay/client
+  ln -s "$browser"/node_modules/{@noble,@scure,ws} $modules
+  cp "$browser/client/package.json" $modules/@meshpay/client
   cp "$lab/phone.mjs" /run/phone
-  node "$web/node_modules/typescript/bin/tsc" -p "$web/client/tsconfig.build.json" --noCheck --declaration false \
+  node "$browser/node_modules/typescript/bin/tsc" -p "$browser/client/tsconfig.build.json" --noCheck --declaration false \
     --outDir $modules/@meshpay/client/dist
 }
 

@@ -69,7 +69,7 @@ final class ArchitectureTest {
           .definedBy("io.meshpay.client..")
           .layer("command-kit")
           .definedBy("io.meshpay.command..")
-          .optionalLayer("gateway")
+          .layer("gateway")
           .definedBy("io.meshpay.gateway..")
           .layer("web")
           .definedBy("io.meshpay.web..")
@@ -79,8 +79,10 @@ final class ArchitectureTest {
           .definedBy("io.meshpay.simulator..")
           .layer("load-generator")
           .definedBy("io.meshpay.load..")
-          .layer("tools")
-          .definedBy("io.meshpay.tools..")
+          .layer("committee")
+          .definedBy("io.meshpay.committee..")
+          .layer("site")
+          .definedBy("io.meshpay.site..")
           .layer("cli")
           .definedBy("io.meshpay.cli..")
           .whereLayer("protocol")
@@ -135,9 +137,19 @@ final class ArchitectureTest {
               "client",
               "gateway",
               "command-kit")
+          .whereLayer("committee")
+          .mayOnlyAccessLayers(
+              "protocol",
+              "authority-core",
+              "mesh-io",
+              "node",
+              "authority",
+              "client",
+              "gateway",
+              "web",
+              "cluster",
+              "command-kit")
           .whereLayer("load-generator")
-          .mayOnlyAccessLayers("protocol", "mesh-io", "client", "command-kit")
-          .whereLayer("tools")
           .mayOnlyAccessLayers(
               "protocol",
               "mesh-io",
@@ -147,11 +159,23 @@ final class ArchitectureTest {
               "gateway",
               "web",
               "cluster",
-              "load-generator",
+              "committee",
+              "command-kit")
+          .whereLayer("site")
+          .mayOnlyAccessLayers(
+              "protocol",
+              "mesh-io",
+              "node",
+              "authority",
+              "client",
+              "gateway",
+              "web",
+              "committee",
               "command-kit")
           .whereLayer("cli")
           .mayOnlyAccessLayers(
-              "tools",
+              "committee",
+              "site",
               "protocol",
               "mesh-io",
               "node",
@@ -162,8 +186,52 @@ final class ArchitectureTest {
               "cluster",
               "simulator",
               "load-generator",
-              "authority-core",
               "command-kit");
+
+  /** The packages of a site that run in a web node, which strangers' phones can reach. */
+  private static final DescribedPredicate<JavaClass> IN_WEB_NODE =
+      resideInAnyPackage(
+              "io.meshpay.web..",
+              "io.meshpay.site.web..",
+              "io.meshpay.site.api..",
+              "io.meshpay.site.console..",
+              "io.meshpay.site.desk..",
+              "io.meshpay.site.forwarding..",
+              "io.meshpay.site.health..")
+          .as("run in a web node");
+
+  /**
+   * Only the gateway has the keys of stalls and cards. The rule leaves no indirect path to them,
+   * because the other modules that it allows are below the gateway.
+   */
+  @ArchTest
+  static final ArchRule webNodeCannotReachCustodialKeys =
+      noClasses()
+          .that(IN_WEB_NODE)
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "io.meshpay.site..", "io.meshpay.gateway..", "io.meshpay.committee..")
+                  .and(not(IN_WEB_NODE)));
+
+  /** The generator's engine is a client like any other; only its commands start servers. */
+  @ArchTest
+  static final ArchRule loadEngineUsesNoServerCode =
+      noClasses()
+          .that()
+          .resideInAPackage("io.meshpay.load..")
+          .and()
+          .resideOutsideOfPackages(
+              "io.meshpay.load.bench..", "io.meshpay.load.lab..", "io.meshpay.load.monitor..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.meshpay.node..",
+              "io.meshpay.authority..",
+              "io.meshpay.gateway..",
+              "io.meshpay.web..",
+              "io.meshpay.cluster..",
+              "io.meshpay.committee..");
 
   /** An application that embeds the client gets no command-line code. */
   @ArchTest
@@ -546,8 +614,8 @@ final class ArchitectureTest {
               "io.meshpay.authority..",
               "io.meshpay.cluster..",
               "io.meshpay.simulator..",
-              "io.meshpay.cli.committee",
-              "io.meshpay.cli.clusteradmin")
+              "io.meshpay.committee.command",
+              "io.meshpay.committee.cluster")
           .should()
           .dependOnClassesThat(COORDINATOR_API);
 

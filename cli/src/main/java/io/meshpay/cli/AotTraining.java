@@ -1,9 +1,9 @@
 package io.meshpay.cli;
 
+import io.meshpay.committee.local.ClassArchive;
+import io.meshpay.committee.local.ClusterException;
+import io.meshpay.committee.local.LocalCommittee;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.tools.harness.ClassArchive;
-import io.meshpay.tools.harness.ClusterException;
-import io.meshpay.tools.harness.LocalCommittee;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

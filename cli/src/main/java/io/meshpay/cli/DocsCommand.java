@@ -1,9 +1,9 @@
 package io.meshpay.cli;
 
-import io.meshpay.cli.committee.CommandVertx;
 import io.meshpay.command.BaseCommand;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
+import io.meshpay.committee.command.CommandVertx;
 import io.meshpay.node.http.Manual;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.NodeHttpServer.Limits;

@@ -1,7 +1,7 @@
 package io.meshpay.cli;
 
+import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.node.run.OldGenerationLimit;
-import io.meshpay.tools.harness.JavaCommand;
 
 /** The entry point of the {@code meshpay} executable, called by the launcher script. */
 public final class Main {

@@ -175,7 +175,7 @@ final class MeshPayCommandTest {
 
     CommandRun debug = CommandRun.of("committee", "create", "--debug", "--dir", file.toString());
     assertEquals(2, debug.exitCode());
-    assertTrue(debug.err().contains("\tat io.meshpay.cli.committee."), debug.err());
+    assertTrue(debug.err().contains("\tat io.meshpay.committee.command."), debug.err());
   }
 
   @Test

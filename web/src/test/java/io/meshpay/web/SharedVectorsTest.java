@@ -32,7 +32,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks the vectors that {@code web/client/test/protocol/vectors.test.ts} checks in TypeScript.
+ * Checks the vectors that {@code browser/client/test/protocol/vectors.test.ts} checks in
+ * TypeScript.
  */
 class SharedVectorsTest {
   private static final HexFormat HEX = HexFormat.of();

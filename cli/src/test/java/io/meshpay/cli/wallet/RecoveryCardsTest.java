@@ -10,7 +10,7 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.FilePermissions;
-import io.meshpay.tools.site.bundle.PrivateFiles;
+import io.meshpay.site.setup.bundle.PrivateFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;

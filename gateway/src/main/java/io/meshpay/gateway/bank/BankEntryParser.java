@@ -1,12 +1,12 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BankLine.References;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditLimits;
+import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;

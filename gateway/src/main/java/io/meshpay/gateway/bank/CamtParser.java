@@ -1,9 +1,9 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.CreditList;
-import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.document.SafeXml;
 import io.meshpay.gateway.ledger.BankLine.Format;
+import io.meshpay.gateway.list.CreditList;
+import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.text.SavedText;
 import java.nio.charset.Charset;

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.Credit;
@@ -8,6 +7,7 @@ import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.math.BigDecimal;

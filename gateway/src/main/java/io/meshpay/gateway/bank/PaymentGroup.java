@@ -1,9 +1,9 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLine.Kind;
+import io.meshpay.gateway.list.ShortHash;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.text.SavedText;
 import java.util.List;
 import java.util.Locale;

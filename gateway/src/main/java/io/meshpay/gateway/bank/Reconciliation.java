@@ -1,8 +1,8 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.CreditLine;
-import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.list.CreditLine;
+import io.meshpay.gateway.list.CreditList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.PayeeAddress;
+import io.meshpay.gateway.list.PayeeAddress;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.text.SavedText;
 import java.util.LinkedHashSet;

@@ -1,12 +1,12 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.desk.CreditLine;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.list.CreditLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.client.TokenOption;
-import io.meshpay.gateway.desk.CreditLine;
-import io.meshpay.gateway.desk.CreditList;
+import io.meshpay.gateway.list.CreditLine;
+import io.meshpay.gateway.list.CreditList;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;

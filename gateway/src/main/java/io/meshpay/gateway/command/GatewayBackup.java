@@ -3,11 +3,11 @@ package io.meshpay.gateway.command;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
-import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ final class GatewayBackup extends GatewaySubcommand {
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
     }
     // Read last, so that a damaged plan or secret does not prevent a backup of the ledger.
-    SiteFiles site = ledgerOptions.site();
+    GatewaySite site = ledgerOptions.site();
     ObjectNode json = Output.object().put("status", "backed_up").put("file", target.toString());
     List<String> lines = new ArrayList<>(List.of("The ledger was backed up to " + target + "."));
     if (site != null) {

@@ -9,14 +9,12 @@ import io.meshpay.command.Output;
 import io.meshpay.command.client.Connection;
 import io.meshpay.gateway.deposit.LedgerRestore;
 import io.meshpay.gateway.deposit.MeshAccountReader;
-import io.meshpay.gateway.held.HeldSite;
-import io.meshpay.gateway.held.HeldStall;
-import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
@@ -30,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -130,7 +127,7 @@ final class GatewayRestore extends GatewaySubcommand {
     gateways.addAll(named(committee, takenOver, true));
     PublicKey self = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     List<PublicKey> payerAccounts = payerAccounts();
-    SiteFiles site = ledgerOptions.site();
+    GatewaySite site = ledgerOptions.site();
     RollbackMarker marker = RollbackMarker.beside(ledgerOptions.wallet);
     RestoreReport report = new RestoreReport(committee, site != null);
     try (MeshPay wallet = mesh.open(ledgerOptions.wallet, committee);
@@ -160,22 +157,18 @@ final class GatewayRestore extends GatewaySubcommand {
     return ExitCode.DONE;
   }
 
-  /** Returns the held accounts, whose withdrawals the ledger may have lost. */
+  /** Returns the custodial accounts, whose withdrawals the ledger may have lost. */
   private static List<PublicKey> restoreSite(
-      SiteFiles files,
+      GatewaySite site,
       PrimaryLedger ledger,
       ClientCalls calls,
       PublicKey self,
       RestoreReport report)
       throws CommandFailure, IOException, LedgerException {
-    try (HeldSite site =
-        HeldSite.open(
-            files, ledger.transactions(), calls, self, () -> {}, System::currentTimeMillis)) {
-      site.restore();
-      report.stalls(site.stalls());
-      return Stream.concat(
-              site.stalls().stream().map(HeldStall::account), Stream.of(site.feeAccount()))
-          .toList();
+    try {
+      GatewaySite.Restored restored = site.restore(ledger, calls, self);
+      report.recoveredStalls(restored.recoveredStalls());
+      return restored.accounts();
     } catch (OperatorException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }

@@ -14,7 +14,6 @@ import io.meshpay.gateway.command.GatewayMeshOptions.OpenGateway;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
-import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -22,6 +21,8 @@ import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.gateway.service.RunningGateway.Dependencies;
 import io.meshpay.gateway.service.RunningGateway.Listeners;
+import io.meshpay.gateway.site.GatewaySite;
+import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
@@ -184,7 +185,7 @@ final class GatewayRun extends GatewaySubcommand {
     CommitteeStore store = new CommitteeStore(config.committee(), config.wallet());
     Committee stored = merge(store, CommitteeFiles.readCommittee(config.committee()));
     ApiTokens tokens = ApiTokens.read(config.http(), output::note);
-    SiteFiles site = SiteFiles.read(config.site(), config.wallet());
+    GatewaySite site = GatewaySiteProvider.load(config.site(), config.wallet());
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ClientOptions options =
         network

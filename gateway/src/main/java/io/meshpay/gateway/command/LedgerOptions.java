@@ -3,10 +3,11 @@ package io.meshpay.gateway.command;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.site.GatewaySite;
+import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -94,10 +95,10 @@ final class LedgerOptions extends LedgerDatabaseOptions {
   }
 
   /** Reads the files of the gateway's site; null if it has none. */
-  @Nullable SiteFiles site() throws CommandFailure, IOException {
+  @Nullable GatewaySite site() throws CommandFailure, IOException {
     GatewayConfig config = GatewayDefaults.find(configFile, wallet);
     try {
-      return config == null ? null : SiteFiles.read(config.site(), wallet);
+      return config == null ? null : GatewaySiteProvider.load(config.site(), wallet);
     } catch (OperatorException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }

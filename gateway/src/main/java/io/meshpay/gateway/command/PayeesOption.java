@@ -1,10 +1,10 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.gateway.desk.PayeeList;
 import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.document.ZipExtractor;
+import io.meshpay.gateway.list.PayeeList;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.gateway.desk.CreditLine;
-import io.meshpay.gateway.desk.WalletDirectory;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.list.CreditLine;
+import io.meshpay.gateway.list.WalletDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.meshpay.gateway.command;
 import io.meshpay.command.Output;
 import io.meshpay.gateway.deposit.LedgerRebuild;
 import io.meshpay.gateway.deposit.WithdrawalRebuild;
-import io.meshpay.gateway.held.HeldStall;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.RecoveryRepository.Unmatched;
 import io.meshpay.protocol.committee.Committee;
@@ -88,11 +87,9 @@ final class RestoreReport {
     }
   }
 
-  void stalls(List<HeldStall> stalls) {
-    List<HeldStall> recovered =
-        stalls.stream().filter(each -> each.status() == HeldStall.Status.RECOVERED).toList();
+  void recoveredStalls(List<String> recovered) {
     ArrayNode ids = json.putArray("recoveredStalls");
-    recovered.forEach(each -> ids.add(each.id()));
+    recovered.forEach(ids::add);
     if (!recovered.isEmpty()) {
       lines.add(
           "Found %s that the backup lacks. Enter the name, fee and payee of each in the console, and add its tills again."

@@ -1,9 +1,9 @@
 package io.meshpay.gateway.report;
 
 import io.meshpay.client.request.RefundId;
-import io.meshpay.gateway.desk.PayeeList.Payee;
 import io.meshpay.gateway.ledger.PeriodClosing;
 import io.meshpay.gateway.ledger.Turnover;
+import io.meshpay.gateway.list.PayeeList.Payee;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;

@@ -1,6 +1,6 @@
 package io.meshpay.gateway.report;
 
-import io.meshpay.gateway.desk.PayeeList.Payee;
+import io.meshpay.gateway.list.PayeeList.Payee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
 import java.util.List;

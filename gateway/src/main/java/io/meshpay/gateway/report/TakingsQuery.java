@@ -3,7 +3,7 @@ package io.meshpay.gateway.report;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.history.HistoryPager;
-import io.meshpay.gateway.desk.PayeeList.Payee;
+import io.meshpay.gateway.list.PayeeList.Payee;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;

@@ -8,23 +8,18 @@ import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.ClientCalls;
-import io.meshpay.gateway.aid.AidOperations;
-import io.meshpay.gateway.card.CardOperations;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.deposit.MeshAccountReader;
-import io.meshpay.gateway.held.HeldSite;
-import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.http.DepositWorker;
 import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.payout.PayoutOperations;
-import io.meshpay.gateway.sales.SalesSubsystem;
+import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
@@ -64,9 +59,6 @@ public final class RunningGateway implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningGateway.class);
   private static final long CLOSE_MILLIS = 12_000;
 
-  /** A web node waits 8 seconds, and must still learn that a card has signed nothing. */
-  private static final FlowSettings HELD_FLOWS = FlowSettings.DEFAULT.withDeadlineMicros(6_000_000);
-
   /**
    * The resources that a gateway uses. The caller remains responsible for closing them.
    *
@@ -86,7 +78,7 @@ public final class RunningGateway implements AutoCloseable {
       PayoutDetailsLog detailsLog,
       ClientOptions options,
       PrometheusMeterRegistry registry,
-      @Nullable SiteFiles site) {
+      @Nullable GatewaySite site) {
     GatewayMember self() {
       return committee.gateways().get(index());
     }
@@ -198,9 +190,7 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("listener", _ -> opened.close());
     opened.start(client);
 
-    SiteFiles siteFiles = dependencies.site();
-    SiteOperations site =
-        siteFiles == null ? new SiteOperations() : openSite(siteFiles, client, worker);
+    SiteOperations site = startSite(client, worker);
     Http http = listeners.http();
     if (http != null) {
       GatewayTelemetry telemetry =
@@ -234,39 +224,22 @@ public final class RunningGateway implements AutoCloseable {
     LOG.info("{} has started: MeshPay {}", dependencies.self().name(), BuildVersion.number());
   }
 
-  /** Starts the subsystems of a site, and returns their operations. */
-  private SiteOperations openSite(SiteFiles files, CommitteeClient client, DepositWorker worker)
+  private SiteOperations startSite(CommitteeClient client, DepositWorker worker)
       throws OperatorException, IOException, LedgerException {
-    PrimaryLedger ledger = dependencies.ledger();
-    SiteOperations operations = new SiteOperations();
-    HeldSite held =
-        HeldSite.open(
-            files,
-            ledger.transactions(),
-            calls(client, HELD_FLOWS),
-            dependencies.key().publicKey(),
-            () -> requireVerifiedLedger(worker),
-            System::currentTimeMillis);
-    shutdown.add("held accounts", _ -> held.close());
-    held.serve(operations, dependencies.key());
-    CardOperations.register(
-        operations, held, ledger.transactions(), calls(client), System::currentTimeMillis);
-    SalesSubsystem sales =
-        SalesSubsystem.start(held.forSales(), ledger, client, System::currentTimeMillis);
-    shutdown.add("sales", _ -> sales.close());
-    sales.register(operations);
-    new PayoutOperations(
-            held,
-            sales,
-            ledger,
+    GatewaySite site = dependencies.site();
+    if (site == null) {
+      return new SiteOperations();
+    }
+    return site.start(
+        new GatewaySite.Host(
+            dependencies.key(),
+            dependencies.ledger(),
             dependencies.marker(),
+            client,
+            dependencies.options(),
             () -> requireVerifiedLedger(worker),
-            System::currentTimeMillis)
-        .register(operations);
-    new AidOperations(
-            held, ledger, calls(client), () -> requireVerifiedLedger(worker), worker::booked)
-        .register(operations);
-    return operations;
+            worker::booked),
+        shutdown);
   }
 
   /** A ledger that was rolled back may also have lost revocations and payouts. */
@@ -301,12 +274,11 @@ public final class RunningGateway implements AutoCloseable {
   }
 
   private ClientCalls calls(CommitteeClient client) {
-    return calls(client, FlowSettings.DEFAULT);
-  }
-
-  private ClientCalls calls(CommitteeClient client, FlowSettings settings) {
     return new ClientCalls(
-        client, settings, dependencies.options().microClock(), ClientCalls.ProgressDisplay.NONE);
+        client,
+        FlowSettings.DEFAULT,
+        dependencies.options().microClock(),
+        ClientCalls.ProgressDisplay.NONE);
   }
 
   /**

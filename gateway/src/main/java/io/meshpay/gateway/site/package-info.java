@@ -1,6 +1,6 @@
 /**
- * The named operations that tills and the organiser's console call: their requests, refusals and
- * registry. The packages that implement them depend on this one.
+ * The interface through which the {@code site} module plugs into a gateway, and the named
+ * operations that tills and the console call through it.
  */
 @NullMarked
 package io.meshpay.gateway.site;

@@ -13,7 +13,6 @@ import static io.meshpay.gateway.bank.CamtFixtures.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
@@ -23,6 +22,7 @@ import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.list.ShortHash;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
@@ -14,6 +13,7 @@ import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.list.CreditList;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.testing.TestCommittee;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.gateway.desk.CreditLine;
-import io.meshpay.gateway.desk.CreditList;
+import io.meshpay.gateway.list.CreditLine;
+import io.meshpay.gateway.list.CreditList;
 import io.meshpay.protocol.committee.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package io.meshpay.gateway.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.meshpay.gateway.desk.PayeeList.Payee;
 import io.meshpay.gateway.ledger.PeriodClosing;
 import io.meshpay.gateway.ledger.Turnover;
+import io.meshpay.gateway.list.PayeeList.Payee;
 import io.meshpay.gateway.report.DailyTokenReport.PayeeTotals;
 import io.meshpay.protocol.committee.Token;
 import java.math.BigInteger;

@@ -9,14 +9,8 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.desk.DeskApi;
-import io.meshpay.web.desk.GatewayClient;
-import io.meshpay.web.desk.GatewayException;
-import io.meshpay.web.gateway.GatewayConnection;
-import io.meshpay.web.gateway.StallFollower;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +20,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -130,50 +123,5 @@ final class ReachabilityCheck {
           "withdrawals",
           "cannot reach %s at %s: %s".formatted(name, endpoint, FailureText.describe(e)));
     }
-  }
-
-  /** Fetches the stall names as the node does, and tests that the API token allows no more. */
-  Finding tills(WebConfig.Gateway settings) {
-    try (GatewayConnection gateway = GatewayConnection.open(settings)) {
-      int stalls = StallFollower.fetch(gateway).names().size();
-      if (FilePermissions.isOpenToOthers(settings.tokenFile())) {
-        return Finding.warning(
-            "tills", "other users can read the API token; run: chmod 600 " + settings.tokenFile());
-      }
-      if (config.desk() == null && gateway.get("/credits?limit=1").status() == 200) {
-        return Finding.warning(
-            "tills",
-            "the API token can issue money, which this node does not need; use the one that"
-                + " scopes.till names in gateway.toml");
-      }
-      return Finding.ok(
-          "tills",
-          "the gateway at %s accepts the API token; open stalls: %d"
-              .formatted(settings.url(), stalls));
-    } catch (OperatorException | IOException e) {
-      return Finding.error("tills", FailureText.describe(e));
-    }
-  }
-
-  /** Calls the gateway's HTTP API with the desk's API token. */
-  Finding desk() {
-    WebConfig.Desk desk = config.desk();
-    if (desk == null) {
-      return Finding.ok("desk", "off, because [desk] is not set");
-    }
-    try (GatewayClient gateway = GatewayClient.open(Objects.requireNonNull(config.deskGateway()))) {
-      DeskApi.checkJournal(config.directory(), committee);
-      gateway.check();
-      if (FilePermissions.isOpenToOthers(desk.tokenFile())) {
-        return Finding.warning(
-            "desk", "other users can read the API token; run: chmod 600 " + desk.tokenFile());
-      }
-    } catch (GatewayException | OperatorException | IOException e) {
-      return Finding.error("desk", FailureText.describe(e));
-    }
-    return desk.gateway().getScheme().equals("http") && !Loopback.includes(desk.gateway().getHost())
-        ? Finding.warning(
-            "desk", "the API token crosses the network unencrypted; use a tunnel or HTTPS")
-        : Finding.ok("desk", "the gateway at " + desk.gateway() + " accepts the API token");
   }
 }

@@ -4,8 +4,8 @@ import io.meshpay.command.Finding;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.health.SiteHealth;
 import io.meshpay.web.server.TlsIdentity;
+import io.meshpay.web.status.CertificateStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -58,7 +58,7 @@ final class TlsCertificateCheck {
     }
     long days = Duration.between(now, identity.expiry()).toDays();
     String text = "the certificate expires in %d days, at %s".formatted(days, identity.expiry());
-    return days < SiteHealth.CERTIFICATE_WARNING_DAYS
+    return days < CertificateStatus.WARNING_DAYS
         ? Finding.warning("expiry", text + "; renew it while you have internet access")
         : Finding.ok("expiry", text);
   }

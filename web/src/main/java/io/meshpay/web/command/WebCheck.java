@@ -11,6 +11,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.config.WebSubcommand;
 import io.meshpay.web.server.Pages;
+import io.meshpay.web.site.WebNodeSiteProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,11 +57,9 @@ public final class WebCheck extends WebSubcommand {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX) {
       throw CommandFailure.usage("--timeout must be 1 to " + TIMEOUT_SECONDS_MAX);
     }
+    Committee committee = CommitteeFiles.readCommittee(config.committee());
     ReachabilityCheck network =
-        new ReachabilityCheck(
-            config,
-            CommitteeFiles.readCommittee(config.committee()),
-            Duration.ofSeconds(timeoutSeconds));
+        new ReachabilityCheck(config, committee, Duration.ofSeconds(timeoutSeconds));
     List<Finding> findings = new ArrayList<>();
     findings.add(pages());
     findings.add(network.name());
@@ -69,9 +68,12 @@ public final class WebCheck extends WebSubcommand {
     findings.add(network.authorities());
     findings.addAll(network.withdrawals());
     if (config.gateway() != null) {
-      findings.add(network.tills(config.gateway()));
+      findings.add(WebNodeSiteProvider.load().checkTills(config));
     }
-    findings.add(network.desk());
+    findings.add(
+        config.desk() == null
+            ? Finding.ok("desk", "off, because [desk] is not set")
+            : WebNodeSiteProvider.load().checkDesk(config, committee));
     boolean hasErrors = findings.stream().anyMatch(each -> each.result() == Finding.Result.ERROR);
     Finding.print(
         findings,
@@ -88,7 +90,7 @@ public final class WebCheck extends WebSubcommand {
     findings.add(privacy(config));
     if (config.desk() != null) {
       Committee committee = CommitteeFiles.readCommittee(config.committee());
-      findings.add(new ReachabilityCheck(config, committee, Duration.ZERO).desk());
+      findings.add(WebNodeSiteProvider.load().checkDesk(config, committee));
     }
     return findings;
   }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
       "",
       "\"committee create --web 1\" writes a web.toml. docs/reference/settings.md lists its settings."
     })
-final class WebRun extends WebSubcommand {
+public final class WebRun extends WebSubcommand {
   @Override
   protected int run(WebConfig config, Output output) throws IOException, OperatorException {
     Pages pages = Pages.load(WebRun.class.getClassLoader());

@@ -1,7 +1,4 @@
-/**
- * The {@code meshpay web} command and its subcommands {@code run}, {@code check} and {@code
- * poster}.
- */
+/** The commands {@code meshpay web run} and {@code meshpay web check}. */
 @NullMarked
 package io.meshpay.web.command;
 

@@ -10,7 +10,6 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.sbe.ArrivalRequestDecoder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.web.api.TokenBucket;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;

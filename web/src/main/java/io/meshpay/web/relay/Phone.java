@@ -3,7 +3,6 @@ package io.meshpay.web.relay;
 import io.meshpay.mesh.fair.Sender;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.web.api.TokenBucket;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;

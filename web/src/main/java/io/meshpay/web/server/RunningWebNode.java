@@ -19,34 +19,21 @@ import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.console.ConsoleApi;
-import io.meshpay.web.console.ConsoleOperation;
-import io.meshpay.web.desk.DeskApi;
-import io.meshpay.web.gateway.CardHolderApi;
-import io.meshpay.web.gateway.GatewayConnection;
-import io.meshpay.web.gateway.HeldStalls;
-import io.meshpay.web.gateway.StallFollower;
-import io.meshpay.web.gateway.TillApi;
-import io.meshpay.web.health.DeskNodeHealth;
 import io.meshpay.web.relay.ReadPolicy;
 import io.meshpay.web.relay.Relay;
 import io.meshpay.web.relay.RelayLimits;
+import io.meshpay.web.site.WebNodeSite;
+import io.meshpay.web.site.WebNodeSiteProvider;
 import io.meshpay.web.status.WebMetrics;
-import io.meshpay.web.status.WebMetrics.Outcome;
 import io.meshpay.web.status.WebTelemetry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,36 +99,20 @@ public final class RunningWebNode implements AutoCloseable {
     Relay relay =
         Relay.open(
             mesh, committee, config.readMeshKeys(), relayLimits(), ReadPolicy.of(config), registry);
-    DeskApi desk = openDesk(() -> relay.status().committee());
-    GatewayConnection gateway = openGateway();
-    StallFollower stalls = gateway == null ? null : followStalls(gateway);
     WebTelemetry telemetry =
-        new WebTelemetry(
-            config,
-            relay::status,
-            certificate == null ? null : certificate::status,
-            desk,
-            stalls,
-            desk == null ? null : watchSite(desk));
+        new WebTelemetry(config, relay::status, certificate == null ? null : certificate::status);
+    WebNodeSite.Host host =
+        new WebNodeSite.Host(config, relay::status, telemetry::status, registry);
+    WebNodeSite site =
+        config.desk() == null && config.gateway() == null
+            ? WebNodeSite.none(host)
+            : WebNodeSiteProvider.load().start(host, shutdown);
     WebMetrics metrics = new WebMetrics(registry);
-    Supplier<HeldStalls> held = stalls == null ? () -> HeldStalls.NONE : stalls::current;
-    SiteRoutes routes = new SiteRoutes(mesh.vertx(), config, committee, pages, held, metrics);
-    NodeHttpServer site = routes.server(httpLimits(), relay::accept).configure(relay::configure);
-    if (desk != null && config.hasOpenDesk()) {
-      routes.addApi(site, "/api/desk/", Outcome.DESK, desk::serve);
-    }
-    if (desk != null) {
-      routes.addApi(site, "/api/console/", Outcome.CONSOLE, openConsole(desk, telemetry)::serve);
-    }
-    if (gateway != null) {
-      TillApi tills = new TillApi(gateway, registry);
-      shutdown.add("tills", _ -> tills.close());
-      routes.addApi(site, "/api/till/", Outcome.TILL, tills::serve);
-      CardHolderApi holders = new CardHolderApi(gateway, registry);
-      shutdown.add("card holders", _ -> holders.close());
-      routes.addApi(site, "/api/card/", Outcome.CARD, holders::serve);
-    }
-    metrics.watchNode(config.isDemo(), telemetry::state, site);
+    SiteRoutes routes =
+        new SiteRoutes(mesh.vertx(), config, committee, pages, site.stalls(), metrics);
+    NodeHttpServer server = routes.server(httpLimits(), relay::accept).configure(relay::configure);
+    site.apis().forEach(api -> routes.addApi(server, api));
+    metrics.watchNode(config.isDemo(), telemetry::state, server);
     relay.watchCommittee(
         current -> {
           metrics.watchLinks(relay::status);
@@ -151,21 +122,22 @@ public final class RunningWebNode implements AutoCloseable {
           }
         });
     // The relay closes its WebSockets first; otherwise the server would wait for them.
-    shutdown.add("HTTP", _ -> site.close());
+    shutdown.add("HTTP", _ -> server.close());
     shutdown.add("relay", millis -> VertxFutures.await(relay.close(), millis));
     shutdown.add("readiness", _ -> telemetry.markStopping());
 
     if (certificate != null) {
-      site.useTls(certificate.current().options());
+      server.useTls(certificate.current().options());
       metrics.watchCertificate(certificate::status);
     }
-    port = site.listen(relay.context(), config.http().host(), config.http().port());
+    port = server.listen(relay.context(), config.http().host(), config.http().port());
     if (certificate != null) {
-      reloadPeriodically(certificate, site, reloadInterval);
+      reloadPeriodically(certificate, server, reloadInterval);
     }
     // It stops with Vert.x, so probes get an answer throughout the shutdown.
     statusPort =
-        NodeHttpServer.forStatus(mesh.vertx(), telemetry.pages(mesh.vertx(), registry))
+        NodeHttpServer.forStatus(
+                mesh.vertx(), telemetry.pages(mesh.vertx(), registry, site.statusPage()))
             .listenApartFrom(relay.context(), config.status().host(), config.status().port());
     String warning = FileDescriptorLimit.warning("limits", config.limits().connectionsMax());
     if (warning != null) {
@@ -199,51 +171,8 @@ public final class RunningWebNode implements AutoCloseable {
     }
   }
 
-  private @Nullable DeskApi openDesk(Supplier<Committee> committee)
-      throws OperatorException, IOException {
-    if (config.desk() == null) {
-      return null;
-    }
-    DeskApi desk = DeskApi.open(config, committee, registry);
-    shutdown.add("desk", _ -> desk.close());
-    return desk;
-  }
-
-  private ConsoleApi openConsole(DeskApi desk, WebTelemetry telemetry) throws OperatorException {
-    Map<String, ConsoleOperation> local = new HashMap<>(desk.consoleOperations());
-    local.put("health", _ -> telemetry.siteHealth());
-    GatewayConnection gateway =
-        GatewayConnection.open(Objects.requireNonNull(config.deskGateway()));
-    ConsoleApi console = new ConsoleApi(config.directory(), gateway, local, registry);
-    shutdown.add("console", _ -> console.close());
-    return console;
-  }
-
-  private DeskNodeHealth watchSite(DeskApi desk) {
-    DeskNodeHealth site =
-        new DeskNodeHealth(Objects.requireNonNull(config.desk()), desk::topUpsMissingInLedger);
-    shutdown.add("site health", _ -> site.close());
-    return site;
-  }
-
-  private @Nullable GatewayConnection openGateway() throws OperatorException {
-    WebConfig.Gateway settings = config.gateway();
-    if (settings == null) {
-      return null;
-    }
-    GatewayConnection gateway = GatewayConnection.open(settings);
-    shutdown.add("gateway", _ -> gateway.close());
-    return gateway;
-  }
-
-  private StallFollower followStalls(GatewayConnection gateway) {
-    StallFollower stalls = StallFollower.start(gateway, config.siteStallsFile());
-    shutdown.add("stall names", _ -> stalls.close());
-    return stalls;
-  }
-
   private void reloadPeriodically(
-      CertificateReloader certificate, NodeHttpServer site, Duration interval) {
+      CertificateReloader certificate, NodeHttpServer server, Duration interval) {
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("certificate-reload").daemon().factory());
@@ -251,7 +180,7 @@ public final class RunningWebNode implements AutoCloseable {
     Runnable reload =
         () ->
             certificate.reload(
-                renewed -> VertxFutures.await(site.renewTls(renewed.options()), INSTALL_MILLIS));
+                renewed -> VertxFutures.await(server.renewTls(renewed.options()), INSTALL_MILLIS));
     long millis = interval.toMillis();
     var _ = timer.scheduleWithFixedDelay(reload, millis, millis, TimeUnit.MILLISECONDS);
   }

@@ -4,7 +4,8 @@ import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.gateway.HeldStalls;
+import io.meshpay.web.site.PublishedStalls;
+import io.meshpay.web.site.WebNodeSite;
 import io.meshpay.web.status.WebMetrics;
 import io.meshpay.web.status.WebMetrics.Outcome;
 import io.vertx.core.Handler;
@@ -32,7 +33,7 @@ final class SiteRoutes {
       WebConfig config,
       Committee committee,
       Pages pages,
-      Supplier<HeldStalls> held,
+      Supplier<PublishedStalls> held,
       WebMetrics metrics) {
     this.vertx = vertx;
     this.config = config;
@@ -56,12 +57,11 @@ final class SiteRoutes {
     return config.trustsForwardedFor() ? server.trustProxy() : server;
   }
 
-  /** Serves the paths with this prefix, behind the security headers and the origin check. */
-  void addApi(
-      NodeHttpServer server, String prefix, Outcome outcome, Handler<HttpServerRequest> api) {
+  /** Serves an API behind the security headers and the origin check. */
+  void addApi(NodeHttpServer server, WebNodeSite.Api api) {
     server.route(
-        path -> path != null && path.startsWith(prefix),
-        request -> serveApi(request, outcome, api));
+        path -> path != null && path.startsWith(api.prefix()),
+        request -> serveApi(request, api.outcome(), api.handler()));
   }
 
   private void serveApi(

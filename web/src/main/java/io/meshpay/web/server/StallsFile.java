@@ -2,7 +2,7 @@ package io.meshpay.web.server;
 
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
-import io.meshpay.web.gateway.HeldStalls;
+import io.meshpay.web.site.PublishedStalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -31,22 +31,22 @@ final class StallsFile {
 
   private record Version(@Nullable Object inode, FileTime modified, long bytes) {}
 
-  private record Sources(HeldStalls held, JsonNode own) {
+  private record Sources(PublishedStalls held, JsonNode own) {
     StaticFile toFile() {
-      JsonNode json = held.equals(HeldStalls.NONE) ? own : held.mergedWith(own.path("stalls"));
+      JsonNode json = held.equals(PublishedStalls.NONE) ? own : held.mergedWith(own.path("stalls"));
       return new StaticFile(NAME, JSON.writeValueAsBytes(json));
     }
   }
 
   private final Path file;
-  private final Supplier<HeldStalls> held;
+  private final Supplier<PublishedStalls> held;
   private @Nullable Version version;
   private JsonNode own = EMPTY;
-  private Sources served = new Sources(HeldStalls.NONE, EMPTY);
+  private Sources served = new Sources(PublishedStalls.NONE, EMPTY);
   private StaticFile body = served.toFile();
   private String loggedProblem = "";
 
-  StallsFile(Path file, Supplier<HeldStalls> held) {
+  StallsFile(Path file, Supplier<PublishedStalls> held) {
     this.file = file;
     this.held = held;
   }

@@ -1,6 +1,4 @@
-/**
- * The web node's HTTP server: pages, TLS, security headers, and the assembly of relay and desk API.
- */
+/** The web node's HTTP server: pages, TLS, security headers, and its assembly. */
 @NullMarked
 package io.meshpay.web.server;
 

@@ -6,17 +6,12 @@ import io.meshpay.node.http.PrometheusExposition;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.desk.DeskApi;
-import io.meshpay.web.gateway.StallFollower;
-import io.meshpay.web.health.DeskNodeHealth;
 import io.meshpay.web.relay.RelayStatus;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import java.io.IOException;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -29,55 +24,35 @@ public final class WebTelemetry {
   private final WebConfig config;
   private final Supplier<RelayStatus> relay;
   private final @Nullable Supplier<CertificateStatus> certificate;
-  private final @Nullable DeskApi desk;
-  private final @Nullable StallFollower stalls;
-  private final @Nullable DeskNodeHealth site;
   private final long startedNanos = System.nanoTime();
   private volatile boolean isStopping;
 
   /**
    * @param certificate null for plain HTTP
-   * @param desk null if this node serves no cash desk
-   * @param stalls null if it serves no tills with logins
-   * @param site null if it serves no cash desk
    */
   public WebTelemetry(
       WebConfig config,
       Supplier<RelayStatus> relay,
-      @Nullable Supplier<CertificateStatus> certificate,
-      @Nullable DeskApi desk,
-      @Nullable StallFollower stalls,
-      @Nullable DeskNodeHealth site) {
-    this.site = site;
+      @Nullable Supplier<CertificateStatus> certificate) {
     this.config = config;
     this.relay = relay;
     this.certificate = certificate;
-    this.desk = desk;
-    this.stalls = stalls;
   }
 
-  /** Returns the HTTP handlers of these pages. */
-  public StatusPages pages(Vertx vertx, PrometheusMeterRegistry registry) {
+  /**
+   * Returns the HTTP handlers of these pages.
+   *
+   * @param statusPage supplies {@link #status} with what a site adds
+   */
+  public StatusPages pages(
+      Vertx vertx,
+      PrometheusMeterRegistry registry,
+      Supplier<CompletableFuture<ObjectNode>> statusPage) {
     WorkerExecutor scrapes = vertx.createSharedWorkerExecutor("scrapes", 1);
     return new StatusPages(
         this::health,
-        () ->
-            config.desk() == null || config.desk().console() == null
-                ? Future.succeededFuture(status())
-                : Future.fromCompletionStage(statusWithSite(), vertx.getOrCreateContext()),
+        () -> Future.fromCompletionStage(statusPage.get(), vertx.getOrCreateContext()),
         accept -> scrapes.executeBlocking(() -> PrometheusExposition.of(registry, accept)));
-  }
-
-  /** Returns the health of the whole site. It blocks, and needs a node with a cash desk. */
-  public ObjectNode siteHealth() throws IOException {
-    return Objects.requireNonNull(site).assess(relay.get(), statusWithSite());
-  }
-
-  private CompletableFuture<ObjectNode> statusWithSite() {
-    ObjectNode json = status();
-    return Objects.requireNonNull(site)
-        .report()
-        .thenApply(report -> json.set(DeskNodeHealth.STATUS_FIELD, report));
   }
 
   /** Makes the node report that it is not ready, for the rest of its life. */
@@ -104,7 +79,8 @@ public final class WebTelemetry {
     return new NodeHealth(true, state == WebState.SERVING, state.name(), state.reason());
   }
 
-  private ObjectNode status() {
+  /** Returns the node's own fields of the status page. */
+  public ObjectNode status() {
     WebState state = state();
     RelayStatus now = relay.get();
     ObjectNode json =
@@ -118,7 +94,7 @@ public final class WebTelemetry {
     json.put("epoch", Long.toString(now.committee().epoch()))
         .put("committeeId", now.committee().id().toHex())
         .put("demo", config.isDemo())
-        .put("desk", desk != null)
+        .put("desk", config.desk() != null)
         .put("phones", now.phones())
         .put("requestsInFlight", now.requestsInFlight())
         .put("longPolls", now.longPolls())
@@ -129,14 +105,6 @@ public final class WebTelemetry {
       if (!tls.reloadProblem().isEmpty()) {
         json.put("certificateProblem", tls.reloadProblem());
       }
-    }
-    String deskProblem = desk == null ? null : desk.problem();
-    if (deskProblem != null) {
-      json.put("deskProblem", deskProblem);
-    }
-    String gatewayProblem = stalls == null ? null : stalls.problem();
-    if (gatewayProblem != null) {
-      json.put("gatewayProblem", gatewayProblem);
     }
     long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
     return json.put("uptimeSeconds", Long.toString(uptimeSeconds));

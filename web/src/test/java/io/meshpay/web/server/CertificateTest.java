@@ -56,7 +56,7 @@ final class CertificateTest {
   }
 
   /** Connects with a new context, so that no TLS session is resumed. */
-  private SSLSocket connect(TestSite site) throws Exception {
+  private SSLSocket connect(TestWebNode site) throws Exception {
     KeyStore roots = KeyStore.getInstance(KeyStore.getDefaultType());
     roots.load(null, null);
     roots.setCertificateEntry("root", parse(root));
@@ -73,7 +73,7 @@ final class CertificateTest {
     return socket;
   }
 
-  private void assertServes(TestCertificate expected, TestSite site) throws Exception {
+  private void assertServes(TestCertificate expected, TestWebNode site) throws Exception {
     try (SSLSocket socket = connect(site)) {
       assertEquals(parse(expected), socket.getSession().getPeerCertificates()[0]);
     }
@@ -81,7 +81,7 @@ final class CertificateTest {
 
   @Test
   void installsARenewalOnlyOnceBothFilesMatch() throws Exception {
-    try (TestSite site = TestSite.start(folder, TestSite.TLS);
+    try (TestWebNode site = TestWebNode.start(folder, TestWebNode.TLS);
         SSLSocket earlier = connect(site)) {
       Files.write(live.certificate(), Files.readAllBytes(renewed.certificate()));
       Await.until(() -> site.statusPage("/status").body().contains("does not belong"));
@@ -95,7 +95,7 @@ final class CertificateTest {
           parse(renewed).getNotAfter().toInstant().getEpochSecond(),
           (long) site.metric("meshpay_web_certificate_expiry_timestamp_seconds"));
 
-      earlier.getOutputStream().write(TestSite.utf8("GET / HTTP/1.0\r\n\r\n"));
+      earlier.getOutputStream().write(TestWebNode.utf8("GET / HTTP/1.0\r\n\r\n"));
       String response = new String(earlier.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(response.contains("Strict-Transport-Security: max-age="), response);
       assertTrue(response.endsWith("wallet"), response);
@@ -105,7 +105,8 @@ final class CertificateTest {
   @Test
   void unfinishedHandshakesAreCountedAndMakeRoomForAPhone() throws Exception {
     List<Socket> held = new ArrayList<>();
-    try (TestSite site = TestSite.start(folder, TestSite.TLS + "[limits]\nconnectionsMax = 4")) {
+    try (TestWebNode site =
+        TestWebNode.start(folder, TestWebNode.TLS + "[limits]\nconnectionsMax = 4")) {
       for (int i = 0; i < 20; i++) {
         held.add(new Socket(InetAddress.getLoopbackAddress(), site.node().port()));
         // The start of a handshake record of 16 KiB.
@@ -118,7 +119,7 @@ final class CertificateTest {
         for (Socket socket : held) {
           socket.close();
         }
-        phone.getOutputStream().write(TestSite.utf8("GET / HTTP/1.1\r\nHost: a\r\n\r\n"));
+        phone.getOutputStream().write(TestWebNode.utf8("GET / HTTP/1.1\r\nHost: a\r\n\r\n"));
         assertEquals('H', phone.getInputStream().read());
         // An idle connection holds nothing, so it has no deadline either.
         Await.until(() -> site.metric("meshpay_web_http_buffered_bytes") == 0);

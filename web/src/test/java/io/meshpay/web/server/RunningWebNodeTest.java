@@ -38,7 +38,7 @@ final class RunningWebNodeTest {
     return String.join("|", response.headers().allValues(name));
   }
 
-  private static WebSocket connect(TestSite site, String origin, WebSocket.Listener listener)
+  private static WebSocket connect(TestWebNode site, String origin, WebSocket.Listener listener)
       throws Exception {
     return site.client()
         .newWebSocketBuilder()
@@ -47,13 +47,14 @@ final class RunningWebNodeTest {
         .get(1, TimeUnit.MINUTES);
   }
 
-  private static WebSocket connect(TestSite site, String origin) throws Exception {
+  private static WebSocket connect(TestWebNode site, String origin) throws Exception {
     return connect(site, origin, new WebSocket.Listener() {});
   }
 
   @Test
   void aRefundHostServesNoCashDesk() throws Exception {
-    try (TestSite site = TestSite.start(folder, "refundsOnly = true\n" + TestSite.desk(folder))) {
+    try (TestWebNode site =
+        TestWebNode.start(folder, "refundsOnly = true\n" + TestWebNode.desk(folder))) {
       assertTrue(site.text("/site.json").contains("\"desk\":false,\"refundsOnly\":true"));
       assertEquals(404, site.send("POST", "/api/desk/top-up").statusCode());
     }
@@ -61,7 +62,7 @@ final class RunningWebNodeTest {
 
   @Test
   void servesPagesAndNothingElse() throws Exception {
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       assertEquals("wallet", site.text("/"));
       assertEquals("till", site.text("/till?x=1"));
       assertEquals("text/html; charset=utf-8", header(site.send("GET", "/till"), "Content-Type"));
@@ -78,7 +79,7 @@ final class RunningWebNodeTest {
   /** A script in the manual must never share an origin with the wallets' keys or a login. */
   @Test
   void onlyTheStatusPortServesTheManual() throws Exception {
-    try (TestSite site = TestSite.start(folder, TestSite.desk(folder))) {
+    try (TestWebNode site = TestWebNode.start(folder, TestWebNode.desk(folder))) {
       assertEquals(302, site.statusPage("/docs").statusCode());
       for (String path : List.of("/docs", "/docs/", "/docs/index.html")) {
         assertTrue(site.text(path).contains("The wallet is at /."), path);
@@ -91,7 +92,7 @@ final class RunningWebNodeTest {
 
   @Test
   void everyResponseHasTheSecurityHeaders() throws Exception {
-    try (TestSite site = TestSite.start(folder, TestSite.desk(folder))) {
+    try (TestWebNode site = TestWebNode.start(folder, TestWebNode.desk(folder))) {
       for (String path : List.of("/", "/sw.js", "/stalls.json", "/missing", "/api/desk/x")) {
         HttpResponse<byte[]> response = site.send("GET", path);
         String policy = header(response, "Content-Security-Policy");
@@ -104,7 +105,7 @@ final class RunningWebNodeTest {
 
   @Test
   void anHttpsUrlBehindAProxyGetsHstsAndNamesItsWebSocket() throws Exception {
-    try (TestSite site = TestSite.start(folder, "url = \"https://pay.example.org\"")) {
+    try (TestWebNode site = TestWebNode.start(folder, "url = \"https://pay.example.org\"")) {
       HttpResponse<byte[]> page = site.send("GET", "/");
       assertEquals("max-age=31536000", header(page, "Strict-Transport-Security"));
       assertEquals("same-origin", header(page, "Cross-Origin-Opener-Policy"));
@@ -112,21 +113,21 @@ final class RunningWebNodeTest {
       String sources = "'self' wss://pay.example.org ws://127.0.0.1:" + site.node().port();
       assertTrue(policy.endsWith("; connect-src " + sources), policy);
     }
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       assertEquals("", header(site.send("GET", "/"), "Strict-Transport-Security"));
     }
   }
 
   @Test
   void compressesAndCachesOnlyHashedFilesForever() throws Exception {
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       String asset = "/assets/wallet-1a2b.js";
       HttpResponse<byte[]> zipped = site.send("GET", asset, "Accept-Encoding", "br, gzip;q=0.5");
       assertEquals("gzip", header(zipped, "Content-Encoding"));
       byte[] unzipped = new GZIPInputStream(new ByteArrayInputStream(zipped.body())).readAllBytes();
-      assertEquals(TestSite.SCRIPT, new String(unzipped, StandardCharsets.UTF_8));
+      assertEquals(TestWebNode.SCRIPT, new String(unzipped, StandardCharsets.UTF_8));
       assertEquals("public, max-age=31536000, immutable", header(zipped, "Cache-Control"));
-      assertEquals(TestSite.SCRIPT, site.text(asset));
+      assertEquals(TestWebNode.SCRIPT, site.text(asset));
       assertEquals(
           "", header(site.send("GET", asset, "Accept-Encoding", "gzip;q=0"), "Content-Encoding"));
 
@@ -140,7 +141,7 @@ final class RunningWebNodeTest {
 
   @Test
   void describesTheSiteWithoutAddressesOrSecrets() throws Exception {
-    try (TestSite site = TestSite.start(folder, "demo = true\n" + TestSite.desk(folder))) {
+    try (TestWebNode site = TestWebNode.start(folder, "demo = true\n" + TestWebNode.desk(folder))) {
       JsonNode json = JsonMapper.shared().readTree(site.text("/site.json"));
       assertEquals(
           List.of("name", "demo", "desk", "refundsOnly", "reads", "committee"),
@@ -155,7 +156,7 @@ final class RunningWebNodeTest {
 
   @Test
   void followsTheStallListButIgnoresADamagedOne() throws Exception {
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       assertEquals("{\"stalls\":[]}", site.text("/stalls.json"));
       String list = "{\"stalls\":[{\"name\":\"Coffee\"}]}";
       Path file = Files.writeString(folder.resolve("stalls.json"), list);
@@ -171,8 +172,8 @@ final class RunningWebNodeTest {
 
   @Test
   void refusesOtherOriginsBeforeTheRelayOrTheDeskSeesThem() throws Exception {
-    String settings = "url = \"https://pay.example.org\"\n" + TestSite.desk(folder);
-    try (TestSite site = TestSite.start(folder, settings)) {
+    String settings = "url = \"https://pay.example.org\"\n" + TestWebNode.desk(folder);
+    try (TestWebNode site = TestWebNode.start(folder, settings)) {
       String other = "https://other.example.org";
       Throwable refusal = assertThrows(ExecutionException.class, () -> connect(site, other));
       assertEquals(
@@ -192,7 +193,7 @@ final class RunningWebNodeTest {
 
   @Test
   void limitsHttpConnectionsSeparatelyFromWebSockets() throws Exception {
-    try (TestSite site = TestSite.start(folder, "[limits]\nconnectionsMax = 1")) {
+    try (TestWebNode site = TestWebNode.start(folder, "[limits]\nconnectionsMax = 1")) {
       assertFalse(connect(site, site.origin()).isOutputClosed());
       InetAddress host = InetAddress.getLoopbackAddress();
       try (Socket first = new Socket(host, site.node().port())) {
@@ -201,7 +202,9 @@ final class RunningWebNodeTest {
           first.setSoTimeout(60_000);
           assertEquals(-1, first.getInputStream().read());
           second.setSoTimeout(60_000);
-          second.getOutputStream().write(TestSite.utf8("GET /relay HTTP/1.1\r\nHost: a\r\n\r\n"));
+          second
+              .getOutputStream()
+              .write(TestWebNode.utf8("GET /relay HTTP/1.1\r\nHost: a\r\n\r\n"));
           String response =
               new String(second.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
           assertTrue(response.startsWith("HTTP/1.1 4"), response);
@@ -214,7 +217,7 @@ final class RunningWebNodeTest {
 
   @Test
   void refusesAHandshakeThatAnnouncesABody() throws Exception {
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       for (String body : List.of("Content-Length: 1", "Transfer-Encoding: chunked")) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), site.node().port())) {
           socket.setSoTimeout(20_000);
@@ -230,7 +233,7 @@ final class RunningWebNodeTest {
                   "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==",
                   body,
                   "\r\n");
-          socket.getOutputStream().write(TestSite.utf8(request));
+          socket.getOutputStream().write(TestWebNode.utf8(request));
           String response =
               new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
           assertTrue(response.startsWith("HTTP/1.1 400"), response);
@@ -242,7 +245,7 @@ final class RunningWebNodeTest {
 
   @Test
   void isHealthyButNotReadyWithoutAQuorum() throws Exception {
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       assertEquals(200, site.statusPage("/health").statusCode());
       HttpResponse<String> ready = site.statusPage("/ready");
       assertEquals(503, ready.statusCode());
@@ -254,7 +257,7 @@ final class RunningWebNodeTest {
   @Test
   void tellsPhonesThatItIsStopping() throws Exception {
     CompletableFuture<Integer> closeCode = new CompletableFuture<>();
-    try (TestSite site = TestSite.start(folder, "")) {
+    try (TestWebNode site = TestWebNode.start(folder, "")) {
       var _ =
           connect(
               site,

@@ -1,8 +1,0 @@
-/**
- * The {@code meshpay committee} commands: create a committee's keys, configuration and funded
- * wallets, and check its health.
- */
-@NullMarked
-package io.meshpay.cli.committee;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The {@code meshpay site} commands, with which an organiser sets up, runs and closes an event. */
-@NullMarked
-package io.meshpay.cli.site;
-
-import org.jspecify.annotations.NullMarked;

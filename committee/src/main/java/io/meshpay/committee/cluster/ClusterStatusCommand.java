@@ -1,0 +1,42 @@
+package io.meshpay.committee.cluster;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.node.run.OperatorException;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code meshpay cluster status}: shows the machines, and each shard's leader and followers. */
+@Command(
+    name = "status",
+    description = "Show a cluster's machines, and the leader and followers of each shard.",
+    footer = {
+      "",
+      "Exit codes: 0 healthy, 1 degraded but every shard has a leader, 2 usage error, 3 a shard is"
+          + " unavailable."
+    })
+final class ClusterStatusCommand extends ClusterSubcommand {
+  @Mixin MachineOption machine;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "Wait up to this long for the cluster to become healthy, and show progress.")
+  int waitSeconds;
+
+  @Override
+  protected int run(Output output)
+      throws CommandFailure, OperatorException, IOException, InterruptedException {
+    requireRange("--wait", waitSeconds, 0, WAIT_SECONDS_MAX);
+    try (ClusterConnection connection = new ClusterConnection(machine.read())) {
+      ClusterView view =
+          connection.await(
+              each -> each.health() == ClusterView.Health.HEALTHY, waitSeconds, progress());
+      ClusterStatusReport report = new ClusterStatusReport(view);
+      output.result(report.json(), report.lines());
+      return view.health().exitCode;
+    }
+  }
+}

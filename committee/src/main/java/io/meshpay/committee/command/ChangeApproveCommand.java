@@ -1,0 +1,116 @@
+package io.meshpay.committee.command;
+
+import io.meshpay.authority.command.ChangeApproval;
+import io.meshpay.authority.command.ConfigOption;
+import io.meshpay.authority.command.PassphraseOption;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.cluster.change.ClusterApproval;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Confirmation;
+import io.meshpay.command.Output;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ExitCode;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code meshpay committee change approve}: records one authority's consent to a plan. */
+@Command(
+    name = "approve",
+    description = {
+      "Approve a plan for the authority on this machine.",
+      "If the authority stays in the committee, this also generates its next key. The authority"
+          + " keeps voting, and hands the approval to \"apply\" over the network. An approval cannot be withdrawn."
+    },
+    footer = {
+      "",
+      "Exit codes: 0 approved, 1 declined or not a plan for this committee, 2 invalid usage or files."
+    })
+final class ChangeApproveCommand extends ChangeSubcommand {
+  /** How long to wait for the other machines of a cluster to store the next key. */
+  private static final Duration SHARING_TIMEOUT = Duration.ofSeconds(15);
+
+  @Option(
+      names = "--plan",
+      required = true,
+      paramLabel = "FILE",
+      description = "The plan, plan.json.")
+  private Path planFile;
+
+  @Mixin private ConfigOption configOption;
+  @Mixin private PassphraseOption passphraseOption;
+
+  @Option(
+      names = "--shards",
+      paramLabel = "N",
+      description = "For a cluster, the number of shards in the next epoch. Default: unchanged.")
+  private @Nullable Integer shards;
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean isConfirmed;
+
+  @Override
+  protected int run(Output output)
+      throws CommandFailure, InvalidChangeException, OperatorException {
+    ChangePlan plan = readPlan(planFile);
+    AuthorityConfig config = configOption.read();
+    if (shards != null && config.cluster() == null) {
+      throw OperatorException.configuration(
+          "--shards is for clusters, but %s is a single machine. Convert it with \"meshpay cluster create\" first"
+              .formatted(config.name()));
+    }
+    Committee base = CommitteeFiles.readCommittee(config.committee());
+    plan.validate(base);
+    describe(plan, base).forEach(output::note);
+    if (!isConfirmed) {
+      output.note("Compare the plan's digest with its author before you approve.");
+      Confirmation.ask("Approve this plan as " + config.name() + "?");
+    }
+    char[] passphrase = passphraseOption.read();
+    try {
+      if (config.cluster() != null) {
+        report(
+            output,
+            plan,
+            base,
+            config.name(),
+            ClusterApproval.approve(config, plan, passphrase, shards, SHARING_TIMEOUT));
+        return ExitCode.DONE;
+      }
+      ChangeApproval.approve(config, plan, passphrase);
+    } finally {
+      CommitteeCreateCommand.wipe(passphrase);
+    }
+    output.result(
+        json("approved", plan, base).put("authority", config.name()),
+        config.name() + " has approved the plan.");
+    return ExitCode.DONE;
+  }
+
+  private void report(
+      Output output, ChangePlan plan, Committee base, String name, ClusterApproval.Result result) {
+    if (!result.isPublished()) {
+      output.note(
+          "The cluster's other machines have not confirmed the approval yet, and \"apply\" does not see it until they do."
+              + " Check that this machine runs and that \"meshpay cluster status\" shows a leader for shard 0,"
+              + " and read the machines' logs.");
+    }
+    output.result(
+        json("approved", plan, base)
+            .put("authority", name)
+            .put("shards", result.shards())
+            .put("published", result.isPublished()),
+        name
+            + " has approved the plan."
+            + (plan.continues(name)
+                ? " Its shard count in the next epoch is " + result.shards() + "."
+                : ""));
+  }
+}

@@ -1,0 +1,107 @@
+package io.meshpay.committee.local;
+
+import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.AccountInfo;
+import io.meshpay.protocol.message.AccountInfoRequest;
+import io.meshpay.protocol.message.AccountInfoResponse;
+import io.meshpay.protocol.message.Frames;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Queries accounts at a single authority over a dedicated connection. Returns that authority's
+ * signed view rather than the view of a quorum.
+ */
+final class AccountReader implements AutoCloseable {
+  private static final int TIMEOUT_MILLIS = 10_000;
+  private static final int RESPONSE_BYTES_MAX = 1 << 16;
+
+  private final int authority;
+  private final CertificateCheck check;
+  private final Socket socket;
+  private final DataInputStream in;
+  private final OutputStream out;
+  private long nextRequestId = 1;
+
+  /**
+   * Connects to an authority.
+   *
+   * @param authority its index in the committee
+   */
+  AccountReader(Committee committee, int authority) throws IOException {
+    this.authority = authority;
+    check = new CertificateCheck(committee, SignatureVerifiers.best());
+    Endpoint endpoint = committee.members().get(authority).endpoint();
+    socket = new Socket();
+    socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), TIMEOUT_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    socket.setTcpNoDelay(true);
+    in = new DataInputStream(socket.getInputStream());
+    out = socket.getOutputStream();
+  }
+
+  /**
+   * Returns the authority's view of an account.
+   *
+   * @throws IOException also if the response lacks the authority's valid signature
+   */
+  AccountInfo read(PublicKey account) throws IOException {
+    long requestId = nextRequestId++;
+    send(MessageCodec.encode(new AccountInfoRequest(requestId, account)));
+    if (receive() instanceof AccountInfoResponse response
+        && response.requestId() == requestId
+        && response.info().account().equals(account)
+        && response.seal().authority() == authority
+        && check.checkAccountInfo(response.info().toBytes(), response.seal()).isValid()) {
+      return response.info();
+    }
+    throw new IOException(
+        "authority " + authority + " sent no validly signed response for account " + account);
+  }
+
+  private void send(byte[] message) throws IOException {
+    out.write(
+        ByteBuffer.allocate(Frames.LENGTH_BYTES + message.length)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .putInt(message.length)
+            .put(message)
+            .array());
+    out.flush();
+  }
+
+  private Message receive() throws IOException {
+    int length = Integer.reverseBytes(in.readInt());
+    if (length < Frames.MESSAGE_BYTES_MIN || length > RESPONSE_BYTES_MAX) {
+      throw new IOException(
+          "authority "
+              + authority
+              + " sent a frame with an invalid length of "
+              + length
+              + " bytes");
+    }
+    byte[] message = in.readNBytes(length);
+    try {
+      return MessageCodec.decode(new UnsafeBuffer(message), 0, message.length);
+    } catch (MalformedMessageException e) {
+      throw new IOException("authority " + authority + " sent a malformed message", e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

@@ -1,0 +1,46 @@
+package io.meshpay.committee.local;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An authority running as a child process in a local cluster. */
+public final class AuthorityProcess extends ServerProcess {
+  private final LocalAuthority authority;
+  private final Path logs;
+  private final List<String> jvmOptions;
+  private final AuthorityHttpClient http;
+
+  AuthorityProcess(LocalAuthority authority, Path logs, List<String> jvmOptions)
+      throws IOException {
+    super(
+        authority.name(),
+        List.of("authority", "run", "--config", authority.config().toString()),
+        logs,
+        jvmOptions);
+    this.authority = authority;
+    this.logs = logs;
+    this.jvmOptions = jvmOptions;
+    http = new AuthorityHttpClient(authority.httpHost(), authority.httpPort());
+  }
+
+  public LocalAuthority authority() {
+    return authority;
+  }
+
+  /** Starts a new process with the same JVM options and log directory. */
+  AuthorityProcess restartAs(LocalAuthority successor) throws IOException {
+    return new AuthorityProcess(successor, logs, jvmOptions);
+  }
+
+  /** Returns the client for its HTTP endpoints. */
+  public AuthorityHttpClient http() {
+    return http;
+  }
+
+  @Override
+  void awaitExit(long timeoutMillis) throws InterruptedException {
+    super.awaitExit(timeoutMillis);
+    http.close();
+  }
+}

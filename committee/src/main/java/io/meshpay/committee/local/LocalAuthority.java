@@ -1,0 +1,20 @@
+package io.meshpay.committee.local;
+
+import java.nio.file.Path;
+
+/**
+ * The information needed to start an authority on this machine.
+ *
+ * @param name the name of the process
+ * @param config its {@code authority.toml}
+ * @param httpHost the HTTP host in that file
+ * @param httpPort the HTTP port in that file
+ * @param member its name in the committee file, which the machines of a cluster share
+ */
+public record LocalAuthority(
+    String name, Path config, String httpHost, int httpPort, String member) {
+  /** Describes an authority on a single machine. */
+  public LocalAuthority(String name, Path config, String httpHost, int httpPort) {
+    this(name, config, httpHost, httpPort, name);
+  }
+}

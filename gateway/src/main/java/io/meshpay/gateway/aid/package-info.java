@@ -1,5 +1,0 @@
-/** Aid: credits to the cards of a list's recipients, once for each recipient and period. */
-@NullMarked
-package io.meshpay.gateway.aid;
-
-import org.jspecify.annotations.NullMarked;

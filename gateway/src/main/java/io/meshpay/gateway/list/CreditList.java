@@ -1,0 +1,258 @@
+package io.meshpay.gateway.list;
+
+import io.meshpay.gateway.document.XlsxWorkbook;
+import io.meshpay.gateway.list.SpreadsheetTableReader.Header;
+import io.meshpay.gateway.list.SpreadsheetTableReader.Row;
+import io.meshpay.protocol.committee.Token;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A list of recipients and amounts to credit, parsed from a spreadsheet with a header row and one
+ * row per credit.
+ *
+ * @param problems the rejected lines, each with its number and the reason
+ */
+public record CreditList(List<CreditLine> lines, List<String> problems) {
+  /** The maximum number of lines, chosen so that a list fits in memory several times over. */
+  public static final int LINES_MAX = SpreadsheetTableReader.LINES_MAX;
+
+  private static final SpreadsheetTableReader TABLE =
+      new SpreadsheetTableReader(
+          columns ->
+              columns.contains(ListColumn.AMOUNT)
+                  && (columns.contains(ListColumn.ADDRESS) || columns.contains(ListColumn.NAME)),
+          Set.of(ListColumn.AMOUNT, ListColumn.ADDRESS, ListColumn.CURRENCY),
+          "name,address,amount");
+
+  /**
+   * Words with which people and spreadsheet programs label a total, as {@link ListColumn#fold}ed.
+   */
+  static final String TOTAL =
+      "(grand |sous |sub ?)?total(s|e|es|i)?|totaux|sum|summe|(gesamt|zwischen|end)summe|gesamt"
+          + "|gesamtbetrag|insgesamt|(gesamt|teil)?ergebnis|somme|suma|somma"
+          + "|(tages|spalten|total)summe|(total|end)betrag|zusammen";
+
+  private static final Pattern TOTAL_LABEL = Pattern.compile(TOTAL + "|tot|[σ∑]|total(e|es|i)? .*");
+  private static final Pattern TOTAL_WORD = Pattern.compile("\\b(" + TOTAL + ")\\b");
+
+  /** Titles of columns for free text, as {@link ListColumn#fold}ed. */
+  private static final Pattern NOTE_TITLE =
+      Pattern.compile(
+          "(note|nota|notiz|memo|remar|comm?ent|komment|bemerk|anmerk|hinweis|descri|beschreib"
+              + "|observa|osserva|info|text|reason|grund|purpose|zweck|verwendung|motiv|motif).*");
+
+  /** What can follow a decimal or grouping comma. */
+  private static final Pattern AMOUNT_TAIL = Pattern.compile("[0-9]{1,3}(\\.[0-9]+)?");
+
+  /** An ISO 4217 code or a currency sign. */
+  private static final Pattern CURRENCY =
+      Pattern.compile(
+          Currency.getAvailableCurrencies().stream()
+              .map(Currency::getCurrencyCode)
+              .collect(Collectors.joining("|", "\\p{Sc}|", "")));
+
+  public CreditList {
+    lines = List.copyOf(lines);
+    problems = List.copyOf(problems);
+  }
+
+  /**
+   * Parses a list in CSV format.
+   *
+   * @throws IllegalArgumentException if the text is not a valid list; the message says why
+   */
+  public static CreditList read(String text, Token token) throws IOException {
+    return read(TABLE.read(text), token, "an address");
+  }
+
+  /** Parses a list from an XLSX workbook. */
+  public static CreditList read(XlsxWorkbook workbook, Token token) throws IOException {
+    return read(TABLE.read(workbook), token, "an address");
+  }
+
+  /**
+   * @param proof what tells a person from a total, for messages
+   */
+  static CreditList read(List<Row> rows, Token token, String proof) {
+    if (!rows.isEmpty()) {
+      Header header = rows.getFirst().header();
+      int amount = Objects.requireNonNull(header.columns().get(ListColumn.AMOUNT));
+      AmountParser.requireOwnUnit(
+          ListColumn.unit(header.titles().get(amount)),
+          "the column " + header.title(amount),
+          token);
+    }
+    RowParser parser = new RowParser(token, proof, !rows.isEmpty() && canHideSplitAmounts(rows));
+    rows.forEach(parser::add);
+    return parser.finish();
+  }
+
+  /**
+   * Whether a small number after the amount may be its second half, as in "Anna,12,50" under
+   * "name,amount,note". It is taken at face value only in a column that has a number in every row,
+   * such as a table number, and whose title does not suggest free text.
+   */
+  private static boolean canHideSplitAmounts(List<Row> rows) {
+    Header header = rows.getFirst().header();
+    int next = Objects.requireNonNull(header.columns().get(ListColumn.AMOUNT)) + 1;
+    return header.isCommaSeparated()
+        && next < header.width()
+        && (NOTE_TITLE.matcher(ListColumn.fold(header.titles().get(next))).matches()
+            || rows.stream().anyMatch(row -> !afterAmount(row).matches("[0-9][0-9.]*")));
+  }
+
+  private static String afterAmount(Row row) {
+    int next = Objects.requireNonNull(row.header().columns().get(ListColumn.AMOUNT)) + 1;
+    return next < row.cells().size() ? row.cells().get(next).strip() : "";
+  }
+
+  private record LineSum(int lines, BigInteger units) {
+    static final LineSum NONE = new LineSum(0, BigInteger.ZERO);
+
+    LineSum plus(CreditLine line) {
+      return new LineSum(lines + 1, units.add(BigInteger.valueOf(line.amount())));
+    }
+
+    boolean isTotaledBy(CreditLine line) {
+      return lines > 1 && units.equals(BigInteger.valueOf(line.amount()));
+    }
+  }
+
+  private static final class RowParser {
+    private final Token token;
+    private final String proof;
+    private final List<CreditLine> lines = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private final Map<String, Integer> seen = new HashMap<>();
+
+    private final boolean canHideSplitAmounts;
+
+    /** The lines that identify their recipient only by name. */
+    private final Set<CreditLine> namedOnly = new HashSet<>();
+
+    RowParser(Token token, String proof, boolean canHideSplitAmounts) {
+      this.proof = proof;
+      this.token = token;
+      this.canHideSplitAmounts = canHideSplitAmounts;
+    }
+
+    void add(Row row) {
+      try {
+        lines.add(line(row));
+      } catch (IllegalArgumentException e) {
+        problems.add("line " + row.number() + ": " + e.getMessage());
+      }
+    }
+
+    private CreditLine line(Row row) {
+      row.requireRegular();
+      String name = row.cell(ListColumn.NAME);
+      String address = row.address();
+      String given = row.cell(ListColumn.ID);
+      if (name.isEmpty() && address.isEmpty()) {
+        throw new IllegalArgumentException("it has neither a name nor an address");
+      }
+      if (address.isEmpty() && isTotal(name, given)) {
+        throw new IllegalArgumentException(
+            "\"%s\" looks like a total; if it is a person, give the line %s"
+                .formatted(name, proof));
+      }
+      AmountParser.requireOwnUnit(row.cell(ListColumn.CURRENCY), "the line", token);
+      requireNoUnreadCurrency(row);
+      requireUnsplitAmount(row);
+      long amount = AmountParser.parse(row.cell(ListColumn.AMOUNT), token);
+      String id = given.isEmpty() ? (address.isEmpty() ? name : address) : given;
+      int times = seen.merge(id, 1, Integer::sum);
+      if (times > 1 && !given.isEmpty()) {
+        throw new IllegalArgumentException("duplicate id " + given);
+      }
+      String once = times == 1 ? id : id + " #" + times;
+      String person = given.isEmpty() ? once : name + " " + given;
+      CreditLine line =
+          new CreditLine(
+              "line " + row.number(), once, name, person, address, token.symbol(), amount);
+      if (given.isEmpty() && address.isEmpty()) {
+        namedOnly.add(line);
+      }
+      return line;
+    }
+
+    private void requireUnsplitAmount(Row row) {
+      String amount = row.cell(ListColumn.AMOUNT);
+      String tail = afterAmount(row);
+      boolean hasDecimals = amount.matches(".*(,[0-9]+|\\.[0-9]{1,2})");
+      if (canHideSplitAmounts
+          && !hasDecimals
+          && amount.matches(".*[0-9]")
+          && AMOUNT_TAIL.matcher(tail).matches()) {
+        throw new IllegalArgumentException(
+            ("the amount may be %1$s or \"%1$s,%2$s\"; put quotes around an amount that contains"
+                    + " a comma, or move the column after the amount")
+                .formatted(amount, tail));
+      }
+    }
+
+    /** A currency beside the amount is its unit, whatever the title of its column is. */
+    private void requireNoUnreadCurrency(Row row) {
+      Map<ListColumn, Integer> columns = row.header().columns();
+      int amount = Objects.requireNonNull(columns.get(ListColumn.AMOUNT));
+      for (int i : List.of(amount - 1, amount + 1)) {
+        String cell = i < 0 || i >= row.cells().size() ? "" : row.cells().get(i).strip();
+        if (!columns.containsValue(i) && CURRENCY.matcher(cell).matches()) {
+          AmountParser.requireOwnUnit(cell, "the line", token);
+        }
+      }
+    }
+
+    /** With an id, "Anna Sum" is a person; without one, it may be the subtotal of Anna's rows. */
+    private static boolean isTotal(String name, String id) {
+      String label = ListColumn.fold(name);
+      return TOTAL_LABEL.matcher(label).matches()
+          || TOTAL_WORD.matcher(id.isEmpty() ? label : ListColumn.fold(id)).find();
+    }
+
+    /**
+     * Finds totals under labels that {@link #isTotal} does not know. Such a line has only a name,
+     * and equals the sum of at least two lines: all above it, or those since the previous total.
+     */
+    private Set<CreditLine> findTotals() {
+      Set<CreditLine> totals = new LinkedHashSet<>();
+      LineSum all = LineSum.NONE;
+      LineSum section = LineSum.NONE;
+      for (CreditLine line : lines) {
+        if (namedOnly.contains(line) && (all.isTotaledBy(line) || section.isTotaledBy(line))) {
+          totals.add(line);
+          section = LineSum.NONE;
+        } else {
+          all = all.plus(line);
+          section = section.plus(line);
+        }
+      }
+      return totals;
+    }
+
+    CreditList finish() {
+      Set<CreditLine> totals = findTotals();
+      lines.removeAll(totals);
+      for (CreditLine total : totals) {
+        problems.add(
+            total.location()
+                + ": it is the sum of the lines above; if it is a credit and not a total, give it"
+                + " an id or an address");
+      }
+      return new CreditList(lines, problems);
+    }
+  }
+}

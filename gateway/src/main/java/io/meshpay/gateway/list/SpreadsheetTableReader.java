@@ -1,0 +1,292 @@
+package io.meshpay.gateway.list;
+
+import io.meshpay.gateway.document.FileKind;
+import io.meshpay.gateway.document.XlsxWorkbook;
+import io.meshpay.gateway.document.ZipExtractor;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.text.SavedText;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a table with a header row from a CSV file or XLSX workbook. Columns may be in any order,
+ * and CSV may be separated by commas, semicolons, tabs or pipes. Unknown columns, empty lines and
+ * title lines above the header are ignored.
+ */
+final class SpreadsheetTableReader {
+  /** The maximum number of lines, chosen so that a table fits in memory several times over. */
+  static final int LINES_MAX = 100_000;
+
+  /** The maximum number of lines above the header, such as a title or a date. */
+  private static final int TITLE_LINES_MAX = 20;
+
+  private static final String SEPARATORS = ",;\t|";
+
+  /** Matches text that looks like an address, even with a typing error. */
+  private static final Pattern ADDRESS_LIKE = Pattern.compile("(?i)mp1[a-z0-9]{40}");
+
+  /**
+   * The header row.
+   *
+   * @param columns the index of each recognized column; empty if the line is not a header
+   * @param isCommaSeparated whether an unquoted comma in a value splits its cell
+   */
+  record Header(List<String> titles, Map<ListColumn, Integer> columns, boolean isCommaSeparated) {
+    /** The number of columns up to the last one with a title. */
+    int width() {
+      int width = titles.size();
+      while (width > 0 && titles.get(width - 1).isBlank()) {
+        width--;
+      }
+      return width;
+    }
+
+    String title(int index) {
+      return index < titles.size() && !titles.get(index).isBlank()
+          ? '"' + titles.get(index).strip() + '"'
+          : "column " + (index + 1);
+    }
+  }
+
+  /**
+   * A non-empty row.
+   *
+   * @param number the line number in the file, starting at 1
+   * @param isHidden whether the spreadsheet hides the row, for example with a filter
+   */
+  record Row(long number, List<String> cells, Header header, boolean isHidden) {
+    /**
+     * Checks that the row is visible and that its cells line up with the header.
+     *
+     * @throws IllegalArgumentException naming the cause
+     */
+    void requireRegular() {
+      if (isHidden) {
+        throw new IllegalArgumentException(
+            "the row is hidden in the spreadsheet; show it (clear the filter) or delete it");
+      }
+      Integer amount = header.columns().get(ListColumn.AMOUNT);
+      // "Anna,12,50," under "name,amount,note" has only an empty cell too many.
+      boolean isAmountSplit =
+          amount != null
+              && cells.size() > header.titles().size()
+              && cells.get(amount + 1).matches("[0-9]{1,3}(\\.[0-9]+)?");
+      if (isAmountSplit || cells.stream().skip(header.width()).anyMatch(cell -> !cell.isBlank())) {
+        throw new IllegalArgumentException(
+            "it has more cells than the header has titles; put quotes around a value that"
+                + " contains the separator, such as \"12,50\", or give the extra column a title");
+      }
+    }
+
+    /** Returns the text in a column; empty if there is none. */
+    String cell(ListColumn column) {
+      Integer index = header.columns().get(column);
+      return index == null || index >= cells.size() ? "" : cells.get(index).strip();
+    }
+
+    /**
+     * Returns the address in canonical form; empty if there is none.
+     *
+     * @throws IllegalArgumentException if the address is invalid
+     */
+    String address() {
+      String text = SavedText.withoutGaps(cell(ListColumn.ADDRESS));
+      return text.isEmpty() ? text : PayeeAddress.parse(text);
+    }
+  }
+
+  /** Finds the header and collects the rows below it. */
+  private final class RowCollector {
+    final List<Row> rows = new ArrayList<>();
+    private Header header;
+
+    RowCollector(boolean isCommaSeparated) {
+      header = new Header(List.of(), Map.of(), isCommaSeparated);
+    }
+
+    void add(List<String> cells, long number, boolean isHidden) {
+      if (header.columns().isEmpty()) {
+        header = new Header(cells, columns(cells), header.isCommaSeparated());
+        requireUnambiguous(header);
+      } else if (cells.stream().anyMatch(cell -> !cell.isBlank())) {
+        Row row = new Row(number, cells, header, isHidden);
+        requireNoUnreadAddress(row);
+        rows.add(row);
+      }
+      if (rows.size() > LINES_MAX) {
+        throw new IllegalArgumentException("the list has more than " + LINES_MAX + " lines");
+      }
+    }
+
+    List<Row> finish(String where) {
+      if (header.columns().isEmpty()) {
+        throw missingHeader(where);
+      }
+      return rows;
+    }
+  }
+
+  private final Function<String, @Nullable ListColumn> titled;
+  private final Predicate<Set<ListColumn>> hasRequiredColumns;
+  private final Set<ListColumn> unique;
+  private final String example;
+
+  /** Creates a reader of credits or payees. */
+  SpreadsheetTableReader(
+      Predicate<Set<ListColumn>> hasRequiredColumns, Set<ListColumn> unique, String example) {
+    this(ListColumn::titled, hasRequiredColumns, unique, example);
+  }
+
+  /**
+   * @param titled recognizes a column by its title
+   * @param hasRequiredColumns tests whether a header has all required columns
+   * @param unique columns that make the table ambiguous if they occur twice
+   * @param example a sample header row, for error messages
+   */
+  SpreadsheetTableReader(
+      Function<String, @Nullable ListColumn> titled,
+      Predicate<Set<ListColumn>> hasRequiredColumns,
+      Set<ListColumn> unique,
+      String example) {
+    this.titled = titled;
+    this.unique = unique;
+    this.hasRequiredColumns = hasRequiredColumns;
+    this.example = example;
+  }
+
+  /**
+   * Reads a table in CSV format.
+   *
+   * @throws IllegalArgumentException if the text is not a valid table; the message says why
+   */
+  List<Row> read(String text) throws IOException {
+    char separator = separator(text);
+    CSVFormat format =
+        CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreEmptyLines(true).get();
+    try (var parsed = format.parse(new StringReader(text))) {
+      RowCollector collector = new RowCollector(separator == ',');
+      for (CSVRecord row : parsed) {
+        collector.add(row.toList(), parsed.getCurrentLineNumber(), false);
+      }
+      return collector.finish("");
+    } catch (UncheckedIOException e) {
+      throw new IllegalArgumentException("unclosed quote: " + FailureText.describe(e), e);
+    }
+  }
+
+  /** Reads a table from an XLSX workbook. */
+  List<Row> read(XlsxWorkbook workbook) throws IOException {
+    RowCollector collector = new RowCollector(false);
+    workbook.forEachRow(collector::add);
+    return collector.finish(" of the first sheet");
+  }
+
+  /** Reads a table from a CSV or XLSX file, and reports to {@code warnings} what it assumes. */
+  List<Row> read(byte[] file, Consumer<String> warnings) throws IOException {
+    FileKind kind = FileKind.of(file);
+    if (kind == FileKind.TEXT) {
+      return read(text(file, warnings));
+    }
+    Map<String, byte[]> parts = kind == FileKind.ARCHIVE ? ZipExtractor.unpack(file) : Map.of();
+    if (!XlsxWorkbook.isWorkbook(parts)) {
+      throw new IllegalArgumentException(
+          "its format is not supported; save it as an Excel workbook (.xlsx) without a password,"
+              + " or as CSV");
+    }
+    return read(new XlsxWorkbook(parts));
+  }
+
+  /** Excel's plain "CSV" has the system's code page. */
+  private static String text(byte[] file, Consumer<String> warnings) {
+    try {
+      return SavedText.decode(file);
+    } catch (CharacterCodingException e) {
+      warnings.accept(
+          "it was read as Western European text; if names look wrong, save it as \"CSV UTF-8\"");
+      return new String(file, Charset.forName("windows-1252"));
+    }
+  }
+
+  /** Detects the field separator from the header row. */
+  private char separator(String text) {
+    return text.lines()
+        .limit(TITLE_LINES_MAX + 1L)
+        .flatMapToInt(
+            line -> SEPARATORS.chars().filter(each -> !columns(split(line, each)).isEmpty()))
+        .mapToObj(each -> (char) each)
+        .findFirst()
+        .orElseThrow(() -> missingHeader(""));
+  }
+
+  private static List<String> split(String line, int separator) {
+    return List.of(line.replace("\"", "").split(Pattern.quote(Character.toString(separator))));
+  }
+
+  /** Returns the index of each column, or an empty map if required columns are missing. */
+  private Map<ListColumn, Integer> columns(List<String> titles) {
+    Map<ListColumn, Integer> found = new EnumMap<>(ListColumn.class);
+    for (int i = 0; i < titles.size(); i++) {
+      ListColumn column = titled.apply(titles.get(i));
+      if (column != null) {
+        found.putIfAbsent(column, i);
+      }
+    }
+    return hasRequiredColumns.test(found.keySet()) ? found : Map.of();
+  }
+
+  private void requireUnambiguous(Header header) {
+    for (int i = 0; i < header.titles().size(); i++) {
+      ListColumn column = titled.apply(header.titles().get(i));
+      if (column != null && unique.contains(column)) {
+        int first = header.columns().getOrDefault(column, i);
+        if (first != i) {
+          throw new IllegalArgumentException(
+              "both %s and %s could be the %s; rename or delete the wrong column"
+                  .formatted(header.title(first), header.title(i), ListColumn.fold(column.name())));
+        }
+      }
+    }
+  }
+
+  /** An ignored address would send the money to a new wallet instead. */
+  private static void requireNoUnreadAddress(Row row) {
+    String address = SavedText.withoutGaps(row.cell(ListColumn.ADDRESS));
+    boolean hasAddressColumn = row.header().columns().containsKey(ListColumn.ADDRESS);
+    if (hasAddressColumn && row.cells().size() > row.header().titles().size()) {
+      return; // Its cells may have shifted, which is a problem of this row alone.
+    }
+    for (int i = 0; i < row.cells().size(); i++) {
+      String cell = SavedText.withoutGaps(row.cells().get(i));
+      if (!cell.equals(address) && ADDRESS_LIKE.matcher(cell).find()) {
+        throw new IllegalArgumentException(
+            ("line %d has an address under %s, but that column is ignored; give the"
+                    + " column of recipients the title \"address\", and delete other addresses")
+                .formatted(row.number(), row.header().title(i)));
+      }
+    }
+  }
+
+  private IllegalArgumentException missingHeader(String where) {
+    return new IllegalArgumentException(
+        "no line"
+            + where
+            + " is a header row; start the list with column titles such as \""
+            + example
+            + "\"");
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * What the organiser's console counts: it follows the payments of held stalls into the sales index,
- * compares the ledger with what a quorum has signed, and exports both.
- */
-@NullMarked
-package io.meshpay.gateway.sales;
-
-import org.jspecify.annotations.NullMarked;

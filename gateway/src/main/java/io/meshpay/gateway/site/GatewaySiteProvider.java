@@ -1,0 +1,36 @@
+package io.meshpay.gateway.site;
+
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.node.run.OperatorException;
+import java.nio.file.Path;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds an event's stalls and cards to a gateway. The {@code site} module registers the
+ * implementation as a service, so that a stand-alone gateway loads none of its classes.
+ */
+public interface GatewaySiteProvider {
+  /**
+   * Reads the site's plan and secret.
+   *
+   * @throws OperatorException if a file is missing or invalid, or the secret is not the plan's
+   */
+  GatewaySite read(GatewayConfig.Site settings, Path gatewayWallet) throws OperatorException;
+
+  /** Reads the site with the registered implementation; null if there is no {@code [site]}. */
+  static @Nullable GatewaySite load(GatewayConfig.@Nullable Site settings, Path gatewayWallet)
+      throws OperatorException {
+    if (settings == null) {
+      return null;
+    }
+    return ServiceLoader.load(GatewaySiteProvider.class)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                OperatorException.configuration(
+                    "the configuration has a [site] section, but this program was built without"
+                        + " the site module; start the gateway with \"meshpay gateway run\""))
+        .read(settings, gatewayWallet);
+  }
+}

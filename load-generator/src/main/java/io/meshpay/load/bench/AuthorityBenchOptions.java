@@ -1,0 +1,89 @@
+package io.meshpay.load.bench;
+
+import io.meshpay.load.corpus.CorpusPlan;
+import io.meshpay.load.hostile.HostileTrafficMix;
+import io.meshpay.load.target.LoadTransport;
+import java.nio.file.Path;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that apply only to {@code meshpay bench --target authority}. */
+final class AuthorityBenchOptions {
+  @Option(
+      names = "--connections",
+      paramLabel = "N",
+      defaultValue = "16",
+      description = "TCP connections, 1 to 5000 (default: ${DEFAULT-VALUE}).")
+  private int connections;
+
+  @Option(
+      names = "--corpus",
+      paramLabel = "FILE",
+      description =
+          "File of pre-signed orders; created if it does not exist (default: a"
+              + " temporary file).")
+  private @Nullable Path corpus;
+
+  @Option(
+      names = "--verify-one-in",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description =
+          "Verify the signature of one in N responses in the background; 0 disables"
+              + " this (default: ${DEFAULT-VALUE}).")
+  private int verifyOneIn;
+
+  @Option(
+      names = "--hostile",
+      paramLabel = "KIND=PERCENT,...",
+      description =
+          "Also send hostile messages. PERCENT is relative to the number of valid"
+              + " payments; KIND is bad-signature, double-spend, replay, stale or garbage."
+              + " The run fails if a hostile message gets an incorrect response.")
+  private @Nullable String hostile;
+
+  @Mixin private AccountSelectionOptions picks = new AccountSelectionOptions();
+
+  /**
+   * Builds the test plan from the options.
+   *
+   * @throws IllegalArgumentException naming the invalid option
+   */
+  AuthorityBenchPlan plan(
+      LoadPlan load, TemporaryCommitteeOptions throwaway, SequencedMap<String, Object> settings) {
+    int accounts = throwaway.size().accounts(TemporaryCommitteeOptions.DEFAULT_AUTHORITY_ACCOUNTS);
+    TargetSettings target =
+        new TargetSettings(
+            throwaway.size().authorities(),
+            accounts,
+            picks.seed(),
+            throwaway.tuning(),
+            throwaway.jvmOptions(),
+            throwaway.folder(),
+            throwaway.cluster());
+    CorpusPlan payments = picks.plan(accounts);
+    settings.put("picks", payments.text());
+    settings.put("durationSeconds", load.durationSeconds());
+    settings.put("warmupSeconds", load.warmupSeconds());
+    settings.put("accounts", accounts);
+    settings.put("authorities", target.authorities());
+    settings.put("connections", connections);
+    settings.put("threads", Math.max(1, load.threads()));
+    settings.put("transport", LoadTransport.best().text());
+    settings.put("seed", target.seed());
+    throwaway.putSettings(settings);
+    settings.put("verifyOneIn", verifyOneIn);
+    settings.put("hostile", hostile == null ? "" : hostile);
+    return new AuthorityBenchPlan(
+        target,
+        payments,
+        load,
+        connections,
+        corpus,
+        verifyOneIn,
+        hostile == null ? HostileTrafficMix.NONE : HostileTrafficMix.parse(hostile),
+        settings);
+  }
+}

@@ -1,0 +1,195 @@
+package io.meshpay.load.bench;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.committee.local.AuthorityHttpClient;
+import io.meshpay.committee.local.AuthorityProcess;
+import io.meshpay.load.corpus.ConflictingOrders;
+import io.meshpay.load.corpus.Corpus;
+import io.meshpay.load.corpus.CorpusPager;
+import io.meshpay.load.corpus.OrderSupply;
+import io.meshpay.load.engine.LoadModel;
+import io.meshpay.load.engine.LoadPhaseResult;
+import io.meshpay.load.engine.LoadSampleListener;
+import io.meshpay.load.hostile.AttackCounters;
+import io.meshpay.load.hostile.HostileMessageSender;
+import io.meshpay.load.machine.PrometheusScrape;
+import io.meshpay.load.machine.VerificationSpeed;
+import io.meshpay.load.report.AttackTotals;
+import io.meshpay.load.target.AccountProgress;
+import io.meshpay.load.target.LoadThreads;
+import io.meshpay.load.target.SideTraffic;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/** A single authority as a load target, driven with pre-signed orders from a corpus. */
+final class AuthorityLoadTarget implements LoadTarget {
+  /**
+   * Expected payments per single-signature verification on one core; above 1 because batch
+   * verification is cheaper.
+   */
+  private static final double PAYMENTS_PER_VERIFICATION = 1.5;
+
+  private static final String SIGNERS_EXPECTED = "meshpay_signers_expected";
+  private static final long SETTLING_MILLIS = 1_000;
+
+  private final AuthorityBenchPlan plan;
+  private final TargetAuthority target;
+  private final OrderSupply orders;
+  private final BenchDiskSpace disk;
+  private final LoadThreads threads;
+  private final VerificationSpeed verification;
+  private final ProgressReporter progress;
+  private final AccountProgress accountProgress;
+  private final AttackCounters attackCounts = new AttackCounters();
+
+  AuthorityLoadTarget(
+      AuthorityBenchPlan plan,
+      TargetAuthority target,
+      OrderSupply orders,
+      BenchDiskSpace disk,
+      LoadThreads threads,
+      VerificationSpeed verification,
+      ProgressReporter progress) {
+    this.plan = plan;
+    this.target = target;
+    this.orders = orders;
+    this.disk = disk;
+    this.threads = threads;
+    this.verification = verification;
+    this.progress = progress;
+    accountProgress = new AccountProgress(plan.target().accounts(), threads.threads());
+  }
+
+  @Override
+  public double expectedPaymentsPerSecond() {
+    return expectedPaymentsPerSecond(verification);
+  }
+
+  static double expectedPaymentsPerSecond(VerificationSpeed verification) {
+    return PAYMENTS_PER_VERIFICATION * verification.perSecond();
+  }
+
+  @Override
+  public void requireSpace(OrderBudget budget) throws IOException, CommandFailure {
+    long unused = corpus().orders() - accountProgress.position();
+    disk.require(new OrderBudget(Math.max(0, budget.orders() - unused), budget.payments()));
+  }
+
+  @Override
+  public void prepare(long payments) throws IOException, CommandFailure {
+    // Each thread pays from its own accounts, whose share of the orders is not exactly even.
+    long reserve = threads.threads() > 1 ? payments / 10 : 0;
+    var _ = orders.ensure(accountProgress.position() + payments + reserve);
+  }
+
+  /**
+   * Waits while the authority precomputes verification data for accounts that have not paid yet.
+   * Stops after a second without progress, because some verifiers precompute nothing.
+   */
+  @Override
+  public void awaitIdle() throws IOException, InterruptedException {
+    long accounts = plan.target().accounts();
+    long before = Long.MAX_VALUE;
+    for (long left = signersExpected(); left > 0 && left < before; left = signersExpected()) {
+      progress.update("authority is precomputing payer keys", accounts - left, accounts);
+      before = left;
+      Thread.sleep(SETTLING_MILLIS);
+    }
+  }
+
+  private long signersExpected() throws IOException, InterruptedException {
+    long signers = 0;
+    for (AuthorityProcess process : target.processes()) {
+      PrometheusScrape metrics =
+          PrometheusScrape.parse(process.http().metrics(AuthorityHttpClient.UNDER_LOAD_TIMEOUT));
+      signers += metrics.values().getOrDefault(SIGNERS_EXPECTED, 0.0).longValue();
+    }
+    return signers;
+  }
+
+  @Override
+  public boolean canPrepare() {
+    return orders.canGrow();
+  }
+
+  @Override
+  public LoadPhaseResult warmUp(LoadModel model, long nanos, LoadSampleListener watch)
+      throws InterruptedException {
+    return run(model, outbox -> SideTraffic.NONE, nanos, watch);
+  }
+
+  @Override
+  public MeasuredPhase prepareMeasurement(long payments) {
+    SideTraffic.Factory attackers = attackers(corpus(), payments);
+    return (model, nanos, watch) -> run(model, attackers, nanos, watch);
+  }
+
+  private LoadPhaseResult run(
+      LoadModel model, SideTraffic.Factory sideTraffic, long nanos, LoadSampleListener watch)
+      throws InterruptedException {
+    try (CorpusPager _ =
+        CorpusPager.start(corpus(), accountProgress::slowestPosition, accountProgress::position)) {
+      return threads.run(corpus(), accountProgress, model, sideTraffic, nanos, watch);
+    }
+  }
+
+  private SideTraffic.Factory attackers(Corpus corpus, long payments) {
+    if (plan.hostility().isNone()) {
+      return outbox -> SideTraffic.NONE;
+    }
+    int period = plan.hostility().conflictingOrderPeriod();
+    long from = accountProgress.position();
+    @Nullable ConflictingOrders seconds =
+        period == 0
+            ? null
+            : ConflictingOrders.sign(
+                corpus,
+                target.throwaway().accounts(),
+                target.committee().signingContext(),
+                from,
+                Math.min(corpus.orders(), from + payments),
+                period);
+    return outbox ->
+        new HostileMessageSender(plan.hostility(), corpus, seconds, attackCounts, outbox);
+  }
+
+  @Override
+  public PublicKey account() {
+    return target.throwaway().accounts().account(0);
+  }
+
+  @Override
+  public List<InetSocketAddress> addresses() {
+    return List.of(target.address());
+  }
+
+  @Override
+  public List<TargetProcess> processes() {
+    return target.processes().stream().map(TargetProcess::of).toList();
+  }
+
+  @Override
+  public SequencedMap<String, AttackTotals> hostile() {
+    return attackCounts.read();
+  }
+
+  @Override
+  public double failureShareMax() {
+    return 0;
+  }
+
+  /** Returns all signed orders. */
+  Corpus corpus() {
+    return orders.corpus();
+  }
+
+  /** Returns each account's position in the corpus. */
+  AccountProgress accountProgress() {
+    return accountProgress;
+  }
+}

@@ -1,0 +1,257 @@
+package io.meshpay.load.bench;
+
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.command.file.TemporaryDirectory;
+import io.meshpay.committee.local.ClusterException;
+import io.meshpay.committee.local.LocalCommittee;
+import io.meshpay.load.lab.MeshBenchCommand;
+import io.meshpay.load.metrics.LoadStatistics;
+import io.meshpay.load.metrics.MetricsServer;
+import io.meshpay.load.report.LoadJson;
+import io.meshpay.load.report.LoadResult;
+import io.meshpay.load.report.TerminalSummary;
+import io.meshpay.load.target.LoadOutcomeCodes;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.web.config.WebConfig;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code meshpay bench}: measures the throughput and latency of a committee or a single authority.
+ */
+@Command(
+    name = "bench",
+    description = {
+      "Measure the throughput and latency of a committee or a single authority.",
+      "Orders are signed before the measurement starts. The default load is a closed"
+          + " loop: a new payment starts when one completes."
+    },
+    abbreviateSynopsis = true,
+    subcommands = {
+      ChangeBenchCommand.class,
+      CompareCommand.class,
+      CorpusCommand.class,
+      DuetCommand.class,
+      MeshBenchCommand.class,
+      ReportCommand.class,
+      RecoveryBenchCommand.class,
+      RestartBenchCommand.class
+    },
+    footer = {
+      "",
+      "Exit codes: 0 success; 1 too many failures, funds or orders ran out, or a file"
+          + " is invalid; 2 usage error; 3 no quorum or unreachable; 130 interrupted."
+    })
+public final class BenchCommand extends BaseCommand {
+  private static final int DEFAULT_COMMITTEE_IN_FLIGHT = 64;
+  private static final int DEFAULT_AUTHORITY_IN_FLIGHT = 1536;
+
+  private static final Set<Class<?>> AUTHORITY_OPTIONS =
+      Set.of(AuthorityBenchOptions.class, AccountSelectionOptions.class);
+  private static final Set<Class<?>> COMMITTEE_OPTIONS = Set.of(CommitteeBenchOptions.class);
+  private static final Set<Class<?>> TEMPORARY_COMMITTEE_OPTIONS =
+      Set.of(
+          TemporaryCommitteeOptions.class,
+          CommitteeSizeOptions.class,
+          ClusterOptions.class,
+          HostileConnectionOptions.class);
+
+  /** Lower case, as typed on the command line. */
+  private enum Target {
+    committee,
+    authority
+  }
+
+  private final ProgressReporter progress;
+
+  @Option(
+      names = "--target",
+      paramLabel = "TARGET",
+      defaultValue = "committee",
+      description = {
+        "committee: run the complete payment flow against all authorities, either of a"
+            + " running committee (--committee and --wallets) or of a temporary one.",
+        "authority: start a single authority and send it an order and a confirmation"
+            + " for each payment. Only this target accepts --connections, --corpus,"
+            + " --hostile, --verify-one-in and the options that select payers and payees. The"
+            + " default target is ${DEFAULT-VALUE}."
+      })
+  private Target target = Target.committee;
+
+  @Mixin private LoadOptions load = new LoadOptions();
+  @Mixin private TemporaryCommitteeOptions throwaway = new TemporaryCommitteeOptions();
+  @Mixin private CommitteeBenchOptions flow = new CommitteeBenchOptions();
+  @Mixin private AuthorityBenchOptions authority = new AuthorityBenchOptions();
+  @Mixin private HostileConnectionOptions intrusions = new HostileConnectionOptions();
+  @Mixin private MetricsOptions metrics = new MetricsOptions();
+  @Mixin private ResultOptions results = new ResultOptions();
+
+  public BenchCommand() {
+    this(ProgressReporter.onStderr());
+  }
+
+  BenchCommand(ProgressReporter progress) {
+    this.progress = progress;
+  }
+
+  @Spec
+  void groupOptionsInHelp(CommandSpec commandSpec) {
+    commandSpec
+        .usageMessage()
+        .sectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, BenchHelpSections::render);
+  }
+
+  @Override
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
+    results.files().forEach(this::requireWritable);
+    load.resultFiles().forEach(this::requireWritable);
+    LoadStatistics statistics = new LoadStatistics();
+    LoadResult result;
+    try (@Nullable MetricsServer _ = metrics.open(statistics)) {
+      result =
+          switch (target) {
+            case committee -> measureCommittee(statistics);
+            case authority -> measureAuthority(statistics);
+          };
+    } catch (HttpTimeoutException e) {
+      String advice =
+          ", if necessary with fewer --authorities, --machines or --shards. --data DIR keeps the logs";
+      throw CommandFailure.failed(e.getMessage() + advice);
+    } catch (FileAlreadyExistsException e) {
+      throw usageError("file already exists: " + e.getMessage());
+    } finally {
+      progress.clear();
+    }
+    load.writeFiles(result);
+    String json = LoadJson.write(result, results.note(InstantSource.system()));
+    out().print(results.write(json, TerminalSummary.write(result)));
+    return exitCode(result);
+  }
+
+  private LoadResult measureAuthority(LoadStatistics statistics)
+      throws IOException, CommandFailure, InterruptedException {
+    rejectOptions(COMMITTEE_OPTIONS, "%s belongs to --target committee, not to --target authority");
+    AuthorityBenchPlan plan;
+    try {
+      LoadPlan requested = load.plan(DEFAULT_AUTHORITY_IN_FLIGHT, intrusions.plan());
+      plan = authority.plan(requested, throwaway, load.settings(requested));
+    } catch (IllegalArgumentException e) {
+      throw usageError(e.getMessage());
+    }
+    return new AuthorityBench(plan, statistics, progress).run();
+  }
+
+  private LoadResult measureCommittee(LoadStatistics statistics)
+      throws IOException, CommandFailure, InterruptedException {
+    rejectOptions(AUTHORITY_OPTIONS, "%s belongs to --target authority, not to --target committee");
+    CommitteeBenchPlan plan;
+    CommitteeBenchOptions.@Nullable RunningCommittee running;
+    LocalCommittee.Size size;
+    try {
+      LoadPlan requested = load.plan(DEFAULT_COMMITTEE_IN_FLIGHT, intrusions.plan());
+      plan = flow.plan(requested, load.settings(requested));
+      if (flow.hasCommitteeFile()) {
+        rejectOptions(
+            TEMPORARY_COMMITTEE_OPTIONS,
+            "%s applies only to a temporary committee and cannot be used with --committee");
+      }
+      running = flow.running();
+      size = throwaway.committee(plan.clients());
+    } catch (IllegalArgumentException e) {
+      throw usageError(e.getMessage());
+    }
+    CommitteeBench bench =
+        new CommitteeBench(plan, plan.load().measuresOpenSsl(), statistics, progress);
+    if (running != null) {
+      return measure(bench, running);
+    }
+    throwaway.putSettings(plan.settings());
+    return measure(bench, size);
+  }
+
+  private LoadResult measure(CommitteeBench bench, CommitteeBenchOptions.RunningCommittee running)
+      throws IOException, CommandFailure, InterruptedException {
+    try {
+      return bench.run(running.committee(), running.token(), running.wallets(), running.relay());
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      throw usageError("no wallets in " + running.wallets());
+    }
+  }
+
+  /** Creates a temporary committee, measures it, and removes it. */
+  private LoadResult measure(CommitteeBench bench, LocalCommittee.Size size)
+      throws IOException, CommandFailure, InterruptedException {
+    bench.requireFileDescriptors(flow.usesWebNode() ? 1 : size.authorities());
+    Path kept = throwaway.folder();
+    try (TemporaryDirectory temporary = TemporaryDirectory.create("meshpay-bench-", false);
+        LocalCommittee committee =
+            start(kept == null ? temporary.path().resolve("committee") : kept, size)) {
+      return bench.run(committee, flow.usesWebNode() ? startWebNode(committee) : null);
+    }
+  }
+
+  private LocalCommittee start(Path folder, LocalCommittee.Size size)
+      throws IOException, ClusterException, InterruptedException {
+    return flow.usesWebNode()
+        ? LocalCommittee.startWithWebNode(folder, size, progress)
+        : LocalCommittee.start(folder, size, progress);
+  }
+
+  /** Starts the committee's web node and returns its WebSocket address. */
+  private static URI startWebNode(LocalCommittee committee)
+      throws IOException, ClusterException, InterruptedException {
+    try {
+      committee.startWebNode().awaitReady();
+      return CommitteeBenchOptions.relay(WebConfig.read(committee.files().webConfig(1)).origin());
+    } catch (OperatorException e) {
+      throw new IOException("cannot start the web node: " + e.getMessage(), e);
+    }
+  }
+
+  /** Throws a usage error that names the first given option declared in one of these classes. */
+  private void rejectOptions(Set<Class<?>> kind, String message) {
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+      if (option.userObject() instanceof Field field && kind.contains(field.getDeclaringClass())) {
+        throw usageError(message.formatted(option.longestName()));
+      }
+    }
+  }
+
+  /**
+   * Returns the exit code, distinguishing an unreachable committee from a run that failed
+   * otherwise.
+   */
+  private static int exitCode(LoadResult result) {
+    if (result.isValid()) {
+      return ExitCode.DONE;
+    }
+    boolean isUnreachable =
+        result.payments() == 0
+            && result
+                .failures()
+                .keySet()
+                .equals(Set.of(LoadOutcomeCodes.name(LoadOutcomeCodes.NO_QUORUM)));
+    return isUnreachable ? ExitCode.NO_QUORUM : ExitCode.REFUSED;
+  }
+}

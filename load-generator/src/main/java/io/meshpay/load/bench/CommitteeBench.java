@@ -1,0 +1,366 @@
+package io.meshpay.load.bench;
+
+import io.meshpay.client.net.ClientMetrics;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.committee.local.ClusterAudit;
+import io.meshpay.committee.local.ClusterException;
+import io.meshpay.committee.local.LocalCommittee;
+import io.meshpay.committee.local.ReplicationLag;
+import io.meshpay.load.engine.LoadAggregator;
+import io.meshpay.load.engine.LoadPhaseResult;
+import io.meshpay.load.flow.EarlyStopReason;
+import io.meshpay.load.flow.PaymentFlowLoad;
+import io.meshpay.load.hostile.HostileConnectionPlan;
+import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.machine.OpenFileLimit;
+import io.meshpay.load.machine.OpenSslSpeed;
+import io.meshpay.load.machine.VerificationSpeed;
+import io.meshpay.load.metrics.LoadStatistics;
+import io.meshpay.load.report.LoadResult;
+import io.meshpay.load.target.LoadOutcomeCodes;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Load test of a committee through the complete payment flow. Reads the accounts, warms up,
+ * pre-signs orders, measures, and then delivers the certificates still in flight.
+ */
+public final class CommitteeBench {
+  /** An authority skipped by a vote chain receives the certificate with the next heartbeat. */
+  private static final int HEARTBEAT_WAIT_SECONDS = 2;
+
+  /** Authorities that have just started on a busy machine can be slow to respond. */
+  static final Duration COLD_COMMITTEE_TIMEOUT = Duration.ofSeconds(30);
+
+  private final CommitteeBenchPlan plan;
+  private final boolean measuresOpenSsl;
+  private final LoadStatistics statistics;
+  private final ClientMetrics clients;
+  private final ProgressReporter progress;
+
+  /**
+   * @param statistics live statistics, updated during the run
+   */
+  CommitteeBench(
+      CommitteeBenchPlan plan,
+      boolean measuresOpenSsl,
+      LoadStatistics statistics,
+      ProgressReporter progress) {
+    this.plan = plan;
+    this.measuresOpenSsl = measuresOpenSsl;
+    this.statistics = statistics;
+    this.progress = progress;
+    clients = new ClientMetrics(statistics.meters());
+  }
+
+  /** Creates a closed-loop test with one client, which does not pause to measure V. */
+  public static CommitteeBench closedLoop(
+      int inFlight,
+      double durationSeconds,
+      double warmupSeconds,
+      LoadStatistics statistics,
+      ProgressReporter progress) {
+    LoadPlan load =
+        new LoadPlan(
+            new LoadSpec.Closed(inFlight),
+            durationSeconds,
+            warmupSeconds,
+            1,
+            HostileConnectionPlan.NONE,
+            null,
+            null);
+    return new CommitteeBench(
+        new CommitteeBenchPlan(
+            load, 1, ClientOptions.ofThisMachine(), COLD_COMMITTEE_TIMEOUT, new LinkedHashMap<>()),
+        /* measuresOpenSsl= */ false,
+        statistics,
+        progress);
+  }
+
+  /** Tests a running committee without a web node. */
+  public LoadResult run(Committee committee, Token token, Path wallets)
+      throws IOException, CommandFailure, InterruptedException {
+    return run(committee, token, wallets, null);
+  }
+
+  /**
+   * Tests a running committee, paying from all wallets in a directory.
+   *
+   * @param relay the WebSocket address of a web node to pay through; null for none
+   * @throws java.nio.file.NoSuchFileException if there are no wallets
+   * @throws CommandFailure if the committee does not respond, or no wallet can pay
+   */
+  LoadResult run(Committee committee, Token token, Path wallets, @Nullable URI relay)
+      throws IOException, CommandFailure, InterruptedException {
+    return run(committee, token, wallets, TargetProcess.find(committee), relay, null);
+  }
+
+  /** Tests a local committee without a web node. */
+  public LoadResult run(LocalCommittee local)
+      throws IOException, CommandFailure, InterruptedException {
+    return run(local, null);
+  }
+
+  /**
+   * Tests a local committee, then audits every account at every authority.
+   *
+   * @param relay the WebSocket address of a web node to pay through; null for none
+   * @throws ClusterException if an authority exited and the others could not continue without it
+   */
+  LoadResult run(LocalCommittee local, @Nullable URI relay)
+      throws IOException, CommandFailure, InterruptedException {
+    List<TargetProcess> processes =
+        local.cluster().authorities().stream().map(TargetProcess::of).toList();
+    try {
+      return run(
+          local.committee(),
+          LocalCommittee.TOKEN,
+          local.files().wallets(),
+          processes,
+          relay,
+          local);
+    } catch (IOException | CommandFailure e) {
+      local.cluster().check(); // Prefer the more specific error of an exited authority.
+      throw e;
+    }
+  }
+
+  private LoadResult run(
+      Committee committee,
+      Token token,
+      Path wallets,
+      List<TargetProcess> authorities,
+      @Nullable URI relay,
+      @Nullable LocalCommittee local)
+      throws IOException, CommandFailure, InterruptedException {
+    requireFileDescriptors(relay == null ? committee.members().size() : 1);
+    List<TargetProcess> processes = new ArrayList<>(authorities);
+    if (relay != null) {
+      TargetProcess.findWebNode(relay).ifPresent(processes::add);
+    }
+    VerificationSpeed verification = VerificationSpeed.measure();
+    try (PaymentFlowLoad payers =
+        PaymentFlowLoad.open(
+            committee,
+            token,
+            wallets,
+            plan.clients(),
+            plan.threads(),
+            plan.network().withMetrics(clients),
+            relay,
+            plan.paymentTimeout(),
+            progress,
+            System::nanoTime)) {
+      noteFewAccounts(payers);
+      OpenSslSpeed openSsl = measuresOpenSsl ? OpenSslSpeed.measure() : OpenSslSpeed.NOT_MEASURED;
+      LoadPhaseRunner.Measurement measured =
+          new LoadPhaseRunner(
+                  plan.load(),
+                  new CommitteeLoadTarget(committee, payers, processes, verification),
+                  statistics,
+                  progress)
+              .run();
+      EarlyStopReason shortage = payers.shortage(); // Read before any further work can change it.
+      List<String> differences =
+          new ArrayList<>(HostileTrafficCheck.differences(Map.of(), measured.connections()));
+      if (relay != null && !payers.haveAllStayedConnected()) {
+        differences.add("not every phone stayed connected to the web node");
+      }
+      return result(
+          committee,
+          token,
+          payers,
+          measured,
+          shortage(shortage, measured.stretch()),
+          check(committee, payers, local, differences),
+          verification,
+          openSsl,
+          relay != null);
+    } finally {
+      progress.clear();
+    }
+  }
+
+  /** Rejects a run that needs more connections than the open-file limit allows. */
+  void requireFileDescriptors(int socketsPerClient) throws CommandFailure {
+    String obstacle =
+        OpenFileLimit.obstacle(
+            (long) plan.clients() * socketsPerClient + plan.load().intrusions().connectionsMax());
+    if (obstacle != null) {
+      throw CommandFailure.failed(obstacle);
+    }
+  }
+
+  private void noteFewAccounts(PaymentFlowLoad payers) {
+    int maxInFlight = plan.load().load().model().inFlightMax();
+    if (plan.load().load() instanceof LoadSpec.Closed && maxInFlight > payers.accounts()) {
+      progress.note(
+          ("Limited to %,d payments in flight, because each of the %,d wallets makes one"
+                  + " payment at a time")
+              .formatted(payers.accounts(), payers.accounts()));
+    }
+  }
+
+  private @Nullable String shortage(EarlyStopReason shortage, LoadPhaseResult phaseResult) {
+    String what =
+        switch (shortage) {
+          case NONE, WALLETS -> null;
+          case MONEY ->
+              "The wallets' money ran out after %.1f s of %.1f s. Increase their"
+                  + " balance (committee create --balance) or use a shorter --duration.";
+          case ORDERS ->
+              "The signed orders ran out after %.1f s of %.1f s, because the committee"
+                  + " was much faster than in the warm-up. Use a longer --warmup or a shorter"
+                  + " --duration.";
+        };
+    return what == null
+        ? null
+        : String.format(
+            Locale.ROOT, what, phaseResult.nanos() / 1e9, plan.load().durationSeconds());
+  }
+
+  private LoadResult.StateCheck check(
+      Committee committee,
+      PaymentFlowLoad payers,
+      @Nullable LocalCommittee local,
+      List<String> findings)
+      throws IOException, InterruptedException {
+    // An exited authority cannot receive certificates; the audit waits for the others to converge.
+    boolean isDelivered = (local == null || local.cluster().areAllAlive()) && payers.deliver();
+    if (!isDelivered) {
+      progress.note("Some certificates have not reached every authority.");
+    }
+    long confirmed = payers.confirmed();
+    if (plan.network().meshKeys() != null) {
+      // The per-authority check uses unencrypted requests, which authorities with a mesh key
+      // reject.
+      return new LoadResult.StateCheck(
+          LoadResult.StateCheck.UNKNOWN,
+          confirmed,
+          0,
+          LoadResult.StateCheck.UNKNOWN,
+          isDelivered,
+          findings);
+    }
+    if (local == null) {
+      // An idle client has only stopped retrying, so compare the authorities directly.
+      ReplicationLag executed = ReplicationLag.compare(committee, payers.accountKeys(), progress);
+      if (plan.network().isThrifty() && !executed.gaps().isEmpty()) {
+        TimeUnit.SECONDS.sleep(HEARTBEAT_WAIT_SECONDS);
+        executed = ReplicationLag.compare(committee, payers.accountKeys(), progress);
+      }
+      executed.gaps().forEach(progress::note);
+      List<String> differences = new ArrayList<>(findings);
+      if (!executed.isByQuorum()) {
+        differences.add("no quorum responds any more, so the state could not be compared");
+      }
+      return new LoadResult.StateCheck(
+          LoadResult.StateCheck.UNKNOWN,
+          confirmed,
+          executed.accountsRead(),
+          LoadResult.StateCheck.UNKNOWN,
+          executed.gaps().isEmpty(),
+          List.copyOf(differences));
+    }
+    ClusterAudit audit = local.audit(progress);
+    List<String> differences = new ArrayList<>(audit.differences());
+    differences.addAll(findings);
+    boolean isAllKnown = payers.failed() == 0;
+    long executions = LoadResult.StateCheck.UNKNOWN;
+    for (ClusterAudit.AuthorityTotals finding : audit.authorities()) {
+      executions = finding.executions();
+      // A payment that failed at the client may still have been executed.
+      if (isAllKnown ? executions != confirmed : executions < confirmed) {
+        differences.add(
+            "%s has executed %,d payments, but %,d were confirmed"
+                .formatted(finding.name(), executions, confirmed));
+      }
+    }
+    return new LoadResult.StateCheck(
+        executions,
+        confirmed,
+        audit.authorities().stream().mapToInt(each -> (int) each.accountsRead()).min().orElse(0),
+        LoadResult.StateCheck.UNKNOWN,
+        audit.areDigestsEqual() && audit.ended().isEmpty(),
+        List.copyOf(differences));
+  }
+
+  private LoadResult result(
+      Committee committee,
+      Token token,
+      PaymentFlowLoad payers,
+      LoadPhaseRunner.Measurement measured,
+      @Nullable String shortage,
+      LoadResult.StateCheck check,
+      VerificationSpeed verification,
+      OpenSslSpeed openSsl,
+      boolean isRelayed) {
+    LoadPhaseResult phaseResult = measured.stretch();
+    LoadAggregator reading = phaseResult.reading();
+    return new LoadResult(
+        "committee %s of %d authorities, quorum %d"
+            .formatted(
+                committee.id().toHex().substring(0, 16),
+                committee.members().size(),
+                committee.quorum()),
+        plan.load().load().name(),
+        settings(committee, token, payers, isRelayed),
+        phaseResult.nanos(),
+        phaseResult.payments(),
+        reading.started() + reading.dropped(),
+        reading.late(),
+        reading.dropped(),
+        0,
+        LoadOutcomeCodes.failures(reading.recorders()),
+        CommitteeLoadTarget.FAILURE_SHARE_MAX,
+        shortage,
+        new LoadResult.Latencies(reading.total(1), reading.total(2), reading.total(0)),
+        measured.points(),
+        measured.steps(),
+        measured.cost(),
+        new LinkedHashMap<>(),
+        measured.connections(),
+        check,
+        verification,
+        openSsl,
+        MachineInfo.current());
+  }
+
+  private SequencedMap<String, Object> settings(
+      Committee committee, Token token, PaymentFlowLoad payers, boolean isRelayed) {
+    SequencedMap<String, Object> settings = new LinkedHashMap<>(plan.settings());
+    if (plan.load().load() instanceof LoadSpec.Closed closedLoop) {
+      settings.put("inFlight", Math.min(closedLoop.inFlight(), payers.accounts()));
+    }
+    settings.put("durationSeconds", plan.load().durationSeconds());
+    settings.put("warmupSeconds", plan.load().warmupSeconds());
+    settings.put("authorities", committee.members().size());
+    settings.put("wallets", payers.accounts());
+    settings.put("token", token.symbol());
+    String direct = plan.network().usesDatagrams() ? "udp" : "tcp";
+    settings.put("transport", isRelayed ? "websocket" : direct);
+    if (plan.network().isThrifty()) {
+      settings.put("thrift", "on");
+    }
+    settings.put("network", payers.transport());
+    settings.put("clients", plan.clients());
+    int linksPerSocket = isRelayed ? committee.members().size() : 1;
+    settings.put("connections", payers.connected() / linksPerSocket);
+    settings.put("threads", payers.threads());
+    return settings;
+  }
+}

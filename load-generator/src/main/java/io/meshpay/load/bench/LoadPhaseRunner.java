@@ -1,0 +1,358 @@
+package io.meshpay.load.bench;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.load.engine.LoadPhaseResult;
+import io.meshpay.load.hostile.HostileConnectionCounters;
+import io.meshpay.load.hostile.HostileConnectionRunner;
+import io.meshpay.load.metrics.LoadPhase;
+import io.meshpay.load.metrics.LoadStatistics;
+import io.meshpay.load.profile.ProfilingSession;
+import io.meshpay.load.report.HostileConnectionTotals;
+import io.meshpay.load.report.IntervalLog;
+import io.meshpay.load.report.LoadCost;
+import io.meshpay.load.report.LoadResult;
+import io.meshpay.load.report.PerSecondSample;
+import io.meshpay.load.target.LoadOutcomeCodes;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the phases of a load test against any {@link LoadTarget}. A warm-up comes first, followed by
+ * either one measurement or a series of steps at different rates (a ramp). Orders are signed before
+ * each phase. Immediately before each measurement, the same load runs briefly without being
+ * measured (the run-in).
+ *
+ * <p>The warm-up can understate a closed loop's rate by far, because the target compiles code and
+ * precomputes keys meanwhile. The number of orders is therefore checked against the run-in. If they
+ * still run out, the measurement is repeated with more, because signing during it would distort it.
+ */
+final class LoadPhaseRunner {
+  private static final double WARM_UP_SECONDS_MIN = 0.5;
+
+  /**
+   * Duration of the unmeasured load that directly precedes a measurement. Signing orders and the
+   * first metrics scrape slow the authorities for about a second.
+   */
+  private static final double RUN_IN_SECONDS = 2;
+
+  /**
+   * More orders are signed if the run-in shows that they cover less than this multiple of its rate.
+   */
+  private static final double HEADROOM_FACTOR_MIN = 1.5;
+
+  /** A long run has less headroom than that, and needs this share of the run-in's budget. */
+  private static final double BUDGET_SHARE_MIN = 0.9;
+
+  /** The limit on the run-ins of one measurement, and on the measurements of one load. */
+  private static final int ATTEMPTS_MAX = 3;
+
+  /** The first rate of a ramp, as a fraction of the best warm-up rate. */
+  private static final double RAMP_START = 0.25;
+
+  /**
+   * A ramp step fails if it completes less than this fraction of its target rate, regardless of
+   * latency.
+   */
+  private static final double RAMP_COMPLETED_SHARE_MIN = 0.98;
+
+  private static final int PAYMENT = 0;
+  private static final int NO_RAMP = 0;
+
+  private final LoadPlan plan;
+  private final LoadTarget target;
+  private final LoadStatistics statistics;
+  private final ProgressReporter progress;
+  private final HostileConnectionCounters connections = new HostileConnectionCounters();
+  private @Nullable IntervalLog log;
+
+  /**
+   * @param statistics live statistics, updated during the run
+   */
+  LoadPhaseRunner(
+      LoadPlan plan, LoadTarget target, LoadStatistics statistics, ProgressReporter progress) {
+    this.plan = plan;
+    this.target = target;
+    this.statistics = statistics;
+    this.progress = progress;
+  }
+
+  /**
+   * The result of a measurement.
+   *
+   * @param steps all steps of the ramp; empty if there was no ramp
+   * @param connections the hostile connections of all steps, by kind
+   */
+  record Measurement(
+      LoadPhaseResult stretch,
+      List<PerSecondSample> points,
+      LoadCost cost,
+      List<LoadResult.RampStep> steps,
+      SequencedMap<String, HostileConnectionTotals> connections) {}
+
+  /** Runs all phases. Always clears the progress line afterwards. */
+  Measurement run() throws IOException, CommandFailure, InterruptedException {
+    try (@Nullable IntervalLog opened =
+        plan.intervalLog() == null
+            ? null
+            : IntervalLog.create(plan.intervalLog(), InstantSource.system())) {
+      log = opened;
+      LoadSpec load = plan.load();
+      target.requireSpace(OrderBudget.of(plan, target.expectedPaymentsPerSecond()));
+      double warmUpSeconds = Math.max(WARM_UP_SECONDS_MIN, plan.warmupSeconds());
+      if (load instanceof LoadSpec.Ramping ramping) {
+        return ramp(ramping, Math.max(1, warmUp(warmUpSeconds) * RAMP_START));
+      }
+      double runInSeconds = Math.min(RUN_IN_SECONDS, warmUpSeconds / 2);
+      double best = warmUp(warmUpSeconds - runInSeconds);
+      double perSecond = Math.max(target.expectedPaymentsPerSecond(), best);
+      return measure(load, perSecond, runInSeconds, plan.durationSeconds(), "paying", NO_RAMP);
+    } finally {
+      progress.clear();
+    }
+  }
+
+  private static double bestRate(LoadSampler watch, LoadPhaseResult phaseResult) {
+    double best = phaseResult.paymentsPerSecond();
+    for (PerSecondSample point : watch.points()) {
+      best = Math.max(best, (double) point.counts().payments());
+    }
+    return best;
+  }
+
+  /** Warms up the target and returns the best one-second rate. */
+  private double warmUp(double seconds) throws IOException, CommandFailure, InterruptedException {
+    target.prepare(
+        OrderBudget.of(plan.load(), target.expectedPaymentsPerSecond(), seconds).payments());
+    double left = seconds;
+    double best = 0;
+    while (left > 0) {
+      LoadSampler watch = watch("warming up", null, LoadPhase.WARM_UP, plan.load(), NO_RAMP);
+      LoadPhaseResult phaseResult = target.warmUp(plan.load().model(), nanos(left), watch);
+      watch.end(phaseResult.reading());
+      best = Math.max(best, bestRate(watch, phaseResult));
+      if (!phaseResult.isExhausted() || !target.canPrepare()) {
+        break;
+      }
+      left -= phaseResult.nanos() / 1e9;
+      target.prepare(OrderBudget.of(plan.load(), best, Math.max(1, left)).orders());
+    }
+    progress.clear();
+    return best;
+  }
+
+  /**
+   * Measures one load, repeatedly if its orders run out.
+   *
+   * @param perSecond the expected rate, if the load is a closed loop
+   * @param step the number of the ramp step
+   */
+  private Measurement measure(
+      LoadSpec load, double perSecond, double runInSeconds, double seconds, String what, int step)
+      throws IOException, CommandFailure, InterruptedException {
+    OrderBudget budget =
+        OrderBudget.of(load, perSecond, runInSeconds)
+            .plus(OrderBudget.of(load, perSecond, seconds));
+    target.requireSpace(budget);
+    for (int attempt = 1; ; attempt++) {
+      LoadTarget.MeasuredPhase ready = prepare(load, budget, runInSeconds, seconds, step);
+      Measurement measured = measureOnce(ready, load, seconds, what, step);
+      LoadPhaseResult phaseResult = measured.stretch();
+      // Repeating a measurement with failures would hide them.
+      if (!phaseResult.isExhausted()
+          || !target.canPrepare()
+          || failed(phaseResult) > 0
+          || attempt == ATTEMPTS_MAX) {
+        return measured;
+      }
+      long achieved = Math.round(phaseResult.paymentsPerSecond() * (runInSeconds + seconds));
+      budget = OrderBudget.withHeadroom(Math.max(achieved, budget.orders()), seconds);
+      if (!hasSpace(budget)) {
+        return measured;
+      }
+      progress.note(
+          String.format(
+              Locale.ROOT,
+              "The signed orders ran out after %.1f s. Signing more, then measuring again.",
+              phaseResult.nanos() / 1e9));
+    }
+  }
+
+  /** Signs the orders and runs in. Does both again while the run-in is too fast for the orders. */
+  private LoadTarget.MeasuredPhase prepare(
+      LoadSpec load, OrderBudget first, double runInSeconds, double seconds, int step)
+      throws IOException, CommandFailure, InterruptedException {
+    OrderBudget budget = first;
+    for (int attempt = 1; ; attempt++) {
+      target.prepare(budget.orders());
+      target.awaitIdle();
+      LoadTarget.MeasuredPhase ready = target.prepareMeasurement(budget.orders());
+      System.gc(); // Collect the garbage from signing now, not during the measurement.
+      long expected = Math.round(runIn(load, runInSeconds, step) * (runInSeconds + seconds));
+      long signed = budget.orders();
+      budget = OrderBudget.withHeadroom(expected, seconds);
+      boolean isEnough =
+          !(load instanceof LoadSpec.Closed)
+              || signed
+                  >= Math.min(HEADROOM_FACTOR_MIN * expected, BUDGET_SHARE_MIN * budget.orders());
+      if (isEnough || !target.canPrepare() || attempt == ATTEMPTS_MAX || !hasSpace(budget)) {
+        return ready;
+      }
+    }
+  }
+
+  /** Reports a lack of space as a note, because the run can go on with the orders that it has. */
+  private boolean hasSpace(OrderBudget budget) throws IOException {
+    try {
+      target.requireSpace(budget);
+      return true;
+    } catch (CommandFailure tooLarge) {
+      progress.note("Cannot sign more orders: " + tooLarge.getMessage() + ".");
+      return false;
+    }
+  }
+
+  private Measurement measureOnce(
+      LoadTarget.MeasuredPhase ready, LoadSpec load, double seconds, String what, int step)
+      throws IOException, CommandFailure, InterruptedException {
+    try (ResourceUsageMeter meter = ResourceUsageMeter.start(target.processes());
+        @Nullable ProfilingSession profiles = profiles()) {
+      LoadSampler watch = watch(what, log, LoadPhase.MEASUREMENT, load, step);
+      LoadPhaseResult phaseResult =
+          runWithHostileConnections(() -> ready.run(load.model(), nanos(seconds), watch));
+      watch.end(phaseResult.reading());
+      progress.clear();
+      LoadCost cost = meter.read();
+      if (profiles != null) {
+        profiles.stop(
+            String.format(Locale.ROOT, "%,.0f payments/s", phaseResult.paymentsPerSecond()));
+      }
+      return new Measurement(phaseResult, watch.points(), cost, List.of(), connections.read());
+    }
+  }
+
+  /** Applies the unmeasured load before a measurement, and returns its best one-second rate. */
+  private double runIn(LoadSpec load, double seconds, int step)
+      throws IOException, CommandFailure, InterruptedException {
+    ResourceUsageMeter.start(target.processes())
+        .close(); // The first metrics scrape is slow, so do it before measuring.
+    LoadSampler watch = watch("stabilising", null, LoadPhase.WARM_UP, load, step);
+    LoadPhaseResult phaseResult = target.warmUp(load.model(), nanos(seconds), watch);
+    watch.end(phaseResult.reading());
+    progress.clear();
+    return bestRate(watch, phaseResult);
+  }
+
+  /** One phase of load. */
+  @FunctionalInterface
+  private interface PhaseRun {
+    LoadPhaseResult run() throws CommandFailure, InterruptedException;
+  }
+
+  private LoadPhaseResult runWithHostileConnections(PhaseRun load)
+      throws CommandFailure, InterruptedException {
+    try (@Nullable HostileConnectionRunner _ =
+        HostileConnectionRunner.start(
+            plan.intrusions(),
+            target.addresses(),
+            target.account(),
+            connections,
+            System::nanoTime)) {
+      return load.run();
+    }
+  }
+
+  private @Nullable ProfilingSession profiles() throws IOException {
+    if (plan.recordings() == null) {
+      return null;
+    }
+    Map<String, ProcessHandle> processes = new LinkedHashMap<>();
+    target.processes().forEach(process -> processes.put(process.name(), process.handle()));
+    return ProfilingSession.start(plan.recordings(), processes);
+  }
+
+  /** Returns the highest step that met the objective; the last one if none did. */
+  private Measurement ramp(LoadSpec.Ramping ramping, double first)
+      throws IOException, CommandFailure, InterruptedException {
+    List<LoadResult.RampStep> steps = new ArrayList<>();
+    RateSearch ramp = new RateSearch(first);
+    @Nullable Measurement best = null;
+    @Nullable Measurement last = null;
+    while (!ramp.isFinished()) {
+      double rate = ramp.next();
+      LoadSpec load = LoadSpec.Rate.ofRamp(rate);
+      last =
+          measure(
+              load,
+              rate,
+              Math.min(RUN_IN_SECONDS, ramping.stepSeconds() / 4),
+              ramping.stepSeconds(),
+              String.format(Locale.ROOT, "%,.0f/s", rate),
+              steps.size() + 1);
+      boolean isMet = isMet(ramping.objective(), rate, last.stretch());
+      steps.add(step(rate, last, isMet));
+      if (isMet && rate > ramp.met()) {
+        best = last;
+      }
+      ramp.recordResult(isMet);
+      if (last.stretch().isExhausted()) {
+        break; // No more orders can be signed.
+      }
+    }
+    Measurement shown = best != null ? best : last;
+    if (shown == null) {
+      throw new IllegalStateException("the ramp ran no steps");
+    }
+    return new Measurement(
+        shown.stretch(), shown.points(), shown.cost(), List.copyOf(steps), connections.read());
+  }
+
+  private boolean isMet(LatencyObjective objective, double rate, LoadPhaseResult phaseResult) {
+    return objective.isMet(phaseResult.reading().total(PAYMENT))
+        && phaseResult.reading().dropped() == 0
+        && failed(phaseResult) <= target.failureShareMax() * phaseResult.payments()
+        && phaseResult.paymentsPerSecond() >= RAMP_COMPLETED_SHARE_MIN * rate;
+  }
+
+  private static long failed(LoadPhaseResult phaseResult) {
+    Map<String, Long> failures = LoadOutcomeCodes.failures(phaseResult.reading().recorders());
+    return failures.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static LoadResult.RampStep step(double rate, Measurement measured, boolean isMet) {
+    LoadPhaseResult phaseResult = measured.stretch();
+    Histogram latency = phaseResult.reading().total(PAYMENT);
+    return new LoadResult.RampStep(
+        rate,
+        phaseResult.paymentsPerSecond(),
+        latency.getValueAtPercentile(50),
+        latency.getValueAtPercentile(99),
+        latency.getValueAtPercentile(99.9),
+        measured.cost().hiccups().longestMillis(),
+        isMet);
+  }
+
+  private LoadSampler watch(
+      String what, @Nullable IntervalLog to, LoadPhase phase, LoadSpec load, int step) {
+    return new LoadSampler(
+        what,
+        target.processes(),
+        to,
+        new LoadSampler.Context(statistics, phase, load, step, target::hostile, connections::read),
+        progress,
+        System::nanoTime);
+  }
+
+  private static long nanos(double seconds) {
+    return (long) (seconds * TimeUnit.SECONDS.toNanos(1));
+  }
+}

@@ -1,0 +1,194 @@
+package io.meshpay.load.bench;
+
+import io.meshpay.committee.local.AuthorityHttpClient;
+import io.meshpay.load.corpus.Corpus;
+import io.meshpay.load.corpus.CorpusCursor;
+import io.meshpay.load.target.AccountProgress;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.AccountInfo;
+import io.meshpay.protocol.message.AccountInfoRequest;
+import io.meshpay.protocol.message.AccountInfoResponse;
+import io.meshpay.protocol.message.Balance;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Verifies an authority's state after a load test: it executed exactly the acknowledged payments,
+ * every account has the expected balance and sequence number, and the total supply is unchanged.
+ *
+ * @param executions the number of payments that the authority reports as executed
+ * @param acknowledged the number of acknowledged payments
+ * @param accountsRead the number of accounts checked: all, or none if there are too many
+ * @param differences the discrepancies; empty if the state is correct
+ */
+public record TargetStateCheck(
+    long executions, long acknowledged, int accountsRead, List<String> differences) {
+  /** Reading more accounts would take longer than most runs. */
+  public static final int ACCOUNTS_READ_MAX = 200_000;
+
+  private static final int WINDOW = 128;
+  private static final int DIFFERENCES_MAX = 10;
+
+  public boolean isConsistent() {
+    return differences.isEmpty();
+  }
+
+  /**
+   * Reads the authority's state and compares it with the expected state. No payments may be in
+   * flight.
+   */
+  public static TargetStateCheck run(
+      TargetAuthority target, Corpus corpus, AccountProgress accountProgress)
+      throws IOException, InterruptedException {
+    List<String> differences = new ArrayList<>();
+    JsonNode status = status(target.process().http());
+    long executions = Long.parseLong(status.path("executions").asString("-1"));
+    long acknowledged = accountProgress.acknowledged();
+    boolean hasStopped = false;
+    for (int account = 0; account < accountProgress.accounts(); account++) {
+      hasStopped |= accountProgress.isStopped(account);
+    }
+    // An abandoned payment may or may not have been executed.
+    if (executions != acknowledged && !(hasStopped && executions > acknowledged)) {
+      differences.add(
+          "the target executed %,d payments, but %,d were acknowledged"
+              .formatted(executions, acknowledged));
+    }
+    if (hasStopped || accountProgress.accounts() > ACCOUNTS_READ_MAX) {
+      return new TargetStateCheck(executions, acknowledged, 0, List.copyOf(differences));
+    }
+    BigInteger[] read = readBalances(target, accountProgress, differences);
+    compare(target, read, expected(corpus, accountProgress), differences);
+    return new TargetStateCheck(executions, acknowledged, read.length, List.copyOf(differences));
+  }
+
+  private static JsonNode status(AuthorityHttpClient http)
+      throws IOException, InterruptedException {
+    return http.status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
+  }
+
+  private static void compare(
+      TargetAuthority target, BigInteger[] read, long[] expected, List<String> differences) {
+    BigInteger sum = BigInteger.ZERO;
+    for (int account = 0; account < read.length; account++) {
+      sum = sum.add(read[account]);
+      if (!read[account].equals(BigInteger.valueOf(expected[account]))
+          && differences.size() < DIFFERENCES_MAX) {
+        differences.add(
+            "account %d has a balance of %s, expected %d"
+                .formatted(account, read[account], expected[account]));
+      }
+    }
+    if (!sum.equals(BigInteger.valueOf(target.throwaway().supply()))) {
+      differences.add(
+          "the accounts hold %s in total, but the genesis supply is %d"
+              .formatted(sum, target.throwaway().supply()));
+    }
+  }
+
+  /** Computes each account's balance from the acknowledged payments. */
+  private static long[] expected(Corpus corpus, AccountProgress accountProgress) {
+    int accounts = accountProgress.accounts();
+    long[] balances = new long[accounts];
+    java.util.Arrays.fill(balances, TargetAuthority.BALANCE);
+    long[] left = new long[accounts];
+    for (int account = 0; account < accounts; account++) {
+      left[account] = accountProgress.acknowledged(account);
+    }
+    CorpusCursor payment = new CorpusCursor(corpus);
+    long position = accountProgress.position();
+    for (long order = 0; order < position; order++) {
+      if (order > 0 && order % Corpus.SCAN_STEP_ORDERS == 0) {
+        corpus.release(order - Corpus.SCAN_STEP_ORDERS, order);
+      }
+      payment.moveTo(order);
+      int payer = payment.payer();
+      if (left[payer]-- > 0) {
+        balances[payer] -= corpus.header().amount();
+        balances[payment.payee()] += corpus.header().amount();
+      }
+    }
+    return balances;
+  }
+
+  private static BigInteger[] readBalances(
+      TargetAuthority target, AccountProgress accountProgress, List<String> differences)
+      throws IOException {
+    int accounts = accountProgress.accounts();
+    BigInteger[] balances = new BigInteger[accounts];
+    try (Socket socket = new Socket()) {
+      InetSocketAddress address = target.address();
+      socket.connect(address);
+      socket.setTcpNoDelay(true);
+      OutputStream out = socket.getOutputStream();
+      DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+      for (int from = 0; from < accounts; from += WINDOW) {
+        int to = Math.min(accounts, from + WINDOW);
+        out.write(encodeRequests(target, from, to));
+        for (int i = from; i < to; i++) {
+          AccountInfo info = readInfo(in);
+          int account = (int) info.requestId();
+          balances[account] = balance(info, target.committee());
+          if (info.nextSequenceNumber() != accountProgress.acknowledged(account)
+              && differences.size() < DIFFERENCES_MAX) {
+            differences.add(
+                "account %d has %d executed payments, but %d were acknowledged"
+                    .formatted(
+                        account, info.nextSequenceNumber(), accountProgress.acknowledged(account)));
+          }
+        }
+      }
+    }
+    return balances;
+  }
+
+  private static byte[] encodeRequests(TargetAuthority target, int from, int to) {
+    ByteBuffer frames = ByteBuffer.allocate((to - from) * 64).order(ByteOrder.LITTLE_ENDIAN);
+    for (int i = from; i < to; i++) {
+      byte[] request =
+          MessageCodec.encode(new AccountInfoRequest(i, target.throwaway().accounts().account(i)));
+      frames.putInt(request.length).put(request);
+    }
+    byte[] bytes = new byte[frames.flip().remaining()];
+    frames.get(bytes);
+    return bytes;
+  }
+
+  private static AccountInfo readInfo(DataInputStream in) throws IOException {
+    byte[] responseBytes = new byte[Integer.reverseBytes(in.readInt())];
+    in.readFully(responseBytes);
+    try {
+      Message message =
+          MessageCodec.decode(new UnsafeBuffer(responseBytes), 0, responseBytes.length);
+      if (message instanceof AccountInfoResponse response) {
+        return response.info();
+      }
+      throw new IOException("unexpected response to an account query: " + message);
+    } catch (MalformedMessageException e) {
+      throw new IOException("the target sent a malformed response", e);
+    }
+  }
+
+  private static BigInteger balance(AccountInfo info, Committee committee) {
+    int token = committee.tokens().getFirst().id();
+    return info.balances().stream()
+        .filter(balance -> balance.token() == token)
+        .map(Balance::balance)
+        .findFirst()
+        .orElse(BigInteger.ZERO);
+  }
+}

@@ -1,0 +1,233 @@
+package io.meshpay.load.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.load.engine.LoadAggregator;
+import io.meshpay.load.engine.LoadModel;
+import io.meshpay.load.engine.LoadPhaseResult;
+import io.meshpay.load.engine.LoadRecorder;
+import io.meshpay.load.engine.LoadSampleListener;
+import io.meshpay.load.hostile.HostileConnectionPlan;
+import io.meshpay.load.metrics.LoadStatistics;
+import io.meshpay.load.report.AttackTotals;
+import io.meshpay.load.target.LoadOutcomeCodes;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests how many orders are signed, against a target that takes no time. */
+@Tag("slow")
+final class LoadPhaseRunnerTest {
+  private static final long SECONDS = 40;
+
+  private final StringWriter notes = new StringWriter();
+
+  private LoadPhaseResult run(FakeTarget target) throws Exception {
+    return run(target, SECONDS);
+  }
+
+  private LoadPhaseResult run(FakeTarget target, long seconds) throws Exception {
+    LoadPlan plan =
+        new LoadPlan(
+            new LoadSpec.Closed(8),
+            (double) seconds,
+            10,
+            1,
+            HostileConnectionPlan.NONE,
+            null,
+            null);
+    ProgressReporter progress =
+        new ProgressReporter(new PrintWriter(notes, true), false, System::nanoTime);
+    return new LoadPhaseRunner(plan, target, new LoadStatistics(), progress).run().stretch();
+  }
+
+  @Test
+  void steadyTargetGetsNoExtraOrders() throws Exception {
+    FakeTarget target = new FakeTarget(1_000, 1_200, 1_300);
+    assertEquals(1_300 * SECONDS, run(target).payments());
+    assertEquals(8_000 + 2 * 42_000, target.signed);
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void longRunGetsLessHeadroom() throws Exception {
+    FakeTarget target = new FakeTarget(1_000, 1_100, 1_300);
+    assertEquals(1_300 * 600, run(target, 600).payments());
+    assertEquals(8_000 + 2 * 62_000 + 1_300 * 540, target.signed);
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void runInCorrectsSlowWarmUpOfALongRun() throws Exception {
+    FakeTarget target = new FakeTarget(1_000, 1_200, 1_600);
+    assertEquals(1_600 * 600, run(target, 600).payments());
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void runInCorrectsSlowWarmUpBeforeTheMeasurement() throws Exception {
+    FakeTarget target = new FakeTarget(500, 1_900, 2_200);
+    assertEquals(2_200 * SECONDS, run(target).payments());
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void repeatsMeasurementWhoseOrdersRanOut() throws Exception {
+    FakeTarget target = new FakeTarget(500, 500, 9_000);
+    assertEquals(9_000 * SECONDS, run(target).payments());
+    assertEquals(2, target.measurements);
+    assertTrue(notes.toString().contains("measuring again"), notes.toString());
+  }
+
+  @Test
+  void keepsMeasurementWithFailures() throws Exception {
+    FakeTarget target = new FakeTarget(500, 500, 9_000);
+    target.isFailing = true;
+    assertTrue(run(target).isExhausted());
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void keepsPartialResultIfMoreOrdersDoNotFit() throws Exception {
+    FakeTarget target = new FakeTarget(500, 500, 9_000);
+    target.ordersMax = 100_000;
+    assertTrue(run(target).isExhausted());
+    assertTrue(notes.toString().contains("Cannot sign more orders: full"), notes.toString());
+  }
+
+  @Test
+  void refusesBeforeSigningIfOrdersDoNotFit() {
+    FakeTarget target = new FakeTarget(500, 500, 500);
+    target.ordersMax = 50_000;
+    assertThrows(CommandFailure.class, () -> run(target));
+    assertEquals(0, target.signed);
+  }
+
+  @Test
+  void committeeRefusalNamesTheHeapToSet() throws Exception {
+    CommitteeLoadTarget.requireHeap(1_000_000, 1L << 30);
+    CommandFailure refusal =
+        assertThrows(
+            CommandFailure.class, () -> CommitteeLoadTarget.requireHeap(60_000_000, 1L << 30));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("MESHPAY_OPTS=-Xmx28g"));
+  }
+
+  @Test
+  void onlyRunsOfTenSecondsMeasureOpenSsl() {
+    LoadSpec load = new LoadSpec.Closed(8);
+    assertTrue(
+        new LoadPlan(load, 10, 0, 1, HostileConnectionPlan.NONE, null, null).measuresOpenSsl());
+    assertFalse(
+        new LoadPlan(load, 9, 60, 1, HostileConnectionPlan.NONE, null, null).measuresOpenSsl());
+  }
+
+  /** Has one rate in the warm-up, one in a run-in and one in a measurement. */
+  private static final class FakeTarget implements LoadTarget {
+    private final long warmUpRate;
+    private final long runInRate;
+    private final long measuredRate;
+    private boolean isWarm;
+    private long used;
+    long signed;
+    int measurements;
+    long ordersMax = Long.MAX_VALUE;
+    boolean isFailing;
+
+    FakeTarget(long warmUpRate, long runInRate, long measuredRate) {
+      this.warmUpRate = warmUpRate;
+      this.runInRate = runInRate;
+      this.measuredRate = measuredRate;
+    }
+
+    private LoadPhaseResult pay(long rate, long nanos) {
+      long wanted = Math.round(rate * (nanos / 1e9));
+      long paid = Math.min(wanted, signed - used);
+      used += paid;
+      LoadRecorder recorder = new LoadRecorder(3);
+      if (isFailing) {
+        recorder.count(LoadOutcomeCodes.NO_QUORUM);
+      }
+      return new LoadPhaseResult(
+          new LoadAggregator(List.of(recorder), 3),
+          paid * 1_000_000_000L / rate,
+          paid,
+          paid < wanted);
+    }
+
+    @Override
+    public double expectedPaymentsPerSecond() {
+      return 1_000;
+    }
+
+    @Override
+    public void requireSpace(OrderBudget budget) throws CommandFailure {
+      if (budget.orders() > ordersMax) {
+        throw CommandFailure.failed("full");
+      }
+    }
+
+    @Override
+    public void prepare(long payments) {
+      signed = Math.max(signed, used + payments);
+    }
+
+    @Override
+    public void awaitIdle() {
+      isWarm = true;
+    }
+
+    @Override
+    public boolean canPrepare() {
+      return true;
+    }
+
+    @Override
+    public LoadPhaseResult warmUp(LoadModel model, long nanos, LoadSampleListener watch) {
+      return pay(isWarm ? runInRate : warmUpRate, nanos);
+    }
+
+    @Override
+    public MeasuredPhase prepareMeasurement(long payments) {
+      return (model, nanos, watch) -> {
+        measurements++;
+        return pay(measuredRate, nanos);
+      };
+    }
+
+    @Override
+    public PublicKey account() {
+      return PublicKey.of(new byte[PublicKey.BYTES]);
+    }
+
+    @Override
+    public List<InetSocketAddress> addresses() {
+      return List.of();
+    }
+
+    @Override
+    public List<TargetProcess> processes() {
+      return List.of();
+    }
+
+    @Override
+    public SequencedMap<String, AttackTotals> hostile() {
+      return new LinkedHashMap<>();
+    }
+
+    @Override
+    public double failureShareMax() {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.meshpay.site.accounts;
+
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.GatewaySite;
+import io.meshpay.gateway.site.GatewaySiteProvider;
+import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.aid.AidOperations;
+import io.meshpay.site.accounts.card.CardOperations;
+import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.SiteFiles;
+import io.meshpay.site.accounts.payout.PayoutOperations;
+import io.meshpay.site.accounts.sales.SalesSubsystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Assembles a site's stalls, cards, sales, payouts and aid in a gateway. */
+public final class SiteAccounts implements GatewaySite {
+  /** A web node waits 8 seconds, and must still learn that a card has signed nothing. */
+  private static final FlowSettings HELD_FLOWS = FlowSettings.DEFAULT.withDeadlineMicros(6_000_000);
+
+  /** {@link java.util.ServiceLoader} creates it. */
+  public static final class Provider implements GatewaySiteProvider {
+    @Override
+    public GatewaySite read(GatewayConfig.Site settings, Path gatewayWallet)
+        throws OperatorException {
+      return new SiteAccounts(SiteFiles.read(settings, gatewayWallet));
+    }
+  }
+
+  private final SiteFiles files;
+
+  private SiteAccounts(SiteFiles files) {
+    this.files = files;
+  }
+
+  @Override
+  public Path secretFile() {
+    return files.secretFile();
+  }
+
+  @Override
+  public SiteOperations start(Host host, ShutdownSteps shutdown)
+      throws OperatorException, IOException, LedgerException {
+    PrimaryLedger ledger = host.ledger();
+    LedgerCheck check = host.ledgerCheck();
+    SiteOperations operations = new SiteOperations();
+    HeldSite held =
+        HeldSite.open(
+            files,
+            ledger.transactions(),
+            calls(host, HELD_FLOWS),
+            host.key().publicKey(),
+            check::requireVerified,
+            System::currentTimeMillis);
+    shutdown.add("held accounts", _ -> held.close());
+    held.serve(operations, host.key());
+    CardOperations.register(
+        operations,
+        held,
+        ledger.transactions(),
+        calls(host, FlowSettings.DEFAULT),
+        System::currentTimeMillis);
+    SalesSubsystem sales =
+        SalesSubsystem.start(held.forSales(), ledger, host.client(), System::currentTimeMillis);
+    shutdown.add("sales", _ -> sales.close());
+    sales.register(operations);
+    new PayoutOperations(
+            held, sales, ledger, host.marker(), check::requireVerified, System::currentTimeMillis)
+        .register(operations);
+    new AidOperations(
+            held,
+            ledger,
+            calls(host, FlowSettings.DEFAULT),
+            check::requireVerified,
+            host.onCreditBooked())
+        .register(operations);
+    return operations;
+  }
+
+  private static ClientCalls calls(Host host, FlowSettings settings) {
+    return new ClientCalls(
+        host.client(), settings, host.options().microClock(), ClientCalls.ProgressDisplay.NONE);
+  }
+
+  @Override
+  public Restored restore(PrimaryLedger ledger, ClientCalls calls, PublicKey gateway)
+      throws OperatorException, IOException, LedgerException {
+    try (HeldSite site =
+        HeldSite.open(
+            files, ledger.transactions(), calls, gateway, () -> {}, System::currentTimeMillis)) {
+      site.restore();
+      return new Restored(
+          Stream.concat(
+                  site.stalls().stream().map(HeldStall::account), Stream.of(site.feeAccount()))
+              .toList(),
+          site.stalls().stream()
+              .filter(each -> each.status() == HeldStall.Status.RECOVERED)
+              .map(HeldStall::id)
+              .toList());
+    }
+  }
+}

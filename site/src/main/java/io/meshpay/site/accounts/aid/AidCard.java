@@ -1,0 +1,36 @@
+package io.meshpay.site.accounts.aid;
+
+import io.meshpay.gateway.list.RecipientList;
+import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.custody.HeldKeys;
+import java.math.BigInteger;
+
+/**
+ * The first card of an aid recipient. It follows from the recipient's identity and the site secret,
+ * so no table records who has which card, and no restore can lose that.
+ *
+ * @param pseudonym a keyed hash of the identity. The order id of a credit is a hash of its key, so
+ *     a key with a name in it would let anyone who guesses the name find the payment.
+ */
+public record AidCard(String pseudonym, CardCode code) {
+  static final String KEY_PREFIX = "aid:";
+
+  private static final long FIRST_SERIAL = 900_000_000_000L;
+  private static final BigInteger SERIALS = BigInteger.valueOf(100_000_000_000L);
+
+  /**
+   * Returns the card of a recipient.
+   *
+   * @param id empty if only the name identifies the recipient
+   */
+  public static AidCard of(HeldKeys keys, String id, String name) {
+    String pseudonym = keys.aidRecipient(RecipientList.identity(id, name));
+    long serial = FIRST_SERIAL + new BigInteger(pseudonym, 16).mod(SERIALS).longValue();
+    return new AidCard(pseudonym, CardCode.of(keys, Long.toString(serial)));
+  }
+
+  /** Returns the idempotency key of this recipient's credit for a period. */
+  String creditKey(String period) {
+    return KEY_PREFIX + period + ":" + pseudonym;
+  }
+}

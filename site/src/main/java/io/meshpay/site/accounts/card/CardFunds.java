@@ -1,0 +1,144 @@
+package io.meshpay.site.accounts.card;
+
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.custody.CardRegistry.Candidate;
+import io.meshpay.site.accounts.custody.HeldAccount;
+import io.meshpay.site.accounts.custody.HeldAccounts;
+import io.meshpay.site.accounts.custody.HeldCard;
+import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.HeldStall;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads a card's money, and collects what has reached the cards that it replaced. */
+record CardFunds(HeldSite site) {
+  private static final Logger LOG = LoggerFactory.getLogger(CardFunds.class);
+  private static final String FORWARD = "forward:";
+
+  /**
+   * A card's account as a quorum reports it.
+   *
+   * @param units including what could not be collected yet
+   */
+  record Reading(long units, long nextSequenceNumber) {
+    boolean isUnused() {
+      return units == 0 && nextSequenceNumber == 0;
+    }
+  }
+
+  /** Does not open the card's wallet, so reading delays no payment. */
+  Reading read(HeldCard card) throws LedgerException, IOException {
+    long uncollected = collect(card);
+    Reading own = query(card.serial());
+    return new Reading(own.units() + uncollected, own.nextSequenceNumber());
+  }
+
+  private Reading query(String serial) throws IOException {
+    QueryOutcome.Answered state = site.accounts().query(site.cards().account(serial));
+    return new Reading(
+        state.balance(site.token().id()).longValueExact(), state.nextSequenceNumber());
+  }
+
+  /** Collects a card's money, and then runs the work with its account. */
+  <T> T withCard(String serial, HeldAccounts.Work<T> work)
+      throws SiteRefusal, LedgerException, IOException {
+    var _ = collect(site.cards().card(serial));
+    return site.accounts().withCard(serial, work);
+  }
+
+  /**
+   * Moves the balances of a card's predecessors to it. Doing this at each use completes an
+   * interrupted replacement, and forwards later refunds and aid, without watching any account.
+   *
+   * @return what could not be moved now
+   */
+  private long collect(HeldCard card) throws LedgerException, IOException {
+    if (card.isReplaced()) {
+      return 0;
+    }
+    long uncollected = 0;
+    for (HeldCard old : site.cards().predecessors(card)) {
+      long units = query(old.serial()).units();
+      try {
+        if (units > 0) {
+          var _ = site.accounts().withCard(old.serial(), account -> forward(account, card));
+        }
+      } catch (SiteRefusal | IOException e) {
+        // The new card must work even if the old one's account does not.
+        LOG.warn("cannot empty card {} yet: {}", old.serial(), FailureText.describe(e));
+        uncollected += query(old.serial()).units();
+      }
+    }
+    return uncollected;
+  }
+
+  private long forward(HeldAccount old, HeldCard successor)
+      throws SiteRefusal, LedgerException, IOException {
+    long units = old.balanceUnits();
+    if (units > 0) {
+      PublicKey recipient = site.cards().account(successor.serial());
+      var _ = old.transfer(FORWARD + old.nextSequenceNumber(), recipient, units);
+    }
+    return units;
+  }
+
+  /** Finds out whether a card can replace another. */
+  Candidate classify(HeldCard card, HeldCard old) throws SiteRefusal, LedgerException, IOException {
+    if (query(card.serial()).isUnused()) {
+      return Candidate.UNUSED;
+    }
+    PublicKey account = site.cards().account(card.serial());
+    return site.accounts().withCard(old.serial(), each -> hasForwarded(each, account))
+        ? Candidate.FORMER_SUCCESSOR
+        : Candidate.IN_USE;
+  }
+
+  private static boolean hasForwarded(HeldAccount old, PublicKey successor) {
+    return old.sent().stream()
+        .filter(each -> each.orderId().equals(old.orderId(FORWARD + each.sequenceNumber())))
+        .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
+  }
+
+  /** Returns the stall that has this account, or null. */
+  @Nullable HeldStall stallOf(PublicKey account) {
+    String address = Address.format(account);
+    return site.stalls().stream()
+        .filter(each -> each.address().equals(address))
+        .findFirst()
+        .orElse(null);
+  }
+
+  void requireBalance(HeldAccount account, long units) throws SiteRefusal {
+    if (units > account.balanceUnits()) {
+      throw new SiteRefusal(
+          "INSUFFICIENT_BALANCE", "the card has only " + amount(account.balanceUnits()));
+    }
+  }
+
+  static SiteRefusal notSigned(IOException cause) {
+    return new SiteRefusal("NOT_SIGNED", "the card is unchanged: " + FailureText.describe(cause));
+  }
+
+  String amount(long units) {
+    return site.token().format(units) + " " + site.token().symbol();
+  }
+
+  /** Returns what everyone who has a card's code may know about it. */
+  static ObjectNode describe(HeldCard card) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("serial", card.serial())
+        .put("state", card.isReplaced() ? "replaced" : card.blocked() ? "blocked" : "active")
+        .put("hasPin", card.hasPin());
+  }
+}

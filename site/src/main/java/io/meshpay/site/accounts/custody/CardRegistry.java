@@ -1,0 +1,235 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * The blocks, PINs and replacements of a site's cards. Each change is an entry of the action log
+ * with the whole card, so it survives a restore as a stall's does. Nothing is kept in memory, and
+ * nothing needs a quorum. Thread-safe.
+ */
+public final class CardRegistry {
+  /** Bounds the accounts that are searched for a card's money. */
+  private static final int PREDECESSORS_MAX = 20;
+
+  private static final Pattern PIN = Pattern.compile("([0-9]{4,8})?");
+
+  private final HeldKeys keys;
+  private final ActionLog actions;
+
+  CardRegistry(HeldKeys keys, ActionLog actions) {
+    this.keys = keys;
+    this.actions = actions;
+  }
+
+  /** What the mesh shows about the card that is to replace another. */
+  public enum Candidate {
+    UNUSED,
+    /** It has received the other card's balance, in a replacement that a restore has lost. */
+    FORMER_SUCCESSOR,
+    IN_USE
+  }
+
+  /** Returns the card with these scanned digits; see {@link CardCode#parse}. */
+  public HeldCard scanned(String digits) throws SiteRefusal, LedgerException {
+    return card(CardCode.parse(keys, digits).serial());
+  }
+
+  /** Returns the card with this serial; see {@link CardCode#of}. */
+  public HeldCard card(String serial) throws LedgerException {
+    HeldCard blank = HeldCard.blank(CardCode.of(keys, serial).serial());
+    SiteAction change = actions.lastChange(blank.subject());
+    return change == null ? blank : HeldJson.MAPPER.readValue(change.stallJson(), HeldCard.class);
+  }
+
+  /** Returns the card that now stands for a serial, after all replacements. */
+  public HeldCard current(String serial) throws LedgerException {
+    HeldCard card = card(serial);
+    for (int step = 0; card.isReplaced() && step < PREDECESSORS_MAX; step++) {
+      card = card(card.successor());
+    }
+    return card;
+  }
+
+  /** Returns the cards that this one has replaced, newest first. */
+  public List<HeldCard> predecessors(HeldCard card) throws LedgerException {
+    List<HeldCard> found = new ArrayList<>();
+    for (HeldCard later = card;
+        !later.predecessor().isEmpty() && found.size() < PREDECESSORS_MAX; ) {
+      HeldCard earlier = card(later.predecessor());
+      if (!earlier.successor().equals(later.serial())) {
+        break;
+      }
+      found.add(earlier);
+      later = earlier;
+    }
+    return found;
+  }
+
+  public PublicKey account(String serial) {
+    return CardCode.of(keys, serial).account();
+  }
+
+  /** Returns the account of a scanned card that may be given money. */
+  public PublicKey payee(String digits) throws SiteRefusal, LedgerException {
+    return account(usable(CardCode.parse(keys, digits).serial()).serial());
+  }
+
+  /** Returns a card, provided that it is not blocked and that no restore can have lost a block. */
+  public HeldCard usable(String serial) throws SiteRefusal, LedgerException {
+    HeldCard card = card(serial);
+    if (card.blocked()) {
+      throw new SiteRefusal("CARD_BLOCKED", "this card is blocked; ask at the desk");
+    }
+    actions.state().requireRestoreConfirmed();
+    return card;
+  }
+
+  /** Blocks or unblocks a card, unless the action with this key is recorded. */
+  public HeldCard setBlocked(String key, String caller, String serial, boolean blocked)
+      throws SiteRefusal, LedgerException {
+    return change(
+        key,
+        caller,
+        blocked ? SiteAction.BLOCK_CARD : SiteAction.UNBLOCK_CARD,
+        serial,
+        old ->
+            new HeldCard(old.serial(), blocked, old.pinHash(), old.predecessor(), old.successor()));
+  }
+
+  /**
+   * Sets a card's PIN, unless the action with this key is recorded.
+   *
+   * @param pin empty to remove it
+   */
+  public HeldCard setPin(String key, String caller, String serial, String pin)
+      throws SiteRefusal, LedgerException {
+    if (!PIN.matcher(pin).matches()) {
+      throw new IllegalArgumentException("invalid PIN: expected 4 to 8 digits");
+    }
+    String hash = pin.isEmpty() ? "" : pinHash(CardCode.of(keys, serial).serial(), pin);
+    return change(
+        key,
+        caller,
+        pin.isEmpty() ? SiteAction.CLEAR_CARD_PIN : SiteAction.SET_CARD_PIN,
+        serial,
+        old -> new HeldCard(old.serial(), old.blocked(), hash, old.predecessor(), old.successor()));
+  }
+
+  private HeldCard change(
+      String key, String caller, String action, String serial, UnaryOperator<HeldCard> change)
+      throws SiteRefusal, LedgerException {
+    synchronized (actions) {
+      var _ = actions.refresh();
+      HeldCard old = card(serial);
+      SiteAction earlier = actions.find(key);
+      if (earlier != null) {
+        if (!earlier.action().equals(action) || !earlier.stallId().equals(old.subject())) {
+          throw SiteRefusal.keyReused();
+        }
+        return old;
+      }
+      if (action.equals(SiteAction.BLOCK_CARD) && old.blocked()) {
+        return old;
+      }
+      requireNotReplaced(old);
+      HeldCard changed = change.apply(old);
+      actions.change(key, caller, action, changed, "");
+      return changed;
+    }
+  }
+
+  /**
+   * Blocks a card for good, and gives its PIN and the right to its money to another one. The old
+   * card's entry comes last and makes the replacement effective. Repeating it changes nothing.
+   */
+  public void replace(String caller, String serial, String newSerial, Candidate candidate)
+      throws SiteRefusal, LedgerException {
+    synchronized (actions) {
+      SiteState state = actions.refresh();
+      HeldCard old = card(serial);
+      HeldCard next = card(newSerial);
+      if (old.successor().equals(next.serial())) {
+        return;
+      }
+      requireNotReplaced(old);
+      if (candidate != Candidate.FORMER_SUCCESSOR) {
+        state.requireRestoreConfirmed();
+      }
+      if (candidate == Candidate.IN_USE
+          || next.blocked()
+          || next.serial().equals(old.serial())
+          || !predecessors(next).isEmpty()) {
+        throw new SiteRefusal("CARD_IN_USE", "the new card has been used; take a blank one");
+      }
+      if (predecessors(old).size() == PREDECESSORS_MAX) {
+        throw new SiteRefusal(
+            "TOO_MANY",
+            "this card has been replaced %d times; unblock it and move its money to a new card"
+                .formatted(PREDECESSORS_MAX));
+      }
+      actions.change(
+          ActionLog.randomKey(),
+          caller,
+          SiteAction.ISSUE_CARD,
+          new HeldCard(next.serial(), false, old.pinHash(), old.serial(), ""),
+          old.serial());
+      actions.change(
+          ActionLog.randomKey(),
+          caller,
+          SiteAction.REPLACE_CARD,
+          new HeldCard(old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
+          next.serial());
+    }
+  }
+
+  private static void requireNotReplaced(HeldCard card) throws SiteRefusal {
+    if (card.isReplaced()) {
+      throw new SiteRefusal(
+          "CARD_REPLACED", "this card has been replaced; use card " + card.successor());
+    }
+  }
+
+  /** Checks a card's PIN, if it has one. An empty PIN is not counted as a guess. */
+  public void checkPin(HeldCard card, String caller, String pin)
+      throws SiteRefusal, LedgerException {
+    if (!card.hasPin()) {
+      return;
+    }
+    if (pin.isEmpty()) {
+      throw new SiteRefusal("PIN_REQUIRED", "this card needs its PIN");
+    }
+    String salt = card.pinHash().substring(0, CardCode.SERIAL_DIGITS);
+    guess(GuessLimit.CARD_PIN, card, caller, CardCode.isSame(card.pinHash(), pinHash(salt, pin)));
+  }
+
+  /** Checks the code on a card's stub, in which spaces are ignored. */
+  public void checkStubCode(HeldCard card, String caller, String code)
+      throws SiteRefusal, LedgerException {
+    String expected = CardCode.of(keys, card.serial()).stubCode();
+    guess(GuessLimit.STUB_CODE, card, caller, CardCode.isSame(expected, code.replace(" ", "")));
+  }
+
+  /** Only guesses since the PIN was last set count. Setting it needs proof, unlike blocking. */
+  private void guess(GuessLimit limit, HeldCard card, String caller, boolean isRight)
+      throws SiteRefusal, LedgerException {
+    SiteAction change = actions.last(card.subject(), SiteAction.SET_CARD_PIN);
+    limit.check(actions, card.subject(), change == null ? "blank" : change.key(), caller, isRight);
+  }
+
+  /** The hash starts with its salt, so that a replacement can take it over. */
+  private String pinHash(String salt, String pin) {
+    return salt + keys.pinHash(salt, pin);
+  }
+
+  /** Records that money is about to leave a card other than at a till. */
+  public void record(String key, String caller, String action, String serial, long units)
+      throws LedgerException {
+    actions.record(key, caller, action, HeldCard.SUBJECT_PREFIX + serial, units, "");
+  }
+}

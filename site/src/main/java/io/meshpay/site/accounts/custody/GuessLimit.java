@@ -1,0 +1,60 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Rate-limits the guesses at a short secret. Wrong ones are counted in the action log, so a restart
+ * grants no further guesses and the organiser sees them.
+ */
+enum GuessLimit {
+  TILL_PIN(SiteAction.WRONG_PIN, "PIN", "WRONG_PIN", "PIN_LOCKED"),
+  CARD_PIN(SiteAction.WRONG_CARD_PIN, "PIN", "WRONG_PIN", "PIN_LOCKED"),
+  STUB_CODE(SiteAction.WRONG_STUB_CODE, "stub code", "WRONG_STUB_CODE", "STUB_CODE_LOCKED");
+
+  private static final int WRONG_GUESSES_MAX = 5;
+  private static final long WINDOW_MINUTES = 15;
+
+  private final String action;
+  private final String noun;
+  private final String wrongCode;
+  private final String lockedCode;
+
+  GuessLimit(String action, String noun, String wrongCode, String lockedCode) {
+    this.action = action;
+    this.noun = noun;
+    this.wrongCode = wrongCode;
+    this.lockedCode = lockedCode;
+  }
+
+  /**
+   * Refuses a wrong guess, and any guess after too many wrong ones. Guesses take turns, so that
+   * concurrent ones cannot exceed the limit.
+   *
+   * @param subject the stall or card in the action log
+   * @param counter tells the secrets of one subject apart
+   */
+  void check(ActionLog actions, String subject, String counter, String caller, boolean isRight)
+      throws SiteRefusal, LedgerException {
+    synchronized (actions) {
+      long nowMillis = actions.nowMillis();
+      long windowMillis = TimeUnit.MINUTES.toMillis(WINDOW_MINUTES);
+      // The window extends both ways, so a clock that is corrected locks nothing for long.
+      long wrong =
+          actions.of(subject, action, nowMillis - windowMillis, nowMillis + windowMillis).stream()
+              .filter(each -> each.key().startsWith(counter + "/"))
+              .count();
+      if (wrong >= WRONG_GUESSES_MAX) {
+        throw new SiteRefusal(
+            lockedCode,
+            "too many wrong %ss were entered; try again in %d minutes"
+                .formatted(noun, WINDOW_MINUTES));
+      }
+      if (!isRight) {
+        actions.record(counter + "/" + ActionLog.randomKey(), caller, action, subject, 0, "");
+        throw new SiteRefusal(wrongCode, "the " + noun + " is wrong; no money has moved");
+      }
+    }
+  }
+}

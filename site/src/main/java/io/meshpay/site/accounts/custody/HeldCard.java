@@ -1,0 +1,36 @@
+package io.meshpay.site.accounts.custody;
+
+/**
+ * What the desk has decided about a card. A card that the action log does not mention is {@link
+ * #blank}, and pays as soon as its account has money.
+ *
+ * @param pinHash empty if it has no PIN
+ * @param predecessor the serial of the card that it was to replace, or empty. The replacement holds
+ *     only if that card names this one as its successor
+ * @param successor the serial of the card that has replaced it, or empty
+ */
+public record HeldCard(
+    String serial, boolean blocked, String pinHash, String predecessor, String successor) {
+  /** What precedes a serial in the action log, where other entries have a stall's id. */
+  static final String SUBJECT_PREFIX = "card:";
+
+  static HeldCard blank(String serial) {
+    return new HeldCard(serial, false, "", "", "");
+  }
+
+  public boolean isBlank() {
+    return equals(blank(serial));
+  }
+
+  public boolean hasPin() {
+    return !pinHash.isEmpty();
+  }
+
+  public boolean isReplaced() {
+    return !successor.isEmpty();
+  }
+
+  String subject() {
+    return SUBJECT_PREFIX + serial;
+  }
+}

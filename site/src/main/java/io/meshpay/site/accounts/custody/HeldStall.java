@@ -1,0 +1,109 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A stall whose account the gateway holds. A stall is never deleted, because money can reach its
+ * address at any time.
+ *
+ * @param planned its settings in the plan that was imported last, which tell an edit of the plan
+ *     from an edit in the console; for a stall outside the plan, its first settings
+ * @param terminals including the revoked ones
+ */
+public record HeldStall(
+    String id,
+    String address,
+    Status status,
+    StallSettings settings,
+    StallSettings planned,
+    List<Terminal> terminals) {
+  /** The maximum number of a stall's tills that are not revoked. */
+  public static final int TERMINALS_MAX = 50;
+
+  private static final String ADDED_PREFIX = "added-";
+  private static final Pattern ADDED_ID = Pattern.compile(ADDED_PREFIX + "([1-9][0-9]{0,8})");
+
+  /** Only an open stall has a published name and working tills. */
+  public enum Status {
+    OPEN,
+    /** The plan no longer has the stall. It reopens if it returns to the plan. */
+    REMOVED,
+    /** An organiser has closed the stall for good. */
+    REVOKED,
+    /** Only the account was found after a restore. Its fee and payee are unknown. */
+    RECOVERED
+  }
+
+  /**
+   * A till's login.
+   *
+   * @param inPlan false if the console added it
+   */
+  public record Terminal(
+      String name, String loginHash, String pinHash, boolean inPlan, boolean revoked) {
+    private static final int ID_DIGITS = 16;
+
+    public String id() {
+      return loginHash.substring(0, ID_DIGITS);
+    }
+
+    Terminal revoke() {
+      return new Terminal(name, loginHash, pinHash, inPlan, true);
+    }
+  }
+
+  public HeldStall {
+    terminals = List.copyOf(terminals);
+  }
+
+  static HeldStall create(HeldKeys keys, String id, Status status, StallSettings settings) {
+    return new HeldStall(
+        id, Address.format(keys.stallAccount(id)), status, settings, settings, List.of());
+  }
+
+  /** Stalls from the console are numbered, so that a restore can search for their accounts. */
+  static String addedId(int number) {
+    return ADDED_PREFIX + number;
+  }
+
+  /** The inverse of {@link #addedId}; 0 for any other id. */
+  static int addedNumber(String id) {
+    Matcher added = ADDED_ID.matcher(id);
+    return added.matches() ? Integer.parseInt(added.group(1)) : 0;
+  }
+
+  public PublicKey account() {
+    return Address.parse(address);
+  }
+
+  public String name() {
+    return settings.name();
+  }
+
+  HeldStall with(Status other) {
+    return new HeldStall(id, address, other, settings, planned, terminals);
+  }
+
+  HeldStall with(StallSettings other) {
+    return new HeldStall(id, address, status, other, planned, terminals);
+  }
+
+  /** Replaces the terminal that has the same login, or adds it. */
+  HeldStall with(Terminal terminal) {
+    List<Terminal> all = new ArrayList<>(terminals);
+    all.replaceAll(each -> each.loginHash().equals(terminal.loginHash()) ? terminal : each);
+    if (!all.contains(terminal)) {
+      all.add(terminal);
+    }
+    return new HeldStall(id, address, status, settings, planned, all);
+  }
+
+  HeldStall withPlan(StallSettings next) {
+    return new HeldStall(id, address, status, settings.merge(planned, next), next, terminals);
+  }
+}

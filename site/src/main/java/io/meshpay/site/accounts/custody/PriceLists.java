@@ -1,0 +1,152 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.custody.SitePlan.Product;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stalls' price lists. Each revision is an entry of the action log whose key contains its
+ * number, so one lookup tells whether a cached list is current. Thread-safe; a caller that changes
+ * a list holds the log's monitor.
+ */
+final class PriceLists {
+  static final String ACTION = "edit-prices";
+
+  /** The details of an entry in the action log. */
+  private record Revision(PriceList list, Changes changes) {}
+
+  private record Changes(List<Product> removed, List<Product> added) {}
+
+  /** A stall's current list, and the products of all its revisions. */
+  private static final class History {
+    PriceList current = PriceList.EMPTY;
+    final Set<Product> listed = new HashSet<>();
+
+    void add(SiteAction action) {
+      PriceList list = HeldJson.MAPPER.readValue(action.details(), Revision.class).list();
+      listed.addAll(list.products());
+      current = list.revision() > current.revision() ? list : current;
+    }
+  }
+
+  private final ActionLog actions;
+  private final Map<String, History> histories = new HashMap<>();
+
+  PriceLists(ActionLog actions) {
+    this.actions = actions;
+  }
+
+  synchronized PriceList current(String stallId) throws LedgerException {
+    return history(stallId).current;
+  }
+
+  /** Returns the products of all revisions, because a till may report a sale after an edit. */
+  synchronized Set<Product> everListed(String stallId) throws LedgerException {
+    return Set.copyOf(history(stallId).listed);
+  }
+
+  private History history(String stallId) throws LedgerException {
+    History history = histories.get(stallId);
+    if (history == null) {
+      history = new History();
+      actions.of(stallId, ACTION, Long.MIN_VALUE, Long.MAX_VALUE).forEach(history::add);
+      histories.put(stallId, history);
+    }
+    SiteAction next;
+    while ((next = actions.find(key(stallId, history.current.revision() + 1))) != null) {
+      history.add(next);
+    }
+    return history;
+  }
+
+  /** Applies what has changed in the plan's list since it was last imported. */
+  void importPlan(String caller, String stallId, List<Product> plan) throws LedgerException {
+    PriceList known = current(stallId);
+    if (!known.planned().equals(plan)) {
+      record(caller, stallId, known, known.withPlan(plan));
+    }
+  }
+
+  /**
+   * Replaces one product, provided that it still is what the caller has seen. Edits of different
+   * products therefore never conflict, and a repeated edit changes nothing.
+   *
+   * @param before null to add a product
+   * @param after null to remove one
+   * @param position where it goes, from 0; null to keep its place, or to add it at the end
+   */
+  PriceList edit(
+      String caller,
+      String stallId,
+      @Nullable Product before,
+      @Nullable Product after,
+      @Nullable Integer position)
+      throws SiteRefusal, LedgerException {
+    PriceList known = current(stallId);
+    List<Product> products = new ArrayList<>(known.products());
+    int place = before == null ? products.size() : products.indexOf(before);
+    if (isDone(products, before, after)) {
+      return known;
+    }
+    if (place < 0) {
+      throw new SiteRefusal(
+          "PRODUCT_CHANGED", "someone else has changed this product; check the list and try again");
+    }
+    products.remove(before);
+    if (after != null) {
+      if (PriceList.named(products, after) != null) {
+        throw new SiteRefusal(
+            "PRODUCT_EXISTS", "this stall has another product of that name; choose another name");
+      }
+      if (products.size() >= SitePlan.PRODUCTS_MAX) {
+        throw new SiteRefusal(
+            "TOO_MANY", "a stall has at most " + SitePlan.PRODUCTS_MAX + " products");
+      }
+      products.add(position == null ? place : Math.min(position, products.size()), after);
+    }
+    if (!products.equals(known.products())) {
+      record(
+          caller, stallId, known, new PriceList(known.revision() + 1, products, known.planned()));
+    }
+    return current(stallId);
+  }
+
+  private static boolean isDone(
+      List<Product> products, @Nullable Product before, @Nullable Product after) {
+    if (after == null) {
+      return before == null || PriceList.named(products, before) == null;
+    }
+    return products.contains(after)
+        && (before == null
+            || (!before.equals(after)
+                && (before.name().equals(after.name())
+                    || PriceList.named(products, before) == null)));
+  }
+
+  private void record(String caller, String stallId, PriceList known, PriceList next)
+      throws LedgerException {
+    Changes changes = new Changes(onlyIn(known, next), onlyIn(next, known));
+    String details = HeldJson.MAPPER.writeValueAsString(new Revision(next, changes));
+    actions.record(key(stallId, next.revision()), caller, ACTION, stallId, 0, details);
+  }
+
+  private static List<Product> onlyIn(PriceList list, PriceList other) {
+    return list.products().stream().filter(each -> !other.products().contains(each)).toList();
+  }
+
+  /** Returns the products that an entry of the log has {@code removed} and {@code added}. */
+  static String changesIn(SiteAction action) {
+    return HeldJson.MAPPER.readTree(action.details()).path("changes").toString();
+  }
+
+  private static String key(String stallId, int revision) {
+    return "prices:" + stallId + ":" + revision;
+  }
+}

@@ -1,0 +1,91 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.ledger.SaleItem.Kind;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.site.accounts.custody.SitePlan.Product;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The basket in a till's request.
+ *
+ * @param products the entries of the price list that it names
+ */
+record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items) {
+  private static final int LINES_MAX = 50;
+  private static final int RETURNS_MAX = 10;
+  private static final int QUANTITY_MAX = 999;
+
+  /** With this limit on a line, no sum in the ledger overflows, whatever a till reports. */
+  private static final long LINE_UNITS_MAX = 10_000_000_000L;
+
+  private static final Pattern SALE_ID =
+      Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+  /** Throws {@link IllegalArgumentException} if the request is malformed. */
+  static ReportedBasket of(SiteRequest request) {
+    List<Product> products = new ArrayList<>();
+    List<SaleItem> items = new ArrayList<>();
+    for (SiteRequest line : request.objects("lines", LINES_MAX)) {
+      Product product = StallOperations.product(line);
+      products.add(product);
+      items.add(counted(Kind.PRODUCT, product.name(), product.priceUnits(), line));
+      items.add(counted(Kind.DEPOSIT, "", product.depositUnits(), line));
+    }
+    for (SiteRequest line : request.objects("returns", RETURNS_MAX)) {
+      items.add(counted(Kind.RETURNED_DEPOSIT, "", line.units("depositUnits"), line));
+    }
+    items.add(SaleItem.amount(Kind.KEYPAD, limited(request.units("keypadUnits"), 1)));
+    items.add(SaleItem.amount(Kind.TIP, limited(request.units("tipUnits"), 1)));
+    items.removeIf(each -> each.units() == 0 && each.kind() != Kind.PRODUCT);
+    return new ReportedBasket(saleId(request), products, items);
+  }
+
+  static UUID saleId(SiteRequest request) {
+    String saleId = request.text("orderId");
+    if (!SALE_ID.matcher(saleId).matches()) {
+      throw new IllegalArgumentException("orderId must be a UUID in lower case");
+    }
+    return UUID.fromString(saleId);
+  }
+
+  private static SaleItem counted(Kind kind, String name, long priceUnits, SiteRequest line) {
+    long quantity = line.number("quantity", 1, QUANTITY_MAX);
+    return SaleItem.of(kind, name, limited(priceUnits, quantity), quantity);
+  }
+
+  private static long limited(long units, long quantity) {
+    if (units > LINE_UNITS_MAX / quantity) {
+      throw new IllegalArgumentException("a line has at most " + LINE_UNITS_MAX + " units");
+    }
+    return units;
+  }
+
+  long totalUnits() {
+    return SaleItem.totalUnits(items);
+  }
+
+  /** Keeps a till from filling the sums with names and prices of its own. */
+  void requireListed(Collection<Product> listed) throws SiteRefusal {
+    if (!listed.containsAll(products)) {
+      throw new SiteRefusal(
+          "UNKNOWN_PRODUCT", "a product or its price is not on this stall's price list; reload it");
+    }
+    requireDepositsIn(listed);
+  }
+
+  void requireDepositsIn(Collection<Product> listed) throws SiteRefusal {
+    for (SaleItem item : items) {
+      if (item.kind() == Kind.RETURNED_DEPOSIT
+          && listed.stream().noneMatch(each -> each.depositUnits() == item.priceUnits())) {
+        throw new SiteRefusal(
+            "UNKNOWN_DEPOSIT", "no product on this stall's price list has that deposit; reload it");
+      }
+    }
+  }
+}

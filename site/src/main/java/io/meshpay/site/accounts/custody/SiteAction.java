@@ -1,0 +1,49 @@
+package io.meshpay.site.accounts.custody;
+
+/**
+ * An entry of the action log.
+ *
+ * @param id its place in the log
+ * @param key its idempotency key
+ * @param caller who did it
+ * @param action what they did, such as {@code add-stall}
+ * @param stallId the stall, or {@code card:SERIAL} for a card; empty if it concerns neither
+ * @param units the amount that it moved, or 0
+ * @param stallJson the whole stall or card afterwards; empty if the action changed none
+ */
+public record SiteAction(
+    long id,
+    String key,
+    long atMillis,
+    String caller,
+    String action,
+    String stallId,
+    long units,
+    String details,
+    String stallJson) {
+  /** The caller of what the gateway does by itself. */
+  static final String GATEWAY = "gateway";
+
+  static final String OPEN_SITE = "open-site";
+  static final String ADD_STALL = "add-stall";
+  static final String EDIT_STALL = "edit-stall";
+  static final String REMOVE_STALL = "remove-stall";
+  static final String REVOKE_STALL = "revoke-stall";
+  static final String RECOVER_STALL = "recover-stall";
+  static final String ADD_TERMINAL = "add-terminal";
+  static final String REVOKE_TERMINAL = "revoke-terminal";
+  static final String END_SALES = "end-sales";
+  static final String RESUME_SALES = "resume-sales";
+  static final String REFUND = "refund";
+  static final String WRONG_PIN = "wrong-pin";
+  static final String BLOCK_CARD = "block-card";
+  static final String UNBLOCK_CARD = "unblock-card";
+  static final String SET_CARD_PIN = "set-card-pin";
+  static final String CLEAR_CARD_PIN = "clear-card-pin";
+  static final String ISSUE_CARD = "issue-card";
+  static final String REPLACE_CARD = "replace-card";
+  static final String WRONG_CARD_PIN = "wrong-card-pin";
+  static final String WRONG_STUB_CODE = "wrong-stub-code";
+  static final String RESTORE = "restore";
+  static final String CONFIRM_RESTORE = "confirm-restore";
+}

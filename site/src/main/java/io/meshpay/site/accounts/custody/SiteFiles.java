@@ -1,0 +1,72 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.file.FilePermissions;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * A site's plan and secret, which are known to belong together, and the places of its state beside
+ * the gateway's wallet.
+ *
+ * @param wallets the directory of the held accounts' wallets
+ * @param logCopy the second copy of the action log
+ */
+public record SiteFiles(SitePlan plan, HeldKeys keys, Path secretFile, Path wallets, Path logCopy) {
+  /**
+   * Reads the files that a configuration names.
+   *
+   * @param gatewayWallet the gateway's own wallet
+   * @throws OperatorException if a file is missing or invalid, or the secret is not the plan's
+   */
+  public static SiteFiles read(GatewayConfig.Site site, Path gatewayWallet)
+      throws OperatorException {
+    SitePlan plan = readPlan(site.plan());
+    HeldKeys keys = readSecret(site.secretFile());
+    if (!keys.fingerprint().equals(plan.secretFingerprint())) {
+      throw unusableSecret(site.secretFile(), "it is not the one that " + site.plan() + " is for");
+    }
+    Path wallet = DurableFiles.target(gatewayWallet);
+    String name = String.valueOf(wallet.getFileName()).replace(".wallet", "");
+    return new SiteFiles(
+        plan,
+        keys,
+        site.secretFile(),
+        wallet.resolveSibling(name + ".held"),
+        wallet.resolveSibling(name + ".site-log"));
+  }
+
+  private static SitePlan readPlan(Path file) throws OperatorException {
+    try {
+      return SitePlan.read(file);
+    } catch (IOException | IllegalArgumentException e) {
+      throw OperatorException.configuration(
+          "cannot use the site plan %s: %s. Install this machine's bundle again"
+              .formatted(file, FailureText.describe(e)));
+    }
+  }
+
+  private static HeldKeys readSecret(Path file) throws OperatorException {
+    try {
+      HeldKeys keys = HeldKeys.read(file);
+      if (FilePermissions.isOpenToOthers(file)) {
+        throw OperatorException.configuration(
+            "other users can read the site secret and spend the stalls' money; run: chmod 600 "
+                + file);
+      }
+      return keys;
+    } catch (IOException | IllegalArgumentException e) {
+      throw unusableSecret(file, FailureText.describe(e));
+    }
+  }
+
+  private static OperatorException unusableSecret(Path file, String reason) {
+    return OperatorException.configuration(
+        ("cannot use the site secret %s: %s. Only the original can reach the stalls' money; copy it"
+                + " from a backup, or from this machine's bundle")
+            .formatted(file, reason));
+  }
+}

@@ -1,0 +1,112 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.custody.HeldStall.Terminal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable snapshot of a site's stalls and switches: the result of replaying its action log.
+ *
+ * @param stalls every stall that the site has ever had, oldest first
+ * @param isRestoreUnconfirmed whether changes may have been lost in a restore, and no organiser has
+ *     checked the tills and payees since
+ * @param lastAddedNumber the highest {@linkplain HeldStall#addedId number} that a stall may have
+ * @param restores how often the ledger has been restored, or found to be rolled back
+ */
+public record SiteState(
+    List<HeldStall> stalls,
+    boolean hasSalesEnded,
+    boolean isRestoreUnconfirmed,
+    int lastAddedNumber,
+    int restores) {
+  /**
+   * A restore skips this many numbers. A lost stall that has not sold yet leaves no trace on the
+   * mesh, but its sticker exists, so no other stall may get its account.
+   */
+  static final int NUMBERS_SKIPPED = 25;
+
+  static final SiteState EMPTY = new SiteState(List.of(), false, false, 0, 0);
+
+  /** A terminal together with its stall. */
+  public record Till(HeldStall stall, Terminal terminal) {
+    /** Returns its name in the action log. */
+    public String caller() {
+      return stall.name() + ", " + terminal.name();
+    }
+  }
+
+  SiteState after(List<SiteAction> actions) {
+    if (actions.isEmpty()) {
+      return this;
+    }
+    Map<String, HeldStall> byId = new LinkedHashMap<>();
+    stalls.forEach(each -> byId.put(each.id(), each));
+    boolean ended = hasSalesEnded;
+    boolean unconfirmed = isRestoreUnconfirmed;
+    int lastNumber = lastAddedNumber;
+    int restored = restores;
+    for (SiteAction each : actions) {
+      if (!each.stallJson().isEmpty() && !each.stallId().startsWith(HeldCard.SUBJECT_PREFIX)) {
+        byId.put(each.stallId(), HeldJson.MAPPER.readValue(each.stallJson(), HeldStall.class));
+        lastNumber = Math.max(lastNumber, HeldStall.addedNumber(each.stallId()));
+      }
+      switch (each.action()) {
+        case SiteAction.END_SALES -> ended = true;
+        case SiteAction.RESUME_SALES -> ended = false;
+        case SiteAction.CONFIRM_RESTORE -> unconfirmed = false;
+        case SiteAction.RESTORE -> {
+          unconfirmed = true;
+          restored++;
+          lastNumber += NUMBERS_SKIPPED;
+        }
+        default -> {}
+      }
+    }
+    return new SiteState(List.copyOf(byId.values()), ended, unconfirmed, lastNumber, restored);
+  }
+
+  /** Refuses with {@code RESTORE_UNCONFIRMED} until an organiser has confirmed the last restore. */
+  public void requireRestoreConfirmed() throws SiteRefusal {
+    if (isRestoreUnconfirmed) {
+      throw new SiteRefusal(
+          "RESTORE_UNCONFIRMED",
+          "the gateway was restored from a backup, so revocations, blocked cards, limits and payees"
+              + " may be out of date. An organiser must check them in the console and confirm the"
+              + " restore");
+    }
+  }
+
+  /** Returns the stall with this id, or null. */
+  public @Nullable HeldStall find(String stallId) {
+    return stalls.stream().filter(each -> each.id().equals(stallId)).findFirst().orElse(null);
+  }
+
+  /** Returns the stall with this id, or refuses with {@code UNKNOWN_STALL}. */
+  public HeldStall stall(String stallId) throws SiteRefusal {
+    HeldStall stall = find(stallId);
+    if (stall == null) {
+      throw new SiteRefusal("UNKNOWN_STALL", "this site has no stall with that id");
+    }
+    return stall;
+  }
+
+  /** Returns another open stall that payers could not tell from this one, or null. */
+  @Nullable HeldStall namesake(HeldStall stall) {
+    return stalls.stream()
+        .filter(each -> each.status() == HeldStall.Status.OPEN && !each.id().equals(stall.id()))
+        .filter(each -> each.name().equalsIgnoreCase(stall.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  @Nullable Till till(Predicate<Terminal> filter) {
+    return stalls.stream()
+        .flatMap(stall -> stall.terminals().stream().filter(filter).map(t -> new Till(stall, t)))
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,104 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.client.request.StallName;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.text.SavedText;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.iban4j.IbanUtil;
+
+/**
+ * What an organiser decides about a stall, in {@code site.toml} or in the console.
+ *
+ * @param feeBasisPoints the fee in hundredths of a percent
+ * @param payeeName the holder of the bank account; may be empty for cash
+ * @param iban without spaces; empty if the stall is paid in cash
+ * @param refundLimitUnits the most that its tills together may refund in one business day
+ */
+public record StallSettings(
+    String name, int feeBasisPoints, String payeeName, String iban, long refundLimitUnits) {
+  public static final int FEE_BASIS_POINTS_MAX = 10_000;
+
+  /** The maximum length of a name in a SEPA credit transfer (EPC132-08). */
+  private static final int PAYEE_CHARACTERS_MAX = 70;
+
+  /** Normalizes the texts, and throws {@link IllegalArgumentException} for an invalid value. */
+  public StallSettings {
+    name = StallName.normalize(name, "stall name");
+    payeeName = payeeName.strip();
+    iban = normalizeIban(iban);
+    if (feeBasisPoints < 0 || feeBasisPoints > FEE_BASIS_POINTS_MAX) {
+      throw new IllegalArgumentException("invalid fee: expected 0 to 100 percent");
+    }
+    if (refundLimitUnits < 0) {
+      throw new IllegalArgumentException("invalid refund limit: it must not be negative");
+    }
+    if (payeeName.length() > PAYEE_CHARACTERS_MAX
+        || (payeeName + " " + iban).getBytes(StandardCharsets.UTF_8).length
+            > WithdrawalOrder.EXTERNAL_RECIPIENT_BYTES_MAX
+        || !SavedText.visible(payeeName).equals(payeeName)) {
+      throw new IllegalArgumentException(
+          "invalid payee name: it is too long for a bank transfer, or has invisible characters");
+    }
+    if (payeeName.isEmpty() && !iban.isEmpty()) {
+      throw new IllegalArgumentException("an IBAN needs the name of its holder as the payee");
+    }
+  }
+
+  /** Returns the settings of a stall that has no fee, is paid in cash and cannot refund. */
+  static StallSettings named(String name) {
+    return new StallSettings(name, 0, "", "", 0);
+  }
+
+  static String normalizeIban(String text) {
+    String iban = SavedText.withoutGaps(text).toUpperCase(Locale.ROOT);
+    if (!iban.isEmpty() && !IbanUtil.isValid(iban)) {
+      throw new IllegalArgumentException("invalid IBAN: its check digits or its length are wrong");
+    }
+    return iban;
+  }
+
+  public boolean paysCash() {
+    return iban.isEmpty();
+  }
+
+  StallSettings withName(String other) {
+    return new StallSettings(other, feeBasisPoints, payeeName, iban, refundLimitUnits);
+  }
+
+  /**
+   * Applies what differs between two plans, and keeps the rest. The payee's name and IBAN change
+   * together, so that no payout mixes those of two accounts.
+   */
+  StallSettings merge(StallSettings before, StallSettings after) {
+    StallSettings payee =
+        before.payeeName.equals(after.payeeName) && before.iban.equals(after.iban) ? this : after;
+    return new StallSettings(
+        before.name.equals(after.name) ? name : after.name,
+        before.feeBasisPoints == after.feeBasisPoints ? feeBasisPoints : after.feeBasisPoints,
+        payee.payeeName,
+        payee.iban,
+        before.refundLimitUnits == after.refundLimitUnits
+            ? refundLimitUnits
+            : after.refundLimitUnits);
+  }
+
+  /** Describes for the action log how other settings differ from these. */
+  String changesTo(StallSettings other) {
+    List<String> changes = new ArrayList<>();
+    describe(changes, "name", name, other.name);
+    describe(changes, "feeBasisPoints", feeBasisPoints, other.feeBasisPoints);
+    describe(changes, "payeeName", payeeName, other.payeeName);
+    describe(changes, "iban", iban, other.iban);
+    describe(changes, "refundLimitUnits", refundLimitUnits, other.refundLimitUnits);
+    return String.join("; ", changes);
+  }
+
+  private static void describe(List<String> changes, String field, Object before, Object after) {
+    if (!before.equals(after)) {
+      changes.add(field + ": " + before + " -> " + after);
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package io.meshpay.site.accounts.custody;
+
+import io.meshpay.client.NotPaidException;
+import io.meshpay.client.flow.ConflictOutcome;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.flow.SettlementOutcome;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.PaymentResult;
+import io.meshpay.client.session.UnfreezeResult;
+import io.meshpay.client.session.WalletSession;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.protocol.crypto.Signer;
+import java.io.IOException;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Brings the wallet of a held account in sync with the committee. It takes the decisions that the
+ * owner of a wallet is otherwise asked for: every order was signed by this gateway for a valid
+ * request, so each is finished, and a frozen account is unfrozen by paying them all.
+ *
+ * @param mayHaveLostOrder whether the wallet may be older than an order that it has sent
+ */
+record WalletSynchronizer(
+    Wallet wallet,
+    Signer key,
+    ClientCalls calls,
+    LongSupplier clockMillis,
+    boolean mayHaveLostOrder) {
+  /** Each step finishes one order or imports some, and a wallet needs at most a few. */
+  private static final int STEPS_MAX = 8;
+
+  /** The wallet's messages advise its owner to run a command, which nobody need do here. */
+  private static final String RESUME_ADVICE = "(the gateway retries by itself)";
+
+  /** Returns a session of the wallet whose orders get the supplied ids. */
+  WalletSession session(Supplier<UUID> orderIds) {
+    return new WalletSession(
+        wallet,
+        calls,
+        () -> TimeUnit.MILLISECONDS.toMicros(clockMillis.getAsLong()),
+        orderIds,
+        RESUME_ADVICE);
+  }
+
+  /**
+   * Finishes all orders and withdrawals, and completes the history of what was sent.
+   *
+   * @return the account's state after exactly those orders
+   * @throws IOException if that is not possible now
+   */
+  QueryOutcome.Answered run() throws IOException, WalletException {
+    WalletSession session = session(UUID::randomUUID);
+    if (hasNothingToFinish()) {
+      // The usual case takes one query.
+      wallet.checkLedger(calls.committee());
+      if (!(session.query() instanceof QueryOutcome.Answered state)) {
+        throw noQuorum();
+      }
+      if (state.pendingOrders().isEmpty() && !state.isFrozen() && isComplete(session, state)) {
+        return state;
+      }
+    }
+    String obstacle = "the authorities disagree about it, or no longer have its history";
+    for (int step = 0; step < STEPS_MAX; step++) {
+      switch (session.resume()) {
+        case PaymentResult.NoQuorum _, PaymentResult.Certified _ -> throw noQuorum();
+        case PaymentResult.Confirmed _ -> {}
+        case PaymentResult.Refused refused -> obstacle = overcome(session, refused);
+        case PaymentResult.NothingPending _ -> {
+          if (session.isUnchecked() || !(session.query() instanceof QueryOutcome.Answered state)) {
+            throw noQuorum();
+          }
+          if (isComplete(session, state)) {
+            return state;
+          }
+        }
+      }
+    }
+    throw new IOException("the held account cannot pay at the moment: " + obstacle);
+  }
+
+  boolean hasNothingToFinish() {
+    return wallet.pendingOrder() == null
+        && wallet.unconfirmedFrom() == null
+        && wallet.openWithdrawal() == null
+        && wallet.view().thaw() == null;
+  }
+
+  /** Returns false if the wallet differs from the state, or had something left to do. */
+  private boolean isComplete(WalletSession session, QueryOutcome.Answered state)
+      throws IOException, WalletException {
+    if (state.nextSequenceNumber() != wallet.nextSequenceNumber()
+        || endWithdrawal(session)
+        || adoptLostOrder()) {
+      return false;
+    }
+    requireWholeHistory(session);
+    return true;
+  }
+
+  /** Tries to remove the cause of a refusal, and returns its description. */
+  private String overcome(WalletSession session, PaymentResult.Refused refused)
+      throws IOException, WalletException {
+    if (refused.code().equals("ACCOUNT_FROZEN")) {
+      UnfreezeResult result = session.planUnfreeze();
+      if (result instanceof UnfreezeResult.Planned plan) {
+        result = session.unfreeze(key, plan);
+      }
+      if (result instanceof UnfreezeResult.Failed(PaymentResult.Refused why)) {
+        return why.message();
+      }
+    } else if (DepositProcessor.isRefusalOfOrder(
+        new NotPaidException(refused.code(), refused.message()))) {
+      var _ = session.abandon(key);
+    }
+    return refused.message();
+  }
+
+  /** Returns whether there was a withdrawal to end. */
+  private boolean endWithdrawal(WalletSession session) throws IOException, WalletException {
+    SettlementOutcome outcome = session.settle();
+    if (outcome != null && !(outcome instanceof SettlementOutcome.Ended)) {
+      throw new IOException(
+          "a withdrawal of the held account is not settled yet, and the gateway keeps trying. If"
+              + " this lasts, check that it accepts withdrawals at its address in committee.json");
+    }
+    return outcome != null;
+  }
+
+  /**
+   * Adopts an order that reached only a minority before the wallet was lost. An account query ends
+   * with the first quorum and can miss it; a conflict query waits for the other authorities.
+   */
+  private boolean adoptLostOrder() throws IOException, WalletException {
+    if (!mayHaveLostOrder || !calls.committee().requiresEpochs()) {
+      return false;
+    }
+    long next = wallet.nextSequenceNumber();
+    return switch (calls.conflicts(wallet.account(), next)) {
+      case ConflictOutcome.NoQuorum _ -> throw noQuorum();
+      case ConflictOutcome.Spent _ -> true;
+      case ConflictOutcome.Found found -> {
+        boolean isLost = found.sequenceNumber() == next && !found.orders().isEmpty();
+        if (isLost) {
+          wallet.adopt(calls.committee(), found.orders().getFirst());
+        }
+        yield isLost;
+      }
+    };
+  }
+
+  private static void requireWholeHistory(WalletSession session)
+      throws IOException, WalletException {
+    if (session.recoverSentHistory() != null) {
+      throw new IOException(
+          "the held account's wallet lacks payments that no authority has supplied, so it could pay"
+              + " twice. Start all authorities, or restore the gateway's .held directory");
+    }
+  }
+
+  static IOException noQuorum() {
+    return new IOException("too few authorities responded; check the network and try again");
+  }
+}

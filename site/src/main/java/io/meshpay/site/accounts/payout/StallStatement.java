@@ -1,0 +1,119 @@
+package io.meshpay.site.accounts.payout;
+
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.custody.HeldAccount;
+import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.StallSettings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A stall's periods, computed from its certified orders and the balance that a quorum has signed.
+ * No amount comes from the gateway's ledger or depends on a clock, so a kill or a restore cannot
+ * change one.
+ *
+ * <p>Only a settled withdrawal ends a period. If a payout is interrupted or voided after its fee,
+ * the period stays open, and that fee counts towards what the period owes.
+ *
+ * @param settled the ended periods, oldest first
+ * @param next the open period, with the fee and payout that it would have if it ended now
+ */
+record StallStatement(
+    HeldStall stall, List<PayoutPeriod> settled, PayoutPeriod next, long balanceUnits) {
+
+  static StallStatement read(
+      HeldStall stall, HeldAccount account, PublicKey feeAccount, WithdrawalRepository withdrawals)
+      throws IOException, LedgerException {
+    List<PayoutPeriod> settled = new ArrayList<>();
+    long refundUnits = 0;
+    long feeUnits = 0;
+    for (Order order : account.sent()) {
+      if (order instanceof TransferOrder transfer) {
+        if (transfer.recipient().equals(feeAccount)) {
+          feeUnits += transfer.amount();
+        } else if (!transfer.recipient().equals(account.address())) {
+          refundUnits += transfer.amount();
+        }
+      } else if (order instanceof WithdrawalOrder payout && account.isSettled(payout)) {
+        BookedWithdrawal booked = withdrawals.find(stall.address(), payout.sequenceNumber());
+        settled.add(
+            new PayoutPeriod(
+                settled.size() + 1, refundUnits, feeUnits, payout.amount(), false, booked));
+        refundUnits = 0;
+        feeUnits = 0;
+      }
+    }
+    long netUnits = Math.addExact(account.balanceUnits(), feeUnits);
+    feeUnits = Math.max(feeUnits, fee(netUnits, stall.settings().feeBasisPoints()));
+    PayoutPeriod next =
+        new PayoutPeriod(
+            settled.size() + 1, refundUnits, feeUnits, netUnits - feeUnits, true, null);
+    return new StallStatement(stall, settled, next, account.balanceUnits());
+  }
+
+  /** Returns the fee on sales less refunds, rounded down. It cannot overflow. */
+  static long fee(long netUnits, int basisPoints) {
+    int whole = StallSettings.FEE_BASIS_POINTS_MAX;
+    return netUnits / whole * basisPoints + netUnits % whole * basisPoints / whole;
+  }
+
+  /** Returns the part of the open period's fee that is still in the stall's account. */
+  long unpaidFeeUnits() {
+    return balanceUnits - next.payoutUnits();
+  }
+
+  @Nullable PayoutPeriod settledPeriod(long number) {
+    return settled.stream().filter(each -> each.number() == number).findFirst().orElse(null);
+  }
+
+  long settledUnits(ToLongFunction<PayoutPeriod> figure) {
+    return settled.stream().mapToLong(figure).sum();
+  }
+
+  long saleUnits() {
+    return settledUnits(PayoutPeriod::saleUnits) + next.saleUnits();
+  }
+
+  long refundUnits() {
+    return settledUnits(PayoutPeriod::refundUnits) + next.refundUnits();
+  }
+
+  /** Returns the fees that have been transferred. */
+  long feeUnits() {
+    return settledUnits(PayoutPeriod::feeUnits) + next.feeUnits() - unpaidFeeUnits();
+  }
+
+  long payoutUnits() {
+    return settledUnits(PayoutPeriod::payoutUnits);
+  }
+
+  ObjectNode toJson() {
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("stall", stall.id())
+            .put("name", stall.name())
+            .put("feeBasisPoints", stall.settings().feeBasisPoints())
+            .put("salesUnits", Long.toString(saleUnits()))
+            .put("refundsUnits", Long.toString(refundUnits()))
+            .put("feeUnits", Long.toString(feeUnits()))
+            .put("payoutUnits", Long.toString(payoutUnits()))
+            .put("balanceUnits", Long.toString(balanceUnits));
+    ArrayNode periods = json.putArray("periods");
+    settled.forEach(each -> periods.add(each.toJson(stall.settings())));
+    json.set("next", next.toJson(stall.settings()));
+    return json;
+  }
+}

@@ -1,0 +1,154 @@
+package io.meshpay.site.command;
+
+import io.meshpay.command.CommandFactory;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Confirmation;
+import io.meshpay.command.JsonCommand;
+import io.meshpay.command.Output;
+import io.meshpay.committee.setup.AuthorityPorts;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.close.HandoverDisk;
+import io.meshpay.site.setup.close.KeyRotation;
+import io.meshpay.site.setup.close.MachineHandover;
+import io.meshpay.site.setup.close.RefundHost;
+import io.meshpay.site.setup.close.ServiceControl;
+import io.meshpay.site.setup.install.LinuxHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code meshpay site close}: closes one machine, or sets up the refund host. */
+@Command(
+    name = "close",
+    description = {
+      "End the event, and move the site to one host for the refund period. Needs root.",
+      "Run it on each machine, the desk's first, with the same USB disk. The machine stops for good,"
+          + " and its data is copied to the disk. Then run it with --host on the refund host."
+          + " You can repeat either step after an interruption."
+    },
+    footer = {"", "docs/event/organise.md describes the refund period."})
+final class SiteCloseCommand extends JsonCommand {
+  private static final Duration GATEWAY_TIMEOUT = Duration.ofMinutes(2);
+
+  @Parameters(paramLabel = "DISK", description = "A directory on the USB disk.")
+  private Path directory;
+
+  @Option(
+      names = "--host",
+      description = "Make this machine the refund host, from the closed machines on the disk.")
+  private boolean isHost;
+
+  @Option(
+      names = "--without",
+      paramLabel = "NAME",
+      description =
+          "With --host: do without this lost machine or damaged authority; may be repeated.")
+  private List<String> lost = new ArrayList<>();
+
+  @Option(
+      names = "--backup",
+      paramLabel = "DIR",
+      defaultValue = "/var/backups/meshpay",
+      description = "With --host: where the hourly backups go (default: ${DEFAULT-VALUE}).")
+  private String backupPlace;
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean isConfirmed;
+
+  @Override
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return thrown instanceof OperatorException
+        ? CommandFailure.input("BAD_FILE", FailureText.describe(thrown))
+        : super.failureOf(thrown);
+  }
+
+  @Override
+  protected int run(Output output)
+      throws IOException, CommandFailure, OperatorException, InterruptedException {
+    if (!isHost && (isGiven("--without") || isGiven("--backup"))) {
+      throw usageError("--without and --backup need --host");
+    }
+    if (!backupPlace.matches(MachineManifest.ABSOLUTE_PATH)) {
+      throw usageError("--backup needs an absolute path without spaces");
+    }
+    LinuxHost host = LinuxHost.installed();
+    if (isHost) {
+      openHost(host, output);
+    } else {
+      closeMachine(host, output);
+    }
+    return ExitCode.DONE;
+  }
+
+  private void closeMachine(LinuxHost host, Output output) throws IOException, CommandFailure {
+    MachineHandover handover = new MachineHandover(host.data(), ServiceControl.systemd(host));
+    MachineManifest manifest = handover.manifest();
+    if (!isConfirmed && !handover.isClosed()) {
+      Confirmation.ask(
+          "Close %s of %s permanently? Payments stop until the refund host runs."
+              .formatted(manifest.name(), manifest.site().name()));
+    }
+    HandoverDisk disk = new HandoverDisk(directory);
+    handover.run(disk, output::note);
+    List<String> missing = disk.missing(manifest);
+    ObjectNode json = Output.object().put("status", "closed").put("machine", manifest.name());
+    missing.forEach(json.putArray("missing")::add);
+    output.printableResult(
+        json,
+        List.of(
+            manifest.name() + " is closed. Guard the disk: its keys control all the money.",
+            missing.isEmpty()
+                ? "Copy its files to the refund host, and run there: sudo meshpay site close DIR --host"
+                : "Repeat this command with the same disk on: " + String.join(", ", missing)));
+  }
+
+  private void openHost(LinuxHost host, Output output)
+      throws IOException, CommandFailure, OperatorException, InterruptedException {
+    MachineManifest manifest =
+        new RefundHost(host.data(), ServiceControl.systemd(host), output::note)
+            .open(
+                new HandoverDisk(directory),
+                new RefundHost.Options(lost, backupPlace, AuthorityPorts.DEFAULT_BASE_PORT));
+    Committee committee =
+        new KeyRotation(host.data(), manifest, lost, CommandFactory.of(spec), output::note).run();
+    endSales();
+    String url = manifest.site().url();
+    output.printableResult(
+        Output.object()
+            .put("status", "refund_period")
+            .put("url", url)
+            .put("epoch", Long.toString(committee.epoch())),
+        List.of(
+            "This host now runs %s, with new keys. Sales have ended."
+                .formatted(manifest.site().name()),
+            "Point the name of %s at this host, and allow its port through the firewall."
+                .formatted(url),
+            "Then run: sudo meshpay site check"));
+  }
+
+  private static void endSales() throws CommandFailure, InterruptedException {
+    long deadlineNanos = System.nanoTime() + GATEWAY_TIMEOUT.toNanos();
+    while (true) {
+      try {
+        var _ = new GatewayConsole().call("end-sales", Output.object());
+        return;
+      } catch (CommandFailure e) {
+        if (e.exitCode() != ExitCode.NO_QUORUM || System.nanoTime() - deadlineNanos > 0) {
+          throw e;
+        }
+        Thread.sleep(Duration.ofSeconds(1));
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.meshpay.site.command;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
+import io.meshpay.command.Output;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.site.setup.install.LinuxHost;
+import io.meshpay.site.setup.install.SiteBackup;
+import io.meshpay.site.setup.install.SiteRestore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code meshpay site restore}: restores the gateway's machine from a site backup. */
+@Command(
+    name = "restore",
+    description = {
+      "Restore the gateway and the desk from a backup, here or on a replacement. Needs root.",
+      "The authorities must be running, because they supply what has happened since the backup."
+          + " A replacement needs the MeshPay package, but no bundle."
+    },
+    footer = {"", "docs/event/network.md#restore-a-backup lists what a restore cannot recover."})
+final class SiteRestoreCommand extends JsonCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "BACKUP",
+      description =
+          "A backup's file, directory or disk (default: the place in site.toml, or the USB disk named MESHPAY).")
+  private @Nullable Path from;
+
+  @Option(
+      names = "--number",
+      paramLabel = "N",
+      description = "Take this backup instead of the latest.")
+  private @Nullable Long number;
+
+  @Option(
+      names = "--replacement",
+      description = "This machine replaces the gateway's, which will never be switched on again.")
+  private boolean isReplacement;
+
+  @Override
+  protected int run(Output output) throws IOException, CommandFailure {
+    LinuxHost host = LinuxHost.installed();
+    boolean isDeskComplete =
+        new SiteRestore(host, output::note)
+            .run(from == null ? null : from.toAbsolutePath(), number, isReplacement);
+    try {
+      output.note(
+          "Backup "
+              + new SiteBackup(host, InstantSource.system()).run()
+              + " holds the restored ledger.");
+    } catch (CommandFailure e) {
+      output.warn(e.getMessage());
+    }
+    output.result(
+        Output.object().put("status", "restored").put("isDeskComplete", isDeskComplete),
+        isDeskComplete
+            ? "The gateway and the desk are restored."
+            : "The gateway is restored. Resolve the desk's problems above before you release any withdrawal.",
+        "Refunds and payouts wait until you have checked the tills and payees in the console, and confirmed the restore there.");
+    return isDeskComplete ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+}

@@ -1,0 +1,273 @@
+package io.meshpay.site.setup.check;
+
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.NewestCommittee;
+import io.meshpay.client.net.ReachabilityProbe;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Finding;
+import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.health.SiteHealth;
+import io.meshpay.site.health.SiteProblem;
+import io.meshpay.site.health.SiteServices;
+import io.meshpay.site.health.StatusFetcher;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Link;
+import io.meshpay.site.setup.bundle.MachineManifest.Role;
+import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import io.meshpay.site.setup.install.LinuxHost;
+import io.meshpay.site.setup.install.SystemSettings;
+import io.meshpay.web.command.WebCheck;
+import io.meshpay.web.config.WebConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks this machine's units and files, then the whole site as the console's health page judges
+ * it, and finally makes a test payment. It writes no file.
+ */
+public final class SiteCheck {
+  private static final long FOLLOW_MILLIS = 2_000;
+  private static final int FILES_NAMED_MAX = 5;
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss 'on' uuuu-MM-dd (VV)", Locale.ROOT);
+
+  /** The findings in the order in which to fix them, and the health that most of them come from. */
+  public record Result(List<Finding> findings, SiteHealth health) {}
+
+  private final LinuxHost host;
+  private final MachineManifest manifest;
+  private final Duration timeout;
+  private final List<Finding> findings = new ArrayList<>();
+
+  /**
+   * @param timeout how long to wait for the authorities
+   */
+  public SiteCheck(LinuxHost host, Duration timeout) throws IOException {
+    this.host = host;
+    this.timeout = timeout;
+    manifest = MachineManifest.read(host.data());
+  }
+
+  /**
+   * Runs all checks, once.
+   *
+   * @param isInstalled false for an unpacked bundle, which has no units
+   * @param roots a PEM file of the roots that phones trust; null for the public ones
+   */
+  public Result run(boolean isInstalled, @Nullable Path roots)
+      throws IOException, OperatorException, CommandFailure {
+    findings.add(isInstalled ? units() : untried("units", "an unpacked bundle has none"));
+    if (isInstalled) {
+      findings.add(files());
+    }
+    for (Service service : manifest.machine().services()) {
+      if (service.command().equals("web")) {
+        checkWebNode(service, roots);
+      }
+    }
+
+    SiteServices site = SiteServices.read(host.data().resolve(SiteServices.FILE));
+    Path committeeFile =
+        host.data()
+            .resolve(manifest.machine().services().getFirst().directory())
+            .resolve("committee.json");
+    MachineManifest.Network network = manifest.network();
+    ClientOptions options =
+        ClientOptions.ofThisMachine()
+            .withInterface(network.link() == Link.MESH ? network.networkInterface() : null)
+            .withMeshKeys(NetworkOptions.meshKeys(committeeFile));
+    FlowSettings settings =
+        FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.MICROSECONDS.convert(timeout));
+    Committee committee = CommitteeFiles.readCommittee(committeeFile);
+    Set<Integer> answering = Set.of();
+    try {
+      committee = NewestCommittee.fetch(committee, options, FOLLOW_MILLIS);
+      answering = ReachabilityProbe.probe(committee, options, settings);
+    } catch (IOException e) {
+      findings.add(
+          Finding.error(
+              "network", "this machine cannot use its network: " + FailureText.describe(e)));
+    }
+    SiteHealth health = health(site, committee, answering);
+    report(health);
+
+    SigningKey key = site.testKey();
+    if (key == null) {
+      findings.add(
+          untried(
+              TestPayment.CHECK,
+              "only the desk's machine can make it; run this check on " + deskMachine()));
+    } else if (health.canPay()) {
+      findings.add(TestPayment.run(key, committee, options, settings));
+    } else {
+      findings.add(untried(TestPayment.CHECK, "it needs a quorum"));
+    }
+    return new Result(List.copyOf(findings), health);
+  }
+
+  Finding units() throws IOException {
+    List<String> units = new SystemSettings(manifest).units();
+    List<String> stopped = new ArrayList<>();
+    for (String unit : units) {
+      // systemctl(1): is-active returns 0 only for an active unit.
+      if (host.programs().run(List.of("systemctl", "is-active", "--quiet", unit)).code() != 0) {
+        stopped.add(unit);
+      }
+    }
+    return stopped.isEmpty()
+        ? Finding.ok("units", "all %d on %s are active".formatted(units.size(), manifest.name()))
+        : Finding.error(
+            "units",
+            "not active: %s; see \"journalctl -e -u %s\", or install the bundle again"
+                .formatted(String.join(", ", stopped), stopped.getFirst()));
+  }
+
+  private Finding files() throws IOException {
+    List<Path> foreign = host.foreignFiles(manifest);
+    return foreign.isEmpty()
+        ? Finding.ok("files", "the services own all of theirs")
+        : Finding.error(
+            "files",
+            "the services may be unable to use files of another user (%d in all): %s; run \"sudo chown -R %s: %s\""
+                .formatted(
+                    foreign.size(),
+                    foreign.stream()
+                        .limit(FILES_NAMED_MAX)
+                        .map(Path::toString)
+                        .collect(Collectors.joining(", ")),
+                    host.user(),
+                    host.data()));
+  }
+
+  private void checkWebNode(Service service, @Nullable Path roots) throws IOException {
+    try {
+      WebCheck.localFindings(WebConfig.read(host.data().resolve(service.settingsFile())), roots)
+          .stream()
+          // The site's health reports an expiry for all web nodes, but not a certificate from the
+          // future.
+          .filter(each -> !each.check().equals("expiry") || each.result() == Finding.Result.ERROR)
+          .forEach(findings::add);
+    } catch (OperatorException e) {
+      findings.add(Finding.error("settings", FailureText.describe(e)));
+    }
+  }
+
+  private static SiteHealth health(SiteServices site, Committee committee, Set<Integer> answering) {
+    Set<String> names =
+        answering.stream()
+            .map(each -> committee.members().get(each).name())
+            .collect(Collectors.toSet());
+    try (StatusFetcher fetcher = new StatusFetcher()) {
+      return new SiteHealth(
+          fetcher.fetchAll(site.services(), null), committee, names, Instant.now());
+    }
+  }
+
+  private void report(SiteHealth health) {
+    report(
+        health,
+        Finding.ok(
+            "machines", "all services answer on " + String.join(", ", health.machineNames())));
+    report(
+        health,
+        health.isFaultTolerant()
+            ? Finding.ok(
+                "quorum",
+                "payments continue if %d more of the authorities' machines fail%s"
+                    .formatted(
+                        health.failuresTolerated(), health.failuresTolerated() == 1 ? "s" : ""))
+            : Finding.warning(
+                "quorum",
+                "this site is not fault tolerant: one machine's failure stops all payments"));
+    report(
+        health,
+        Finding.ok(
+            "clocks",
+            "those that answer agree within %d s; check that it is now %s"
+                .formatted(
+                    SiteHealth.CLOCK_SECONDS_MAX, CLOCK.format(Instant.now().atZone(timeZone())))));
+    Instant expiry = health.certificateExpiry();
+    report(
+        health,
+        expiry == null
+            ? untried("expiry", "no web node that answers serves HTTPS")
+            : Finding.ok("expiry", "the certificate is valid until " + expiry));
+    String needsGateway = "it needs the gateway and the web node on " + deskMachine();
+    boolean isServing = health.isGatewayServing();
+    report(
+        health,
+        isServing
+            ? Finding.ok("links", "each web node that answers reaches the gateway")
+            : untried("links", needsGateway));
+    report(
+        health,
+        isServing
+            ? Finding.ok("ledger", "it is up to date with the authorities")
+            : untried("ledger", needsGateway));
+    Long minutes = health.backupAgeMinutes();
+    report(
+        health,
+        minutes == null
+            ? untried("backup", "it needs the web node on " + deskMachine())
+            : Finding.ok("backup", "the last one is %d min old".formatted(minutes)));
+  }
+
+  /** Only the gateway's machine has the event's time zone. The others use their own. */
+  private ZoneId timeZone() {
+    for (Service service : manifest.machine().services()) {
+      if (service.command().equals("gateway")) {
+        try {
+          GatewayConfig.Site site =
+              GatewayConfig.read(host.data().resolve(service.settingsFile())).site();
+          if (site != null) {
+            return SitePlan.read(site.plan()).timeZone();
+          }
+        } catch (OperatorException | IOException | IllegalArgumentException _) {
+          // The gateway reports its own files, and the printed time names its zone.
+        }
+      }
+    }
+    return ZoneId.systemDefault();
+  }
+
+  /** Adds the problems of one check, or else {@code otherwise}. */
+  private void report(SiteHealth health, Finding otherwise) {
+    List<Finding> problems =
+        health.problems().stream()
+            .map(SiteProblem::toFinding)
+            .filter(each -> each.check().equals(otherwise.check()))
+            .toList();
+    findings.addAll(problems.isEmpty() ? List.of(otherwise) : problems);
+  }
+
+  private String deskMachine() {
+    return manifest.machines().stream()
+        .filter(each -> each.has(Role.DESK))
+        .map(MachineManifest.Machine::name)
+        .findFirst()
+        .orElse("the desk's machine");
+  }
+
+  private static Finding untried(String check, String reason) {
+    return new Finding(check, Finding.Result.UNTRIED, reason);
+  }
+}

@@ -1,0 +1,148 @@
+package io.meshpay.site.setup.close;
+
+import io.meshpay.authority.command.HandedOverData;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.committee.setup.CommitteeLayout;
+import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.health.SiteServices;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Machine;
+import io.meshpay.site.setup.bundle.MachineManifest.Role;
+import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Closes one machine of a site. Its services are disabled before they are copied, so their keys
+ * never work in two places. Nothing is deleted, so a lost disk can be written again.
+ */
+public final class MachineHandover {
+  /** The directory that the services are moved to. An installation refuses a machine with it. */
+  static final String CLOSED = "closed";
+
+  private final Path data;
+  private final Path closed;
+  private final ServiceControl services;
+  private final MachineManifest manifest;
+
+  /**
+   * @param data the directory of the manifest and the services' directories
+   */
+  public MachineHandover(Path data, ServiceControl services) throws IOException, CommandFailure {
+    if (!Files.exists(data.resolve(MachineManifest.FILE))) {
+      throw CommandFailure.refused(
+          "NOT_INSTALLED", "no site is installed here; to make this the refund host, add --host");
+    }
+    this.data = data;
+    this.services = services;
+    closed = data.resolve(CLOSED);
+    manifest = MachineManifest.read(data);
+    if (RefundHost.is(manifest)) {
+      throw CommandFailure.refused(
+          "ALREADY_CLOSED",
+          "this is the refund host. To end the refund period, run \"meshpay site report\", and"
+              + " then \"meshpay site install --undo\"");
+    }
+  }
+
+  /** Refuses a command that needs the services of a machine that has been closed. */
+  public static void requireOpen(Path data) throws CommandFailure {
+    if (Files.exists(data.resolve(CLOSED)) && !Files.exists(data.resolve(RefundHost.ID_FILE))) {
+      throw CommandFailure.refused(
+          "SITE_CLOSED", "this machine has been closed; run this command on the refund host");
+    }
+  }
+
+  public MachineManifest manifest() {
+    return manifest;
+  }
+
+  public boolean isClosed() {
+    return Files.exists(closed);
+  }
+
+  /** Closes the machine, and writes it to the disk. It can be repeated after an interruption. */
+  public void run(HandoverDisk disk, Consumer<String> progress) throws IOException, CommandFailure {
+    disk.requireDirectory();
+    if (disk.isClaimed(RefundHost.NAME)) {
+      throw CommandFailure.refused(
+          "ALREADY_OPENED",
+          "a refund host has been set up from this disk, and takes no further machine. To retire"
+              + " this one, run \"meshpay site install --undo\"");
+    }
+    requireGatewayFirst(disk);
+    if (!disk.claim(manifest.name(), data.resolve("handover.id"))) {
+      throw CommandFailure.refused(
+          "NAME_TAKEN",
+          "the disk holds another machine named %s, so nothing was changed. Use an empty directory for each site, and close only the machine that was in use last"
+              .formatted(manifest.name()));
+    }
+    progress.accept("Stopping the services and copying their data.");
+    DurableFiles.createFolders(closed);
+    services.stop();
+    for (Service service : manifest.machine().services()) {
+      Path active = data.resolve(service.directory());
+      Path retired = closed.resolve(service.directory());
+      if (Files.exists(active)) {
+        requireStopped(active.resolve(CommitteeLayout.AUTHORITY_DATA));
+        DurableFiles.move(active, retired);
+        DurableFiles.forceFolder(closed);
+        DurableFiles.forceFolder(data);
+      }
+      if (Files.isDirectory(retired.resolve(CommitteeLayout.AUTHORITY_DATA))) {
+        HandedOverData.forbidVotes(retired.resolve(CommitteeLayout.AUTHORITY_DATA));
+      }
+    }
+    if (HandoverDisk.isNeeded(manifest.machine())) {
+      disk.write(manifest.name(), files());
+    }
+  }
+
+  /** A lost gateway can be restored only while the authorities still vote. */
+  private void requireGatewayFirst(HandoverDisk disk) throws CommandFailure {
+    for (Machine other : manifest.machines()) {
+      if (!isClosed()
+          && other.has(Role.GATEWAY)
+          && !other.name().equals(manifest.name())
+          && disk.missing(manifest).contains(other.name())) {
+        throw CommandFailure.refused(
+            "GATEWAY_FIRST",
+            "nothing was changed: close the machine %s first, with this disk"
+                .formatted(other.name()));
+      }
+    }
+  }
+
+  /** An authority that was started by hand would go on voting after the copy. */
+  private static void requireStopped(Path ledger) throws IOException, CommandFailure {
+    String holder = Files.isDirectory(ledger) ? DirectoryLock.holder(ledger) : null;
+    if (holder != null) {
+      throw CommandFailure.refused(
+          "STILL_RUNNING",
+          "%s is in use by %s. Stop it, and repeat the command".formatted(ledger, holder));
+    }
+  }
+
+  private Map<String, Path> files() throws IOException {
+    Map<String, Path> files = new TreeMap<>();
+    for (String name : List.of(MachineManifest.FILE, SiteServices.FILE)) {
+      files.put(name, data.resolve(name));
+    }
+    try (Stream<Path> tree = Files.walk(closed)) {
+      for (Path file : tree.filter(Files::isRegularFile).toList()) {
+        String path = closed.relativize(file).toString();
+        if (HandoverDisk.accepts(path) && !HandedOverData.isMarker(file)) {
+          files.put(path, file);
+        }
+      }
+    }
+    return files;
+  }
+}

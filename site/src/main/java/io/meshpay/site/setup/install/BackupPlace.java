@@ -1,0 +1,89 @@
+package io.meshpay.site.setup.install;
+
+import io.meshpay.command.file.OwnerOnlyFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The directory or disk that holds backups. A disk is mounted only while it is in use, so that it
+ * survives a power cut and can be unplugged. Backups are numbered, because the clock may be wrong.
+ */
+final class BackupPlace implements AutoCloseable {
+  static final String DIRECTORY_PREFIX = "meshpay-backups-";
+  private static final String NAME = "backup-\\d{8}\\.zip";
+
+  private final LinuxHost host;
+  private final Path root;
+  private final boolean isMounted;
+
+  private BackupPlace(LinuxHost host, Path root, boolean isMounted) {
+    this.host = host;
+    this.root = root;
+    this.isMounted = isMounted;
+  }
+
+  /** Opens a directory, or mounts a device. The caller holds the host's lock. */
+  static BackupPlace open(LinuxHost host, Path place) throws IOException {
+    if (!place.startsWith("/dev") || Files.isDirectory(place)) {
+      return new BackupPlace(host, place, false);
+    }
+    if (!Files.exists(place)) {
+      throw new IOException(
+          place.startsWith("/dev/disk/by-label")
+              ? "the backup disk is missing; plug in a USB disk with the name "
+                  + place.getFileName()
+              : "the backup disk " + place + " is missing; plug it in");
+    }
+    // FAT has no permissions, so a private parent keeps other users out.
+    Path parent = host.path("/run/meshpay-backup");
+    if (!Files.exists(parent)) {
+      OwnerOnlyFiles.createDirectory(parent);
+    }
+    Path mountPoint = Files.createDirectories(parent.resolve("disk"));
+    if (isOtherFileSystem(mountPoint, parent)) {
+      host.run("umount", mountPoint); // Left behind by a command that was killed.
+    }
+    host.run("mount", "-o", "nodev,noexec,nosuid", place, mountPoint);
+    return new BackupPlace(host, mountPoint, true);
+  }
+
+  private static boolean isOtherFileSystem(Path one, Path other) throws IOException {
+    return !Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
+  }
+
+  /** Refuses the mount point of a missing disk, where backups would fill the machine's own disk. */
+  void requireDisk() throws IOException {
+    if ((root.startsWith("/media") || root.startsWith("/mnt"))
+        && !(Files.isDirectory(root) && isOtherFileSystem(root, Path.of("/")))) {
+      throw new IOException("no disk is mounted at " + root + "; plug it in and mount it");
+    }
+  }
+
+  Path root() {
+    return root;
+  }
+
+  Path directoryOf(String siteId) {
+    return root.resolve(DIRECTORY_PREFIX + siteId.substring(0, 8));
+  }
+
+  /** Returns the backups in a site's directory, oldest first. */
+  static List<Path> backups(Path directory) throws IOException {
+    return LinuxHost.list(directory).stream()
+        .filter(file -> String.valueOf(file.getFileName()).matches(NAME))
+        .toList();
+  }
+
+  static long numberOf(Path backup) {
+    return Long.parseLong(String.valueOf(backup.getFileName()).replaceAll("\\D", ""));
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (isMounted) {
+      host.run("umount", root);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package io.meshpay.site.setup.install;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Refuses an installation that cannot work on this machine, before anything is changed. */
+record InstallationCheck(LinuxHost host, MachineManifest manifest) {
+  /** Refuses a machine that belongs to something else, or whose site has been closed. */
+  void requireOwnMachine() throws IOException, CommandFailure {
+    if (Files.exists(host.data().resolve("closed"))) {
+      throw refusal(
+          "SITE_CLOSED",
+          "this machine's site has been closed, and its keys must never be used again. To use the"
+              + " machine for another event, move %s away".formatted(host.data()));
+    }
+    if (host.hasManifest()) {
+      MachineManifest installed = MachineManifest.read(host.data());
+      if (!installed.site().id().equals(manifest.site().id())) {
+        throw refusal(
+            "OTHER_SITE",
+            ("this machine belongs to another site, \"%s\". If that event is over, run \"meshpay"
+                    + " site install --undo\" and move %s away")
+                .formatted(installed.site().name(), host.data()));
+      }
+      if (!installed.name().equals(manifest.name())) {
+        throw refusal(
+            "OTHER_MACHINE",
+            "this machine is %1$s, not %2$s; install %1$s.zip here"
+                .formatted(installed.name(), manifest.name()));
+      }
+      return;
+    }
+    for (Service service : manifest.machine().services()) {
+      Path directory = host.data().resolve(service.directory());
+      if (Files.exists(directory)) {
+        throw refusal("OTHER_SITE", directory + " was not installed from a bundle; move it away");
+      }
+    }
+  }
+
+  /** Refuses a machine that lacks systemd, a program or a network interface. */
+  void requireEquipment() throws IOException, CommandFailure {
+    if (!Files.isDirectory(host.path("/run/systemd/system")) || !Files.isDirectory(host.data())) {
+      throw refusal(
+          "NOT_SUPPORTED",
+          "a site needs systemd and the MeshPay package; see docs/event/network.md");
+    }
+    SystemSettings settings = new SystemSettings(manifest);
+    Map<String, String> missing = new TreeMap<>();
+    if (!settings.interfaces().isEmpty()) {
+      missing.put("ip", "iproute2");
+    }
+    for (String unit : settings.units()) {
+      switch (unit) {
+        case SystemSettings.MESH -> missing.put("wpa_supplicant", "wpasupplicant");
+        case SystemSettings.ACCESS_POINT -> missing.put("hostapd", "hostapd");
+        case SystemSettings.DNS -> missing.put("dnsmasq", "dnsmasq-base");
+        default -> {}
+      }
+    }
+    missing.keySet().removeIf(host::hasProgram);
+    if (!missing.isEmpty()) {
+      throw refusal(
+          "PROGRAM_MISSING",
+          "this machine lacks %s; run: sudo apt-get install %s"
+              .formatted(
+                  String.join(" and ", missing.keySet()), String.join(" ", missing.values())));
+    }
+    for (Map.Entry<String, Boolean> wanted : settings.interfaces().entrySet()) {
+      requireInterface(wanted.getKey(), wanted.getValue());
+    }
+  }
+
+  private void requireInterface(String name, boolean isRadio) throws IOException, CommandFailure {
+    List<String> present = new ArrayList<>();
+    for (Path each : LinuxHost.list(host.path("/sys/class/net"))) {
+      if (Files.isDirectory(each)
+          && !each.endsWith("lo")
+          && Files.exists(each.resolve("phy80211")) == isRadio) {
+        present.add(String.valueOf(each.getFileName()));
+      }
+    }
+    if (!present.contains(name)) {
+      throw refusal(
+          "INTERFACE_MISSING",
+          ("this machine has no %1$s %2$s; its %1$ss: %3$s. Plug it in, or correct the name for"
+                  + " the machine %4$s in site.toml and build again")
+              .formatted(
+                  isRadio ? "radio" : "cable port",
+                  name,
+                  present.isEmpty() ? "none" : String.join(", ", present),
+                  manifest.name()));
+    }
+  }
+
+  static CommandFailure refusal(String code, String message) {
+    return CommandFailure.refused(code, "nothing was changed: " + message);
+  }
+}

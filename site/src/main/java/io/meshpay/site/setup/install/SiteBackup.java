@@ -1,0 +1,178 @@
+package io.meshpay.site.setup.install;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.file.OwnerOnlyFiles;
+import io.meshpay.command.file.StagedDirectory;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Backup;
+import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import io.meshpay.site.setup.bundle.PrivateFiles;
+import io.meshpay.site.setup.bundle.VersionedJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Backs up the gateway's machine while it runs: the ledger, and every other file of the gateway and
+ * the web node, so that a backup can set up a replacement without the bundle. It never includes an
+ * authority, which must not vote on a copy of its data.
+ */
+public final class SiteBackup {
+  static final String STATUS_FILE = "backup-status.json";
+
+  /** The live ledger, temporary files, and markers that are true only on this machine. */
+  private static final Pattern EXCLUDED =
+      Pattern.compile(
+          ".*\\.(books.*|ledger-marker|lock|draft|next|replaced-.*)|"
+              + String.join("|", Admission.ADMITTED, Admission.INSTALLATION, Admission.REFUSED));
+
+  private static final VersionedJson<Status> JSON = new VersionedJson<>(Status.class, 1);
+
+  /** The contents of {@value #STATUS_FILE}; the problem is that of the latest attempt. */
+  record Status(
+      @Nullable Long lastSuccessMillis, @Nullable String problem, String place, int everyMinutes) {}
+
+  private final LinuxHost host;
+  private final InstantSource clock;
+
+  public SiteBackup(LinuxHost host, InstantSource clock) {
+    this.host = host;
+    this.clock = clock;
+  }
+
+  /** Takes a backup, records the outcome for the console, and returns the backup's number. */
+  public long run() throws IOException, CommandFailure {
+    try (var _ = host.lock()) {
+      MachineManifest manifest = MachineManifest.read(host.data());
+      Backup schedule = manifest.backup();
+      if (schedule == null) {
+        throw CommandFailure.usage(
+            "this machine has no backups; run the command on the gateway's machine");
+      }
+      try {
+        long number = write(manifest, schedule);
+        record(new Status(clock.millis(), null, schedule.place(), schedule.everyMinutes()));
+        return number;
+      } catch (IOException e) {
+        String problem = FailureText.describe(e);
+        record(new Status(lastSuccessMillis(), problem, schedule.place(), schedule.everyMinutes()));
+        throw CommandFailure.failed("no backup was taken: " + problem);
+      }
+    }
+  }
+
+  static Service gatewayOf(MachineManifest manifest) throws IOException {
+    return manifest.machine().services().stream()
+        .filter(service -> service.command().equals("gateway"))
+        .findFirst()
+        .orElseThrow(() -> new IOException("the machine " + manifest.name() + " has no gateway"));
+  }
+
+  /** Returns an empty directory on the data's disk, in which the service user can write. */
+  static Path emptyWorkDirectory(LinuxHost host) throws IOException {
+    Path directory = host.data().resolve("backup" + DurableFiles.DRAFT_SUFFIX);
+    StagedDirectory.deleteTree(directory);
+    OwnerOnlyFiles.createDirectory(directory);
+    host.handOver(directory);
+    return directory;
+  }
+
+  private long write(MachineManifest manifest, Backup schedule) throws IOException {
+    Service gateway = gatewayOf(manifest);
+    Admission.State state = Admission.of(host.data(), gateway).state();
+    // Otherwise a half-restored replacement would push the real backups out.
+    if (state != Admission.State.ADMITTED && state != Admission.State.NOT_INSTALLED) {
+      throw new IOException("the gateway has not started yet");
+    }
+    Path work = emptyWorkDirectory(host);
+    try (BackupPlace place = BackupPlace.open(host, Path.of(schedule.place()))) {
+      place.requireDisk();
+      Path ledger = work.resolve(BackupArchive.LEDGER);
+      LinuxHost.Exit exit =
+          host.meshpay(
+              "gateway",
+              "backup",
+              "--config",
+              host.data().resolve(gateway.settingsFile()),
+              "--to",
+              ledger);
+      if (exit.code() != 0) {
+        throw new IOException(exit.output().replace("meshpay: ", ""));
+      }
+      // The other files are read after the ledger, so they have everything that it refers to.
+      Map<String, Path> files = otherFiles(manifest);
+      files.put(BackupArchive.LEDGER, ledger);
+      Path directory = place.directoryOf(manifest.site().id());
+      DurableFiles.createFolders(directory);
+      List<Path> earlier = BackupPlace.backups(directory);
+      long number = earlier.isEmpty() ? 1 : BackupPlace.numberOf(earlier.getLast()) + 1;
+      // A full disk must not stop all backups, so the oldest make room until one is left.
+      long neededBytes = earlier.isEmpty() ? 0 : 2 * Files.size(earlier.getLast());
+      for (int i = 0;
+          i < earlier.size() - 1 && Files.getFileStore(directory).getUsableSpace() < neededBytes;
+          i++) {
+        Files.delete(earlier.get(i));
+      }
+      BackupArchive.write(
+          directory.resolve(String.format(Locale.ROOT, "backup-%08d.zip", number)), files);
+      for (Path old : earlier.subList(0, Math.max(0, earlier.size() + 1 - schedule.keep()))) {
+        Files.deleteIfExists(old);
+      }
+      return number;
+    } finally {
+      StagedDirectory.deleteTree(work);
+    }
+  }
+
+  private Map<String, Path> otherFiles(MachineManifest manifest) throws IOException {
+    Map<String, Path> files = new LinkedHashMap<>();
+    files.put(MachineManifest.FILE, host.data().resolve(MachineManifest.FILE));
+    manifest.files().stream()
+        .filter(entry -> !entry.path().contains("/"))
+        .forEach(entry -> files.put(entry.path(), host.data().resolve(entry.path())));
+    for (Service service : manifest.machine().services()) {
+      if (!service.command().equals("authority")) {
+        collect(host.data().resolve(service.directory()), files);
+      }
+    }
+    return files;
+  }
+
+  private void collect(Path directory, Map<String, Path> files) throws IOException {
+    for (Path file : LinuxHost.list(directory)) {
+      String path = host.data().relativize(file).toString();
+      if (BackupArchive.accepts(path)
+          && !EXCLUDED.matcher(String.valueOf(file.getFileName())).matches()) {
+        if (Files.isDirectory(file)) {
+          collect(file, files);
+        } else {
+          files.put(path, file);
+        }
+      }
+    }
+  }
+
+  private @Nullable Long lastSuccessMillis() {
+    try {
+      return JSON.parse(Files.readAllBytes(host.data().resolve(STATUS_FILE)), STATUS_FILE)
+          .lastSuccessMillis();
+    } catch (IOException missingOrDamaged) {
+      return null;
+    }
+  }
+
+  private void record(Status status) throws IOException {
+    Path file = host.data().resolve(STATUS_FILE);
+    PrivateFiles.update(file, JSON.write(status));
+    host.handOver(file);
+  }
+}

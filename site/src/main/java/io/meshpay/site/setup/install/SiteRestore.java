@@ -1,0 +1,253 @@
+package io.meshpay.site.setup.install;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.file.StagedDirectory;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Policy;
+import io.meshpay.site.setup.bundle.MachineManifest.Role;
+import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Restores a {@link SiteBackup} by the procedure in docs/operate/gateway-recovery.md. On the
+ * gateway's own machine it replaces only the ledger and adds missing files, because the others are
+ * newer than the backup. On a replacement it sets up everything except an authority. It can be
+ * repeated.
+ */
+public final class SiteRestore {
+  private static final String DEFAULT_PLACE = "/dev/disk/by-label/MESHPAY";
+
+  /** The network and the gateway have only just been started, so commands are tried again. */
+  private static final int ATTEMPTS_MAX = 12;
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+  private final LinuxHost host;
+  private final Consumer<String> progress;
+
+  public SiteRestore(LinuxHost host, Consumer<String> progress) {
+    this.host = host;
+    this.progress = progress;
+  }
+
+  /**
+   * Restores a backup and starts the services.
+   *
+   * @param from a backup, its directory or its disk; null for the site's own place
+   * @param number the backup to take from there; null for the latest
+   * @param isReplacement whether the operator has confirmed that the old machine stays off
+   * @return false if the desk's journal shows cash-outs that need the operator's attention
+   */
+  public boolean run(@Nullable Path from, @Nullable Long number, boolean isReplacement)
+      throws IOException, CommandFailure {
+    try (var _ = host.lock()) {
+      MachineManifest installed = host.hasManifest() ? MachineManifest.read(host.data()) : null;
+      Path work = SiteBackup.emptyWorkDirectory(host);
+      try {
+        List<String> paths = extract(installed, from, number, work);
+        MachineManifest saved = MachineManifest.read(work);
+        new InstallationCheck(host, saved).requireOwnMachine();
+        return restore(installed == null ? saved : installed, work, paths, isReplacement);
+      } finally {
+        StagedDirectory.deleteTree(work);
+      }
+    }
+  }
+
+  private List<String> extract(
+      @Nullable MachineManifest installed, @Nullable Path from, @Nullable Long number, Path work)
+      throws IOException {
+    if (from != null && Files.isRegularFile(from)) {
+      return BackupArchive.extract(from, work);
+    }
+    String usual =
+        installed == null || installed.backup() == null
+            ? DEFAULT_PLACE
+            : installed.backup().place();
+    Path where = from == null ? Path.of(usual) : from;
+    try (BackupPlace place = BackupPlace.open(host, where)) {
+      List<Path> sites =
+          installed != null
+              ? List.of(place.directoryOf(installed.site().id()))
+              : LinuxHost.list(place.root()).stream()
+                  .filter(
+                      each ->
+                          String.valueOf(each.getFileName())
+                              .startsWith(BackupPlace.DIRECTORY_PREFIX))
+                  .toList();
+      if (sites.size() > 1) {
+        throw new IOException(
+            where
+                + " has backups of several sites; first install this site's bundle with --replacement");
+      }
+      List<Path> backups = new ArrayList<>(BackupPlace.backups(place.root()));
+      for (Path site : sites) {
+        backups.addAll(BackupPlace.backups(site));
+      }
+      backups.removeIf(each -> number != null && BackupPlace.numberOf(each) != number);
+      if (backups.isEmpty()) {
+        throw new IOException(
+            "%s has no backup%s of this site; name the backup's file, directory or disk"
+                .formatted(where, number == null ? "" : " " + number));
+      }
+      progress.accept("Restoring " + backups.getLast().getFileName() + ".");
+      return BackupArchive.extract(backups.getLast(), work);
+    }
+  }
+
+  private boolean restore(
+      MachineManifest manifest, Path work, List<String> paths, boolean isReplacement)
+      throws IOException, CommandFailure {
+    Service gateway = SiteBackup.gatewayOf(manifest);
+    Admission admission = Admission.of(host.data(), gateway);
+    boolean isOwnMachine = admission.state() == Admission.State.ADMITTED;
+    if (!isOwnMachine && !isReplacement) {
+      throw InstallationCheck.refusal(
+          "NOT_THE_GATEWAY",
+          "the gateway has never run on this machine, and two gateways with one key can freeze"
+              + " its account. Make sure that the old machine is never switched on again, and"
+              + " then add --replacement");
+    }
+    new InstallationCheck(host, manifest).requireEquipment();
+    List<Service> services =
+        manifest.machine().services().stream()
+            .filter(each -> !each.command().equals("authority"))
+            .toList();
+    Installer installer = new Installer(host, false);
+    SystemChanges changes = new SystemChanges(host, false);
+    installer.writeManifest(manifest, changes);
+    for (Service service : Admission.signers(manifest.machine())) {
+      Admission each = Admission.of(host.data(), service);
+      if (each.state() == Admission.State.NOT_INSTALLED
+          || (!isOwnMachine && service.equals(gateway))) {
+        each.markReplacement();
+      }
+    }
+    systemctl("stop", services);
+    for (String path : paths) {
+      boolean isSetting =
+          manifest.files().stream()
+              .anyMatch(each -> each.path().equals(path) && each.policy() == Policy.REPLACE);
+      if (!path.equals(BackupArchive.LEDGER) && !path.equals(MachineManifest.FILE)) {
+        putBack(work.resolve(path), host.data().resolve(path), isOwnMachine || isSetting);
+      }
+    }
+    installer.restrictData();
+    // The mesh must be up, but the desk must not serve before the ledger is complete.
+    changes.keepStopped(services.stream().map(SystemSettings::unitOf).toList());
+    SystemSettings settings = new SystemSettings(manifest);
+    changes.apply(settings);
+    if (settings.link() != null) {
+      host.run("systemctl", "start", settings.link());
+    }
+    try {
+      rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
+      admission.admit();
+      installer.restrictData();
+      systemctl("start", List.of(gateway));
+      return !manifest.machine().has(Role.DESK) || replayDesk(services);
+    } finally {
+      // Even after a failure: phones need the web node, and a gateway refuses an unfinished ledger.
+      systemctl("start --no-block", services);
+    }
+  }
+
+  /** Moves a file into place. One that it replaces is kept beside it. */
+  private static void putBack(Path saved, Path target, boolean prefersExisting) throws IOException {
+    if (Files.exists(target)) {
+      if (prefersExisting || Files.mismatch(saved, target) < 0) {
+        return;
+      }
+      int copy = 1;
+      while (Files.exists(Path.of(target + ".replaced-" + copy))) {
+        copy++;
+      }
+      Files.move(target, Path.of(target + ".replaced-" + copy));
+    }
+    try (FileChannel channel = FileChannel.open(saved, StandardOpenOption.WRITE)) {
+      channel.force(true);
+    }
+    DurableFiles.createFolders(target.resolveSibling(".").normalize());
+    DurableFiles.move(saved, target);
+  }
+
+  private void rebuildLedger(Service gateway, Path ledger) throws IOException, CommandFailure {
+    progress.accept("Adding what has happened since the backup, which the authorities know.");
+    LinuxHost.Exit exit =
+        retry(
+            each -> each.code() == ExitCode.NO_QUORUM,
+            "gateway",
+            "restore",
+            "--config",
+            host.data().resolve(gateway.settingsFile()),
+            "--from",
+            ledger);
+    if (exit.code() != ExitCode.DONE) {
+      throw CommandFailure.failed(
+              exit.output().replace("meshpay: ", "")
+                  + "\nThe restore is not finished. Correct this, and run it again.")
+          .withExitCode(exit.code());
+    }
+    progress.accept(exit.output());
+  }
+
+  private boolean replayDesk(List<Service> services) throws IOException {
+    Service desk =
+        services.stream().filter(each -> each.command().equals("web")).findFirst().orElseThrow();
+    LinuxHost.Exit exit =
+        retry(
+            each -> jsonOf(each).path("code").asString("").equals("GATEWAY_UNAVAILABLE"),
+            "web",
+            "cashier",
+            "replay",
+            "--json",
+            "--config",
+            host.data().resolve(desk.settingsFile()));
+    JsonNode json = jsonOf(exit);
+    progress.accept(
+        json.has("topUps")
+            ? "Top-ups of the desk that were checked: " + json.path("topUps") + "."
+            : json.path("message").asString(exit.output()));
+    json.path("problems").forEach(problem -> progress.accept(problem.asString()));
+    return exit.code() == ExitCode.DONE;
+  }
+
+  private static JsonNode jsonOf(LinuxHost.Exit exit) {
+    return JsonMapper.shared()
+        .readTree(
+            exit.output().lines().filter(line -> line.startsWith("{")).findFirst().orElse("{}"));
+  }
+
+  private LinuxHost.Exit retry(Predicate<LinuxHost.Exit> isTooEarly, Object... arguments)
+      throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      LinuxHost.Exit exit = host.meshpay(arguments);
+      if (!isTooEarly.test(exit) || attempt == ATTEMPTS_MAX) {
+        return exit;
+      }
+      LockSupport.parkNanos(RETRY_DELAY.toNanos());
+    }
+  }
+
+  private void systemctl(String command, List<Service> services) throws IOException {
+    for (Service service : services) {
+      host.run(
+          (Object[]) ("systemctl " + command + " " + SystemSettings.unitOf(service)).split(" "));
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.meshpay.site.setup.plan;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.setup.bundle.MachineManifest.Backup;
+import io.meshpay.site.setup.bundle.MachineManifest.Link;
+import io.meshpay.site.setup.bundle.MachineManifest.Role;
+import io.meshpay.site.setup.plan.Mistakes.Place;
+import io.meshpay.web.config.WebConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checked contents of {@code site.toml} and its lists; see docs/reference/site-file.md.
+ *
+ * @param warnings what is allowed, but probably not intended
+ * @param places finds the line of a setting such as {@code event.currency}
+ */
+public record SiteFile(
+    Event event,
+    Web web,
+    Organisation organiser,
+    Connection network,
+    Backup backup,
+    CardLimits cards,
+    List<MachineEntry> machines,
+    List<CashierEntry> cashiers,
+    List<StallEntry> stalls,
+    List<String> warnings,
+    Function<String, Place> places) {
+  public static final String NAME = "site.toml";
+
+  /** The table {@code [event]}. */
+  public record Event(
+      String name,
+      Token token,
+      String country,
+      ZoneId timeZone,
+      LocalTime businessDayStart,
+      long balanceCapUnits) {}
+
+  /** The table {@code [web]}; {@code tls} is null for plain HTTP on localhost. */
+  public record Web(String domain, WebConfig.@Nullable Tls tls, String wifiName) {}
+
+  /** The table {@code [organiser]}; {@code iban} is empty without a bank account. */
+  public record Organisation(String name, String iban, List<String> logins) {}
+
+  /** The table {@code [network]}. */
+  public record Connection(Link link, int meshChannel, int firstPort) {}
+
+  /**
+   * A {@code [[machine]]}.
+   *
+   * @param networkInterface its link to the other machines; null on loopback
+   * @param visitorInterface null if it has no access point, or serves only this computer
+   * @param visitorChannel 0 to let the build choose
+   */
+  public record MachineEntry(
+      String name,
+      Set<Role> roles,
+      @Nullable String networkInterface,
+      @Nullable String visitorInterface,
+      boolean hasVisitorRadio,
+      int visitorChannel,
+      Place place) {
+    public boolean has(Role role) {
+      return roles.contains(role);
+    }
+  }
+
+  /** A {@code [[cashier]]}. */
+  public record CashierEntry(String name, long limitUnits) {}
+
+  /** A {@code [[stall]]} or a row of the stall list; {@code iban} is empty for cash. */
+  public record StallEntry(
+      String id,
+      String name,
+      int feeBasisPoints,
+      String payee,
+      String iban,
+      int tills,
+      long refundLimitUnits,
+      List<SitePlan.Product> products) {
+    public StallSettings settings() {
+      return new StallSettings(name, feeBasisPoints, payee, iban, refundLimitUnits);
+    }
+  }
+
+  /**
+   * Reads the file in an organiser's directory.
+   *
+   * @param now the time at which the certificate must be valid
+   * @throws CommandFailure with all mistakes, their lines and their remedies
+   */
+  public static SiteFile read(Path directory, Instant now) throws CommandFailure, IOException {
+    return new SiteFileReader(directory, now).read();
+  }
+
+  /** Returns the names of the machines that have a role. */
+  public List<String> namesWith(Role role) {
+    return machines.stream().filter(each -> each.has(role)).map(MachineEntry::name).toList();
+  }
+
+  /** Returns how many authorities may fail while payments continue: f of 3f + 1. */
+  public int toleratedFaults() {
+    return network.link() == Link.LOOPBACK ? 0 : (namesWith(Role.AUTHORITY).size() - 1) / 3;
+  }
+}

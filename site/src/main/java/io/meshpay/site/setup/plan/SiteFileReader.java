@@ -1,0 +1,243 @@
+package io.meshpay.site.setup.plan;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.file.InputFile;
+import io.meshpay.protocol.text.SavedText;
+import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.desk.SiteCashiers;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Backup;
+import io.meshpay.site.setup.plan.Mistakes.Place;
+import io.meshpay.site.setup.plan.SiteFile.CashierEntry;
+import io.meshpay.site.setup.plan.SiteFile.Event;
+import io.meshpay.site.setup.plan.SiteFile.Organisation;
+import io.meshpay.site.setup.plan.SiteFile.Web;
+import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.server.TlsIdentity;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Reads {@code site.toml} once, and collects every mistake in it. */
+final class SiteFileReader {
+  private static final int NAME_BYTES_MAX = 64;
+  private static final int VERSION = 1;
+  private static final int FILE_BYTES_MAX = 1 << 20;
+  private static final int SSID_BYTES_MAX = 32;
+  private static final int LOGINS_MAX = 200;
+  private static final int MINUTES_PER_DAY = 1_440;
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+  private static final String LOCALHOST = "localhost";
+  private static final String DOMAIN =
+      "localhost|(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]*[a-z0-9]";
+
+  private final Path directory;
+  private final Instant now;
+  private final Mistakes mistakes = new Mistakes();
+  private final List<String> warnings = new ArrayList<>();
+
+  SiteFileReader(Path directory, Instant now) {
+    this.directory = directory;
+    this.now = now;
+  }
+
+  SiteFile read() throws CommandFailure, IOException {
+    LocatedToml toml = LocatedToml.parse(text(), SiteFile.NAME);
+    Fields root = new Fields(toml.root(), "", toml::place, mistakes);
+    if (root.optional("version", Values.whole(1, Integer.MAX_VALUE), VERSION) > VERSION) {
+      root.reject("version", "the file is for a newer MeshPay; install that release");
+      throw mistakes.failure();
+    }
+    Event event = event(root.table("event"));
+    Organisation organiser = organiser(root.table("organiser"));
+    MachineReader machines = new MachineReader(root);
+    StallReader stalls = new StallReader(directory, event.token(), mistakes, warnings);
+    SiteFile site =
+        new SiteFile(
+            event,
+            web(root.table("web"), machines.servesPhones()),
+            organiser,
+            machines.network(),
+            backup(root.table("backup")),
+            cards(root.table("cards"), event.token()),
+            machines.machines(),
+            cashiers(root, event.token()),
+            stalls.read(root, !organiser.iban().isEmpty()),
+            warnings,
+            toml::place);
+    root.finish();
+    mistakes.requireNone();
+    return site;
+  }
+
+  private String text() throws CommandFailure, IOException {
+    Path file = directory.resolve(SiteFile.NAME);
+    if (!Files.exists(file)) {
+      throw CommandFailure.input(
+          "BAD_FILE",
+          file + " does not exist; go to its directory, or write it with: meshpay site init");
+    }
+    byte[] bytes = InputFile.read(file, FILE_BYTES_MAX);
+    try {
+      return SavedText.decode(bytes);
+    } catch (CharacterCodingException e) {
+      long before =
+          new String(bytes, StandardCharsets.UTF_8)
+              .lines()
+              .takeWhile(line -> !line.contains("\uFFFD"))
+              .count();
+      mistakes.add(
+          new Place(SiteFile.NAME, before + 1),
+          "a letter is not in UTF-8; use \"Save as\" in your editor, and choose that encoding");
+      throw mistakes.failure();
+    }
+  }
+
+  private static Event event(Fields fields) {
+    Token token = fields.required("currency", Values::currency, Values.currency("EUR"));
+    return new Event(
+        fields.required("name", Values.name(NAME_BYTES_MAX), ""),
+        token,
+        fields.required("country", Values::country, ""),
+        fields.required("timeZone", Values::timeZone, ZoneOffset.UTC),
+        fields.optional("businessDayStart", Values::time, LocalTime.of(6, 0)),
+        fields.required("balanceCap", Values.amount(token), 0L));
+  }
+
+  private static Organisation organiser(Fields fields) {
+    List<String> logins = fields.list("logins", Values.name(NAME_BYTES_MAX));
+    if (logins.size() > LOGINS_MAX) {
+      fields.reject("logins", "list at most " + LOGINS_MAX + " logins");
+    }
+    return new Organisation(
+        fields.required("name", Values.name(NAME_BYTES_MAX), ""),
+        // The stand-in keeps a mistyped IBAN from being reported again for every stall.
+        fields.optional("iban", Values::iban, fields.has("iban") ? "?" : ""),
+        logins);
+  }
+
+  private Web web(Fields fields, boolean servesPhones) {
+    String domain = fields.required("domain", SiteFileReader::domain, "");
+    String wifiName = fields.optional("wifiName", Values.name(SSID_BYTES_MAX), "MeshPay");
+    if (domain.equals(LOCALHOST) && servesPhones) {
+      fields.reject("domain", "phones cannot open localhost; write a name in your own domain");
+    }
+    if (domain.equals(LOCALHOST) && !fields.has("certificate") && !fields.has("key")) {
+      return new Web(domain, null, wifiName);
+    }
+    Path certificate = fields.required("certificate", this::existingFile, directory);
+    Path key = fields.required("key", this::existingFile, directory);
+    WebConfig.Tls tls = new WebConfig.Tls(certificate, key);
+    if (!domain.isEmpty() && !certificate.equals(directory) && !key.equals(directory)) {
+      checkCertificate(fields, tls, domain);
+    }
+    return new Web(domain, tls, wifiName);
+  }
+
+  private static String domain(String text) {
+    Values.requireOwn(text);
+    String name = text.toLowerCase(Locale.ROOT).replaceAll("^https://|/$", "");
+    Values.check(name.matches(DOMAIN), "write only the name, such as \"pay.example.org\"");
+    return name;
+  }
+
+  private Path existingFile(String text) {
+    return directory.resolve(existingFile(directory, text));
+  }
+
+  static String existingFile(Path directory, String text) {
+    Path file = directory.resolve(text);
+    Values.check(
+        Files.isRegularFile(file) && Files.isReadable(file),
+        "there is no such file that you may read; copy it beside " + SiteFile.NAME);
+    return text;
+  }
+
+  private void checkCertificate(Fields fields, WebConfig.Tls tls, String domain) {
+    TlsIdentity identity;
+    try {
+      identity = TlsIdentity.read(tls, domain);
+    } catch (OperatorException e) {
+      fields.reject("certificate", FailureText.describe(e).replace(", the host of url", ""));
+      return;
+    }
+    LocalDate expiry = LocalDate.ofInstant(identity.expiry(), ZoneOffset.UTC);
+    if (!identity.isValidAt(now)) {
+      fields.reject(
+          "certificate",
+          "the certificate, which ends on %s, is not valid today; renew it, or correct the clock"
+              .formatted(expiry));
+    } else if (!identity.isValidAt(now.plus(EXPIRY_WARNING))) {
+      warnings.add(
+          "the certificate expires on %s; renew it unless the event ends before".formatted(expiry));
+    }
+    if (identity.chain().size() == 1 && !domain.equals(LOCALHOST)) {
+      warnings.add(
+          "%s has no intermediate certificate, so phones will probably refuse it; use the full chain"
+              .formatted(tls.certificate().getFileName()));
+    }
+  }
+
+  private static Backup backup(Fields fields) {
+    return new Backup(
+        fields.optional(
+            "place",
+            Values.matching(
+                MachineManifest.ABSOLUTE_PATH,
+                "write a full path without spaces, such as \"/mnt/backup\""),
+            SiteTemplate.BACKUP_PLACE),
+        fields.optional("everyMinutes", Values.whole(1, MINUTES_PER_DAY), 15),
+        fields.optional("keep", Values.whole(1, 10_000), 96));
+  }
+
+  /** A limit that is not given moves with the other one, if its default would contradict that. */
+  private static CardLimits cards(Fields fields, Token token) {
+    CardLimits defaults = CardLimits.defaults(token);
+    Long day = fields.optional("dayLimit", Values.amount(token));
+    long saleUnits =
+        fields.optional(
+            "saleLimit",
+            Values.amount(token),
+            day == null ? defaults.saleUnits() : Math.min(day, defaults.saleUnits()));
+    long dayUnits = day == null ? Math.max(saleUnits, defaults.dayUnits()) : day;
+    if (dayUnits < saleUnits) {
+      fields.reject("dayLimit", "dayLimit is below saleLimit; raise it, or lower saleLimit");
+      return defaults;
+    }
+    return new CardLimits(saleUnits, dayUnits);
+  }
+
+  private static List<CashierEntry> cashiers(Fields root, Token token) {
+    List<CashierEntry> cashiers = new ArrayList<>();
+    for (Fields fields : root.tables("cashier", "[[cashier]]")) {
+      String name = fields.required("name", SiteFileReader::cashierName, "");
+      if (!name.isEmpty() && cashiers.stream().anyMatch(each -> each.name().equals(name))) {
+        fields.reject("name", "another cashier is called " + name + "; choose another name");
+      } else if (cashiers.size() == LOGINS_MAX) {
+        fields.reject("name", "list at most " + LOGINS_MAX + " cashiers");
+      }
+      cashiers.add(new CashierEntry(name, fields.required("limit", Values.amount(token), 0L)));
+    }
+    return cashiers;
+  }
+
+  private static String cashierName(String text) {
+    String name = Values.name(NAME_BYTES_MAX).apply(text);
+    Values.check(
+        SiteCashiers.isName(name), "use at most 32 letters, digits and hyphens, no spaces");
+    return name;
+  }
+}

@@ -1,0 +1,126 @@
+package io.meshpay.site.setup.plan;
+
+import java.util.Set;
+
+/** The text that {@code meshpay site init} writes. */
+public enum SiteTemplate {
+  /** Five machines, which tolerate the failure of one authority. */
+  FESTIVAL(
+      """
+      [network]
+      link = "mesh"                # or "cable"
+      interface = "wlan0"          # each machine's mesh radio or cable port; see "ip link"
+
+      # Payments continue when any one of the four authorities fails.
+      [[machine]]
+      name = "desk"
+      roles = ["gateway", "desk", "access-point"]
+      visitorRadio = "wlan1"       # a second radio, for the phones; or visitorCable = "eth1"
+
+      [[machine]]
+      name = "north"
+      roles = ["authority"]        # for more Wi-Fi, add "access-point" and a visitorRadio
+
+      [[machine]]
+      name = "east"
+      roles = ["authority"]
+
+      [[machine]]
+      name = "south"
+      roles = ["authority"]
+
+      [[machine]]
+      name = "west"
+      roles = ["authority"]
+      """),
+
+  /** One machine that does everything. */
+  MARKET(
+      """
+      # NOT FAULT TOLERANT: nobody can pay while this one machine is down, and everyone must
+      # trust it. If its disk fails, the balances are lost.
+      [network]
+      link = "loopback"            # all services run on one machine
+
+      [[machine]]
+      name = "market"
+      roles = ["authority", "gateway", "desk", "access-point"]
+      visitorRadio = "wlan0"       # the radio for the phones; see "ip link"
+      """);
+
+  static final String BACKUP_PLACE = "/dev/disk/by-label/MESHPAY";
+
+  /** The values that an organiser must replace. */
+  static final Set<String> PLACEHOLDERS =
+      Set.of(
+          "Your Event",
+          "pay.your-domain.example",
+          "Your Association",
+          "Your First Stall",
+          "DE00 0000 0000 0000 0000 00");
+
+  private final String machines;
+
+  SiteTemplate(String machines) {
+    this.machines = machines;
+  }
+
+  public String text() {
+    return """
+    # Your event. Replace the examples, and then run: meshpay site build
+    # Every setting is explained in docs/reference/site-file.md.
+    version = 1
+
+    [event]
+    name = "Your Event"
+    currency = "EUR"             # can never be changed
+    country = "DE"               # determines the legal Wi-Fi channels
+    timeZone = "Europe/Berlin"
+    businessDayStart = "06:00"   # a sale at 02:00 counts for the day before
+    balanceCap = 150             # no wallet or card is topped up beyond this amount
+
+    [web]
+    domain = "pay.your-domain.example"   # can never be changed: phones keep wallets under it
+    certificate = "fullchain.pem"        # copy both files beside this one
+    key = "privkey.pem"
+    wifiName = "MeshPay"
+
+    [organiser]
+    name = "Your Association"
+    iban = "DE00 0000 0000 0000 0000 00"   # the account that pays the stalls, or "cash"
+    logins = ["organiser-1"]               # a console login for each name
+
+    # Printed cards, for visitors without a phone: meshpay site cards --count 100
+    [cards]
+    saleLimit = 50               # the most that a card pays at once
+    dayLimit = 150               # and in a day; this bounds what a copied card can spend
+
+    [backup]
+    place = "%s"   # a USB disk named MESHPAY, or a directory
+    everyMinutes = 15
+
+    %s
+    # Repeat this part for each cashier.
+    [[cashier]]
+    name = "cashier-1"
+    limit = 5000                 # the most that they may top up in 24 hours
+
+    # Repeat this part for each stall.
+    [[stall]]
+    name = "Your First Stall"
+    feePercent = 5               # what you keep of its sales
+    iban = "cash"                # or the stall's IBAN
+    # payee = "Name"             # the holder of that account, unless it has the stall's name
+    tills = 1
+    refundLimit = 50             # the most that its tills may refund in a day
+    # The buttons on its tills. A deposit is charged on top of the price.
+    # products = [{ name = "Tea", price = 2.50, deposit = 1 }, { name = "Cake", price = 3 }]
+
+    # Or list stalls and products in CSV or XLSX files.
+    [lists]
+    # stalls = "stalls.xlsx"       # columns: stall, fee, iban, payee, tills
+    # products = "products.xlsx"   # columns: stall, product, price, deposit
+    """
+        .formatted(BACKUP_PLACE, machines);
+  }
+}

@@ -1,0 +1,183 @@
+package io.meshpay.site.setup.plan;
+
+import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.list.StallList;
+import io.meshpay.node.http.JsonTrees;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.file.InputFile;
+import io.meshpay.protocol.text.Spelling;
+import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.setup.plan.Mistakes.Place;
+import io.meshpay.site.setup.plan.SiteFile.StallEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
+final class StallReader {
+  private static final int LIST_BYTES_MAX = 8 << 20;
+  private static final int ID_CHARS_MAX = 40;
+  private static final int PAYEE_BYTES_MAX = 70;
+  private static final String ID = "(?!added-\\d+$)[a-z0-9][a-z0-9-]{0,39}";
+  private static final String REFUND_LIMIT_DEFAULT = "50";
+  private static final Function<String, String> NAME = Values.name(StallName.BYTES_MAX);
+
+  private final Path directory;
+  private final Token token;
+  private final Mistakes mistakes;
+  private final List<String> warnings;
+  private final List<StallEntry> stalls = new ArrayList<>();
+  private final Map<String, StallEntry> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private final Map<String, StallEntry> byId = new TreeMap<>();
+
+  /** False if a stall could not be read, so that its products are not reported as well. */
+  private boolean areNamesComplete = true;
+
+  StallReader(Path directory, Token token, Mistakes mistakes, List<String> warnings) {
+    this.directory = directory;
+    this.token = token;
+    this.mistakes = mistakes;
+    this.warnings = warnings;
+  }
+
+  List<StallEntry> read(Fields root, boolean hasBank) {
+    for (Fields fields : root.tables("stall", "[[stall]]")) {
+      StallEntry stall = addStall(fields, hasBank);
+      fields
+          .tables("products", "products = [{ name = \"Tea\", price = 2.50 }]")
+          .forEach(product -> addProduct(stall, product));
+    }
+    Fields lists = root.table("lists");
+    forEachRow(lists, "stalls", StallList.STALLS, row -> addStall(row, hasBank));
+    forEachRow(lists, "products", StallList.PRODUCTS, this::addListedProduct);
+    return stalls;
+  }
+
+  private StallEntry addStall(Fields fields, boolean hasBank) {
+    String name = fields.required("name", NAME, "");
+    StallEntry stall =
+        new StallEntry(
+            fields.optional("id", StallReader::id, fields.has("id") ? "" : defaultId(name)),
+            name,
+            fields.required("feePercent", Values::basisPoints, 0),
+            fields.optional("payee", Values.name(PAYEE_BYTES_MAX), name),
+            fields.optional("iban", Values::iban, ""),
+            fields.optional("tills", Values.whole(0, HeldStall.TERMINALS_MAX), 1),
+            fields.optional(
+                "refundLimit", Values.amountOrZero(token), token.parseAmount(REFUND_LIMIT_DEFAULT)),
+            new ArrayList<>());
+    if (name.isEmpty()) {
+      areNamesComplete = false;
+    } else if (byName.putIfAbsent(name, stall) != null) {
+      fields.reject("name", "another stall is called " + name + "; choose another name");
+    } else if (!stall.id().matches(ID) && !fields.has("id")) {
+      fields.reject("name", "no id can be made from this name; add one, such as id = \"tea\"");
+    } else if (!stall.id().isEmpty() && byId.putIfAbsent(stall.id(), stall) != null) {
+      fields.reject("id", "another stall has the id " + stall.id() + "; give this one its own id");
+    } else if (stalls.size() == StallName.STALLS_MAX) {
+      fields.reject("name", "list at most " + StallName.STALLS_MAX + " stalls");
+    } else {
+      checkPayee(fields, stall, hasBank);
+    }
+    stalls.add(stall);
+    return stall;
+  }
+
+  private static void checkPayee(Fields fields, StallEntry stall, boolean hasBank) {
+    if (!stall.iban().isEmpty() && !hasBank) {
+      fields.reject("iban", "a transfer needs your own iban under [organiser]; add it there");
+    }
+    try {
+      StallSettings _ = stall.settings();
+    } catch (IllegalArgumentException e) {
+      fields.reject("payee", e.getMessage() + "; write a shorter payee");
+    }
+  }
+
+  private static String id(String text) {
+    String id = text.toLowerCase(Locale.ROOT);
+    Values.check(id.matches(ID), "use at most 40 letters a to z, digits and hyphens");
+    return id;
+  }
+
+  private static String defaultId(String name) {
+    String slug = Values.slug(name);
+    return slug.substring(0, Math.min(slug.length(), ID_CHARS_MAX));
+  }
+
+  private void addListedProduct(Fields row) {
+    String name = row.required("stall", NAME, "");
+    StallEntry stall = byName.getOrDefault(name, byId.get(name));
+    if (stall != null) {
+      addProduct(stall, row);
+      return;
+    }
+    Product _ = product(row);
+    if (!name.isEmpty() && areNamesComplete) {
+      String meant = Spelling.nearest(name, byName.keySet());
+      row.reject(
+          "stall",
+          "there is no stall %s; %s"
+              .formatted(name, meant == null ? "add it" : "did you mean " + meant + "?"));
+    }
+  }
+
+  private void addProduct(StallEntry stall, Fields fields) {
+    Product product = product(fields);
+    if (stall.products().size() == SitePlan.PRODUCTS_MAX) {
+      fields.reject("name", "list at most " + SitePlan.PRODUCTS_MAX + " products for a stall");
+    } else if (product.priceUnits() > 0
+        && stall.products().stream().anyMatch(each -> each.name().equals(product.name()))) {
+      fields.reject("name", "this stall already has " + product.name() + "; delete one of them");
+    } else if (product.priceUnits() > 0) {
+      stall.products().add(product);
+    }
+  }
+
+  /** Returns a product without a price if it has a mistake. */
+  private Product product(Fields fields) {
+    String name = fields.required("name", NAME, "");
+    long price = fields.required("price", Values.amount(token), 0L);
+    long deposit = fields.optional("deposit", Values.amountOrZero(token), 0L);
+    return name.isEmpty() ? new Product("?", 0) : new Product(name, price, deposit);
+  }
+
+  private void forEachRow(Fields lists, String key, StallList list, Consumer<Fields> action) {
+    String file = lists.optional(key, text -> SiteFileReader.existingFile(directory, text));
+    if (file == null) {
+      areNamesComplete &= !lists.has(key);
+      return;
+    }
+    try {
+      byte[] bytes = InputFile.read(directory.resolve(file), LIST_BYTES_MAX);
+      for (StallList.Line line :
+          list.read(bytes, token, text -> warnings.add(file + ": " + text))) {
+        Place place = new Place(file, line.number());
+        if (line.problem() != null) {
+          mistakes.add(place, line.problem());
+          areNamesComplete = false;
+          continue;
+        }
+        ObjectNode cells = JsonTrees.object();
+        line.settings().forEach(cells::put);
+        Fields row = new Fields(cells, "", _ -> place, mistakes);
+        action.accept(row);
+        row.finish();
+      }
+    } catch (IllegalArgumentException | IOException e) {
+      mistakes.add(new Place(file, 0), FailureText.describe(e));
+      areNamesComplete = false;
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.meshpay.site.web;
+
+import io.meshpay.command.Finding;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.site.console.ConsoleApi;
+import io.meshpay.site.console.ConsoleOperation;
+import io.meshpay.site.desk.DeskApi;
+import io.meshpay.site.forwarding.CardHolderApi;
+import io.meshpay.site.forwarding.GatewayConnection;
+import io.meshpay.site.forwarding.StallFollower;
+import io.meshpay.site.forwarding.TillApi;
+import io.meshpay.site.health.DeskNodeHealth;
+import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.site.PublishedStalls;
+import io.meshpay.web.site.WebNodeSite;
+import io.meshpay.web.site.WebNodeSite.Api;
+import io.meshpay.web.site.WebNodeSite.Host;
+import io.meshpay.web.site.WebNodeSiteProvider;
+import io.meshpay.web.status.WebMetrics.Outcome;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Assembles the APIs of the cash desk, the console, the tills and the cards in a web node. */
+public final class SiteApis {
+  /** {@link java.util.ServiceLoader} creates it. */
+  public static final class Provider implements WebNodeSiteProvider {
+    @Override
+    public WebNodeSite start(Host host, ShutdownSteps shutdown)
+        throws OperatorException, IOException {
+      return new SiteApis(host, shutdown).open();
+    }
+
+    @Override
+    public Finding checkTills(WebConfig config) {
+      return GatewayChecks.tills(config);
+    }
+
+    @Override
+    public Finding checkDesk(WebConfig config, Committee committee) {
+      return GatewayChecks.desk(config, committee);
+    }
+  }
+
+  private final Host host;
+  private final WebConfig config;
+  private final ShutdownSteps shutdown;
+  private final List<Api> apis = new ArrayList<>();
+  private @Nullable DeskApi desk;
+  private @Nullable DeskNodeHealth health;
+  private @Nullable StallFollower stalls;
+
+  private SiteApis(Host host, ShutdownSteps shutdown) {
+    this.host = host;
+    this.config = host.config();
+    this.shutdown = shutdown;
+  }
+
+  private WebNodeSite open() throws OperatorException, IOException {
+    if (config.desk() != null) {
+      openDesk(config.desk());
+    }
+    if (config.gateway() != null) {
+      openTills(config.gateway());
+    }
+    return new WebNodeSite(
+        apis, stalls == null ? () -> PublishedStalls.NONE : stalls::current, this::statusPage);
+  }
+
+  private void openDesk(WebConfig.Desk settings) throws OperatorException, IOException {
+    DeskApi opened = DeskApi.open(config, () -> host.relay().get().committee(), host.registry());
+    desk = opened;
+    shutdown.add("desk", _ -> opened.close());
+    if (config.hasOpenDesk()) {
+      apis.add(new Api("/api/desk/", Outcome.DESK, opened::serve));
+    }
+    DeskNodeHealth watch = new DeskNodeHealth(settings, opened::topUpsMissingInLedger);
+    health = watch;
+    shutdown.add("site health", _ -> watch.close());
+
+    Map<String, ConsoleOperation> local = new HashMap<>(opened.consoleOperations());
+    local.put("health", _ -> watch.assess(host.relay().get(), statusWithReport(watch)));
+    GatewayConnection gateway =
+        GatewayConnection.open(Objects.requireNonNull(config.deskGateway()));
+    ConsoleApi console = new ConsoleApi(config.directory(), gateway, local, host.registry());
+    shutdown.add("console", _ -> console.close());
+    apis.add(new Api("/api/console/", Outcome.CONSOLE, console::serve));
+  }
+
+  private void openTills(WebConfig.Gateway settings) throws OperatorException {
+    GatewayConnection gateway = GatewayConnection.open(settings);
+    shutdown.add("gateway", _ -> gateway.close());
+    StallFollower follower = StallFollower.start(gateway, config.siteStallsFile());
+    stalls = follower;
+    shutdown.add("stall names", _ -> follower.close());
+    TillApi tills = new TillApi(gateway, host.registry());
+    shutdown.add("tills", _ -> tills.close());
+    apis.add(new Api("/api/till/", Outcome.TILL, tills::serve));
+    CardHolderApi holders = new CardHolderApi(gateway, host.registry());
+    shutdown.add("card holders", _ -> holders.close());
+    apis.add(new Api("/api/card/", Outcome.CARD, holders::serve));
+  }
+
+  private CompletableFuture<ObjectNode> statusPage() {
+    return health == null || Objects.requireNonNull(config.desk()).console() == null
+        ? CompletableFuture.completedFuture(status())
+        : statusWithReport(health);
+  }
+
+  private CompletableFuture<ObjectNode> statusWithReport(DeskNodeHealth watch) {
+    ObjectNode json = status();
+    return watch.report().thenApply(report -> json.set(DeskNodeHealth.STATUS_FIELD, report));
+  }
+
+  private ObjectNode status() {
+    ObjectNode json = host.status().get();
+    String deskProblem = desk == null ? null : desk.problem();
+    if (deskProblem != null) {
+      json.put("deskProblem", deskProblem);
+    }
+    String gatewayProblem = stalls == null ? null : stalls.problem();
+    if (gatewayProblem != null) {
+      json.put("gatewayProblem", gatewayProblem);
+    }
+    return json;
+  }
+}

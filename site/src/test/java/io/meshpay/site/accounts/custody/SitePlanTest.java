@@ -1,0 +1,101 @@
+package io.meshpay.site.accounts.custody;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
+import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
+import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.testing.Seed;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SitePlanTest {
+  static final StallSettings COFFEE =
+      new StallSettings("Coffee", 250, "Coffee Cart Ltd", "de02 1203 0000 0000 2020 51", 5_000);
+
+  private static final SitePlan PLAN =
+      plan(stall("coffee", COFFEE, "first"), stall("tea", StallSettings.named("Tea"), "second"));
+
+  static SitePlan plan(PlannedStall... stalls) {
+    return new SitePlan(
+        "Festival",
+        "EUR",
+        ZoneId.of("Europe/Berlin"),
+        LocalTime.of(6, 0),
+        "Association",
+        "",
+        "fingerprint",
+        List.of(stalls));
+  }
+
+  static PlannedStall stall(String id, StallSettings settings, String... logins) {
+    return new PlannedStall(
+        id,
+        settings,
+        List.of(new Product("Espresso", 250)),
+        Stream.of(logins)
+            .map(each -> new PlannedTerminal(each, HeldKeys.loginHash(each), "123456"))
+            .toList());
+  }
+
+  @Test
+  void roundTripsWithAmountsAsStrings() {
+    assertEquals(PLAN, SitePlan.parse(PLAN.toJson()));
+    assertTrue(PLAN.toJson().contains("\"refundLimitUnits\" : \"5000\""), PLAN.toJson());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "\"version\" : 1 | \"version\" : 2 | upgrade MeshPay",
+        "\"Tea\"         | \"COFFEE\"      | the stall name \"COFFEE\" occurs twice",
+        "\"tea\"         | \"../tea\"      | invalid stall id",
+        "\"tea\"         | \"added-1\"     | reserved for the console",
+        "DE02            | DE03            | invalid IBAN",
+        "Coffee Cart Ltd | ' '             | needs the name of its holder",
+        "\"5000\"        | \"-1\"          | invalid refund limit",
+        "feeBasisPoints  | fee             | feeBasisPoints",
+      })
+  void refusesAnInvalidPlan(String valid, String invalid, String expected) {
+    String json = PLAN.toJson().replace(valid, invalid);
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> SitePlan.parse(json)).getMessage();
+    assertTrue(String.valueOf(message).contains(expected), message);
+  }
+
+  @Test
+  void aDamagedPlanIsRefusedOrValid() {
+    Random random = Seed.random();
+    List<String> insertions = List.of("", "null", "\"", "[", "{}", ",", "-", "9", "\0", "null,");
+    String valid = PLAN.toJson();
+    int refused = 0;
+    for (int round = 0; round < 2_000 * Seed.ROUNDS; round++) {
+      int start = random.nextInt(valid.length());
+      String json =
+          new StringBuilder(valid)
+              .replace(
+                  start,
+                  start + random.nextInt(12),
+                  insertions.get(random.nextInt(insertions.size())))
+              .toString();
+      SitePlan parsed;
+      try {
+        parsed = SitePlan.parse(json);
+      } catch (IllegalArgumentException e) {
+        refused++;
+        continue;
+      }
+      assertEquals(parsed, SitePlan.parse(parsed.toJson()), json);
+    }
+    assertTrue(refused > 0);
+  }
+}

@@ -1,0 +1,42 @@
+package io.meshpay.site.accounts.payout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.gateway.ledger.CashFlow;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.site.accounts.sales.MoneySummary;
+import io.meshpay.site.accounts.sales.MoneySummary.Code;
+import io.meshpay.site.accounts.sales.MoneySummary.Reason;
+import io.meshpay.site.accounts.sales.MoneySummary.Status;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+final class FinalReportTest {
+  @TempDir private Path directory;
+
+  @Test
+  void aWarningIsANoteAndADifferenceIsAProblem() throws Exception {
+    JsonNode warned = report(Status.BALANCED, Code.RECOVERED_TOP_UPS);
+    assertEquals(0, warned.path("problems").size());
+    assertTrue(warned.at("/notes/0").asString().startsWith("top-ups of 5.00 EUR"));
+
+    JsonNode differing = report(Status.UNBALANCED, Code.LEDGER_LACKS_TOP_UPS);
+    assertEquals(0, differing.path("notes").size());
+    assertTrue(differing.at("/problems/0").asString().startsWith("5.00 EUR more"));
+  }
+
+  private JsonNode report(Status status, Code code) throws Exception {
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(directory.resolve("books"), () -> 0)) {
+      List<Reason> reasons = List.of(new Reason(code, 500, null));
+      MoneySummary money =
+          new MoneySummary(status, CashFlow.read(ledger, "EUR"), 0, 0, 0, 0, 0L, reasons);
+      return new FinalReport(new Token(1, "EUR", 2), money, List.of(), List.of()).toJson();
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.meshpay.site.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.command.Output;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.site.health.SiteServices.Role;
+import io.meshpay.site.health.SiteServices.Service;
+import io.meshpay.site.health.StatusFetcher.Page;
+import io.meshpay.testing.Seed;
+import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+final class SiteHealthTest {
+  private static final Instant NOW = Instant.parse("2026-08-14T12:00:00Z");
+  private static final URI STATUS = URI.create("http://127.0.0.1:1");
+
+  private final Map<Service, Page> pages = new LinkedHashMap<>();
+  private final Set<String> answering = new HashSet<>();
+  private final ObjectNode desk = Output.object().put("state", "SERVING");
+  private final ObjectNode report = desk.putObject("site");
+  private final ObjectNode gateway = report.putObject("gateway").put("state", "SERVING");
+  private final ObjectNode backup =
+      report.putObject("backup").put("lastSuccessMillis", NOW.toEpochMilli());
+  private Committee committee = TestCommittee.of(1).committee();
+
+  @Test
+  void eachFailedMachineIsNamedAndUsesUpTheTolerance() {
+    site("a", "b", "c", "d", "e", "f", "g");
+    assertProblems();
+    assertEquals(2, health().failuresTolerated());
+    replace("g", new Page(Output.object().put("state", "VOTING").put("contact", "DEGRADED"), 0L));
+    assertProblems("SERVICE_IMPAIRED g");
+    stop("a");
+    assertProblems("MACHINE_DOWN a");
+    assertEquals(1, health().failuresTolerated());
+    stop("b");
+    assertProblems("MACHINE_DOWN a", "MACHINE_DOWN b", "NO_SPARE_MACHINE");
+    stop("c");
+    gateway.put("state", "NO_QUORUM");
+    desk.put("state", "NO_QUORUM").put("reason", "too few");
+    assertProblems("MACHINE_DOWN a", "MACHINE_DOWN b", "MACHINE_DOWN c", "NO_QUORUM");
+    assertFalse(health().canPay());
+    assertTrue(health().isFaultTolerant());
+  }
+
+  @Test
+  void anAuthorityThatRunsWithoutVotingIsTheOnlyOneNamed() {
+    site("a", "b", "c", "d");
+    replace("a", new Page(Output.object().put("state", "VOTING").put("contact", "DEGRADED"), 0L));
+    replace("d", new Page(Output.object().put("state", "STANDBY"), 0L));
+    assertEquals(
+        List.of("d"),
+        health().problems().stream().map(SiteProblem::machine).filter(Objects::nonNull).toList());
+  }
+
+  @Test
+  void authoritiesThatShareAMachineFailTogether() {
+    site("a", "a", "b", "c");
+    assertFalse(health().isFaultTolerant());
+    assertEquals(0, health().failuresTolerated());
+  }
+
+  @Test
+  void oneMachineIsNotFaultTolerantButHealthy() {
+    site("desk");
+    assertProblems();
+    assertTrue(health().canPay());
+    assertFalse(health().isFaultTolerant());
+  }
+
+  @Test
+  void anAuthorityThatAnswersButDoesNotVoteIsNoSpare() {
+    site("a", "b", "c", "d");
+    replace(
+        "a", new Page(Output.object().put("state", "READ_ONLY").put("reason", "disk full"), 0L));
+    assertProblems("SERVICE_IMPAIRED a", "NO_SPARE_MACHINE");
+  }
+
+  @Test
+  void aWrongClockIsBlamedOnItsMachineEvenIfThatOneChecks() {
+    site("a", "b", "c", "d");
+    pages.replaceAll(
+        (service, page) -> new Page(page.json(), service.machine().equals("desk") ? 0L : 3_600L));
+    assertProblems("CLOCK_WRONG desk -3600");
+  }
+
+  @Test
+  void theDesksMachineReportsTheLedgerTheCertificateAndTheBackups() {
+    site("a");
+    desk.put("certificateExpiry", NOW.plus(Duration.ofDays(3)).toString())
+        .put("gatewayProblem", "no response");
+    report.put("topUpsMissing", 2);
+    gateway.put("creditsOwed", "4").put("status", "waiting").put("withdrawalsHeld", "5");
+    backup
+        .put("lastSuccessMillis", NOW.minus(Duration.ofMinutes(45)).toEpochMilli())
+        .put("everyMinutes", "15")
+        .put("problem", "no disk");
+    assertProblems(
+        "GATEWAY_LINK_DOWN desk",
+        "CREDITS_WAITING desk 4",
+        "DESK_NOT_IN_LEDGER desk 2",
+        "BACKUP_FAILED",
+        "CERTIFICATE_EXPIRING desk 3",
+        "WITHDRAWALS_HELD desk 5",
+        "BACKUP_OLD 45");
+
+    report.removeAll();
+    desk.put("certificateExpiry", NOW.minusSeconds(1).toString());
+    assertProblems("CERTIFICATE_EXPIRED desk", "SERVICE_DOWN desk", "BACKUP_MISSING");
+    stop("desk");
+    assertProblems("MACHINE_DOWN desk");
+  }
+
+  @Test
+  void aDamagedOrNewerServicesFileIsRefused(@TempDir Path directory) throws IOException {
+    site("a", "b");
+    SiteServices services = new SiteServices(List.copyOf(pages.keySet()), "07".repeat(32));
+    Path file = Files.writeString(directory.resolve(SiteServices.FILE), services.toJson());
+    assertEquals(services, SiteServices.read(file));
+    Files.writeString(file, services.toJson().replace("\"version\" : 1", "\"version\" : 2"));
+    assertThrows(IOException.class, () -> SiteServices.read(file));
+    SplittableRandom random = Seed.splittable();
+    for (int round = 0; round < 300; round++) {
+      StringBuilder text = new StringBuilder(services.toJson().strip());
+      text.setCharAt(random.nextInt(text.length() - 1), (char) random.nextInt(256));
+      text.setLength(random.nextInt(text.length() / 2, text.length() + 1));
+      Files.writeString(file, text);
+      try {
+        assertTrue(SiteServices.read(file).services().size() <= pages.size());
+      } catch (IOException e) {
+        assertTrue(String.valueOf(e.getMessage()).contains("bundle again"), e::getMessage);
+      }
+    }
+  }
+
+  /** Puts one authority on each named machine, and the gateway and the desk on {@code desk}. */
+  private void site(String... machines) {
+    committee =
+        TestCommittee.of(LongStream.generate(() -> 1).limit(machines.length).toArray()).committee();
+    for (int i = 0; i < machines.length; i++) {
+      String name = committee.members().get(i).name();
+      answering.add(name);
+      pages.put(
+          new Service(machines[i], Role.AUTHORITY, name, STATUS),
+          new Page(Output.object().put("state", "VOTING"), 0L));
+    }
+    pages.put(new Service("desk", Role.DESK, "web-1", STATUS), new Page(desk, 0L));
+    pages.put(new Service("desk", Role.GATEWAY, "gateway-1", STATUS), Page.NONE);
+  }
+
+  private void stop(String machine) {
+    replace(machine, Page.NONE);
+    pages.keySet().stream()
+        .filter(each -> each.machine().equals(machine))
+        .forEach(each -> answering.remove(each.name()));
+  }
+
+  private void replace(String machine, Page page) {
+    pages.replaceAll((service, old) -> service.machine().equals(machine) ? page : old);
+  }
+
+  private SiteHealth health() {
+    return new SiteHealth(pages, committee, answering, NOW);
+  }
+
+  private void assertProblems(String... expected) {
+    assertEquals(
+        List.of(expected),
+        health().problems().stream()
+            .map(
+                each ->
+                    (each.code() + " " + each.machine() + " " + each.figure()).replace(" null", ""))
+            .toList());
+  }
+}

@@ -1,0 +1,214 @@
+package io.meshpay.site.setup.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.file.StagedDirectory;
+import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.install.Admission.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class InstallerTest {
+  private static final String WEB = "meshpay-web@web-1.service";
+
+  @TempDir private Path folder;
+  private ModelHost machine;
+  private MachineManifest manifest;
+
+  @BeforeEach
+  void createMachine() throws IOException {
+    machine = new ModelHost(folder.resolve("machine"));
+    manifest = ModelHost.manifest(ModelHost.SITE_ID, 1, Path.of("/srv/backups"));
+  }
+
+  private Path bundle(String edition) throws IOException {
+    Path file = folder.resolve("m1.zip");
+    ModelHost.files(edition).build(manifest).write(file);
+    return file;
+  }
+
+  private Installer.Report install(String edition) throws IOException, CommandFailure {
+    return new Installer(machine.host, false).install(bundle(edition), false);
+  }
+
+  private void assertRefused(String message) throws IOException {
+    Map<String, String> before = machine.snapshot();
+    Set<String> active = Set.copyOf(machine.active);
+    CommandFailure refusal = assertThrows(CommandFailure.class, () -> install("other"));
+    assertTrue(String.valueOf(refusal.getMessage()).contains(message), refusal.getMessage());
+    assertEquals(before, machine.snapshot());
+    assertEquals(active, machine.active);
+  }
+
+  private void assertHasLines(String file, String... lines) throws IOException {
+    List<String> found = Files.readAllLines(machine.host.path(file));
+    assertTrue(found.containsAll(List.of(lines)), found.toString());
+  }
+
+  @Test
+  void setsUpEveryRoleAndThenChangesNothing() throws Exception {
+    assertTrue(install("first").notes().getFirst().contains("once 3 of these machines"));
+    assertEquals(
+        Set.of(
+            "meshpay-mesh.service",
+            "meshpay-access-point.service",
+            "meshpay-dns.service",
+            "meshpay-witness.service",
+            "meshpay-authority@authority-1.service",
+            "meshpay-gateway@gateway-1.service",
+            WEB,
+            "meshpay-backup.timer"),
+        machine.enabled);
+    assertEquals(machine.enabled, machine.active);
+    assertHasLines(
+        "/etc/meshpay/site/hostapd.conf",
+        "ssid2=436166c3a9202431",
+        "channel=11",
+        "country_code=DE");
+    assertHasLines(
+        "/etc/meshpay/site/dnsmasq.conf",
+        "host-record=pay.example.net,10.77.0.1",
+        "dhcp-range=10.77.0.10,10.77.15.254,255.255.240.0,1h");
+    assertHasLines(
+        "/etc/NetworkManager/conf.d/meshpay.conf",
+        "unmanaged-devices+=interface-name:wlan0,interface-name:wlan1");
+    assertHasLines(
+        "/etc/hosts", "127.0.0.1 localhost", "10.77.0.1 pay.example.net # meshpay site install");
+    assertFalse(FilePermissions.isOpenToOthers(machine.host.data()));
+
+    Map<String, String> installed = machine.snapshot();
+    assertEquals(List.of(), install("first").changes());
+    assertEquals(installed, machine.snapshot());
+    assertEquals(List.of(), machine.restarted);
+  }
+
+  @Test
+  void installingAgainRepairsAFileOfAnotherUser() throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+    var _ = install("first");
+    Path marker = Files.createFile(machine.data("gateway-1/gateway.ledger-marker"));
+    Files.setOwner(
+        marker,
+        marker.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+    assertEquals(List.of(marker), machine.host.foreignFiles(manifest));
+    var _ = install("first");
+    assertEquals(List.of(), machine.host.foreignFiles(manifest));
+  }
+
+  @Test
+  void aDryRunListsTheSameChangesAndMakesNone() throws Exception {
+    Map<String, String> before = machine.snapshot();
+    List<String> planned =
+        new Installer(machine.host, true).install(bundle("first"), false).changes();
+    assertEquals(before, machine.snapshot());
+    assertEquals(Set.of(), machine.enabled);
+    assertFalse(Files.exists(folder.resolve("m1.zip.installed")));
+    assertEquals(planned, install("first").changes());
+  }
+
+  @Test
+  void aNewerBundleKeepsKeysAndRestartsWhatChangedEvenIfItIsInterrupted() throws Exception {
+    var _ = install("first");
+    for (int programs = 0; machine.programsLeft <= 0 || programs == 0; programs++) {
+      machine.restarted.clear();
+      machine.programsLeft = programs;
+      try {
+        var _ = install("edition " + programs);
+      } catch (IOException killed) {
+        machine.programsLeft = Integer.MAX_VALUE;
+        var _ = install("edition " + programs);
+        machine.programsLeft = 0;
+      }
+      assertEquals(List.of(WEB), machine.restarted);
+      assertEquals("edition " + programs, Files.readString(machine.data("web-1/web.toml")));
+    }
+    for (String kept :
+        List.of("authority-1/authority.key", "gateway-1/site.secret", "web-1/committee.json")) {
+      assertEquals("first", Files.readString(machine.data(kept)));
+    }
+  }
+
+  @Test
+  void undoRemovesTheSetUpAndKeepsTheData() throws Exception {
+    Map<String, String> expected = machine.snapshot();
+    var _ = install("first");
+    Map<String, String> installed = machine.snapshot();
+    installed.entrySet().stream()
+        .filter(file -> file.getKey().startsWith(LinuxHost.DATA))
+        .forEach(file -> expected.put(file.getKey(), file.getValue()));
+
+    var _ = new Installer(machine.host, false).undo();
+    assertEquals(expected, machine.snapshot());
+    assertEquals(Set.of(), machine.active);
+    assertEquals(Set.of(), machine.enabled);
+    var _ = install("first");
+    assertEquals(installed, machine.snapshot());
+  }
+
+  @Test
+  void refusesAnotherMachineAnotherSiteAndAClosedSite() throws Exception {
+    var _ = install("first");
+    manifest = ModelHost.manifest(ModelHost.SITE_ID, 2, folder);
+    assertRefused("this machine is m1, not m2");
+    manifest = ModelHost.manifest("6".repeat(32), 1, Path.of("/srv/backups"));
+    assertRefused("belongs to another site");
+    Files.createDirectory(machine.data("closed"));
+    assertRefused("has been closed");
+  }
+
+  @Test
+  void namesWhatIsMissingOrInTheWay() throws Exception {
+    StagedDirectory.deleteTree(machine.host.path("/sys/class/net/wlan1"));
+    assertRefused("no radio wlan1; its radios: wlan0");
+    Files.delete(machine.host.path("/usr/sbin/dnsmasq"));
+    assertRefused("sudo apt-get install dnsmasq-base");
+    Files.createDirectory(machine.data("gateway-1"));
+    assertRefused("was not installed from a bundle");
+  }
+
+  @Test
+  void aSecondMachineGetsTheBundleOnlyAsAReplacementThatClaimsNoKey() throws Exception {
+    var _ = install("first");
+    machine = new ModelHost(folder.resolve("second"));
+    assertRefused("was installed on another machine");
+    var _ = new Installer(machine.host, false).install(bundle("first"), true);
+    var _ = install("newer");
+    assertEquals(State.REPLACEMENT, new Admission(machine.data("authority-1")).state());
+    assertEquals(
+        List.of(), new InstallationWitness(machine.host.data(), manifest, _ -> {}).claims());
+  }
+
+  @Test
+  void aReplacementAdmitsOnlyTheNewMemberOfACommitteeChange() throws Exception {
+    Installer installer = new Installer(machine.host, false);
+    var _ = installer.install(bundle("first"), true);
+    Path directory = machine.data("authority-1");
+    for (String key : List.of("first", "new key")) {
+      for (boolean hasPlan : List.of(false, true)) {
+        StagedDirectory.deleteTree(directory);
+        Files.writeString(Files.createDirectory(directory).resolve("authority.key"), key);
+        if (hasPlan) {
+          Files.createFile(directory.resolve("plan.json"));
+        }
+        var _ = installer.install(bundle("first"), true);
+        assertEquals(
+            hasPlan && key.equals("new key") ? State.ADMITTED : State.REPLACEMENT,
+            new Admission(directory).state());
+        assertEquals(key, Files.readString(directory.resolve("authority.key")));
+      }
+    }
+  }
+}

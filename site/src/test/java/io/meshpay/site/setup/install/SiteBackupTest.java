@@ -1,0 +1,181 @@
+package io.meshpay.site.setup.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.committee.setup.CommitteeCreator;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.site.setup.install.Admission.State;
+import io.meshpay.site.setup.install.LinuxHost.Exit;
+import io.meshpay.testing.Seed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+final class SiteBackupTest {
+  private static final String GATEWAY = "meshpay-gateway@gateway-1.service";
+
+  @TempDir private Path folder;
+  private ModelHost desk;
+  private Path backups;
+
+  @BeforeEach
+  void installDesk() throws Exception {
+    desk = new ModelHost(folder.resolve("desk"));
+    Path place = folder.resolve("stick");
+    backups = place.resolve("meshpay-backups-55555555");
+    Path bundle = folder.resolve("m1.zip");
+    ModelHost.files("first").build(ModelHost.manifest(ModelHost.SITE_ID, 1, place)).write(bundle);
+    var _ = new Installer(desk.host, false).install(bundle, false);
+    new Admission(desk.data("gateway-1")).admit();
+    var _ = CommitteeCreator.writeWallet(desk.data("gateway-1/gateway.wallet"), null);
+    LedgerDatabase.openFile(desk.data("gateway-1/gateway.books"), () -> 0).close();
+    Files.writeString(desk.data("web-1/desk.journal"), "saved");
+    Files.writeString(
+        Files.createDirectory(desk.data("gateway-1/gateway.held")).resolve("coffee.wallet"),
+        "saved");
+  }
+
+  private long backUp(long millis) throws IOException, CommandFailure {
+    return new SiteBackup(desk.host, InstantSource.fixed(Instant.ofEpochMilli(millis))).run();
+  }
+
+  private JsonNode status() throws IOException {
+    return JsonMapper.shared().readTree(Files.readString(desk.data(SiteBackup.STATUS_FILE)));
+  }
+
+  private boolean restore(ModelHost machine, boolean isReplacement)
+      throws IOException, CommandFailure {
+    return new SiteRestore(machine.host, _ -> {}).run(folder.resolve("stick"), null, isReplacement);
+  }
+
+  @Test
+  void savesNoAuthorityAndNoMarkerAndKeepsTheLatestWhateverTheClockSays() throws Exception {
+    assertEquals(List.of(1L, 2L, 3L), List.of(backUp(3_000), backUp(2_000), backUp(1_000)));
+    List<Path> kept = LinuxHost.list(backups);
+    assertEquals(List.of(2L, 3L), kept.stream().map(BackupPlace::numberOf).toList());
+    assertFalse(FilePermissions.isOpenToOthers(kept.getLast()));
+    Set<String> paths = new TreeSet<>(BackupArchive.extract(kept.getLast(), folder.resolve("out")));
+    paths.remove("gateway-1/gateway.wallet.history");
+    assertEquals(
+        Set.of(
+            "ledger",
+            "machine.json",
+            "witness.key",
+            "gateway-1/gateway.toml",
+            "gateway-1/gateway.wallet",
+            "gateway-1/site.secret",
+            "gateway-1/gateway.held/coffee.wallet",
+            "web-1/committee.json",
+            "web-1/desk.journal",
+            "web-1/web.toml"),
+        paths);
+    assertEquals(1_000, status().path("lastSuccessMillis").asLong());
+    assertTrue(status().path("problem").isNull());
+  }
+
+  @Test
+  void aFailureIsReportedAndDeletesNoBackup() throws Exception {
+    assertEquals(List.of(1L, 2L), List.of(backUp(1_000), backUp(2_000)));
+    List<Path> before = LinuxHost.list(backups);
+    Files.delete(desk.data("gateway-1/gateway.books"));
+    assertThrows(CommandFailure.class, () -> backUp(3_000));
+    assertEquals(before, LinuxHost.list(backups));
+    assertEquals(2_000, status().path("lastSuccessMillis").asLong());
+    assertTrue(status().path("problem").asString().contains("gateway.books"), status().toString());
+  }
+
+  @Test
+  void aRestoreOnTheSameMachineAddsMissingFilesAndKeepsNewerOnes() throws Exception {
+    var _ = backUp(0);
+    Files.writeString(desk.data("web-1/desk.journal"), "newer");
+    Files.delete(desk.data("gateway-1/site.secret"));
+    List<String> steps = new ArrayList<>();
+    desk.meshCommands =
+        command -> {
+          steps.add(
+              command.get(1)
+                  + (desk.active.contains(GATEWAY) ? " with" : " without")
+                  + " the gateway");
+          assertFalse(desk.active.contains("meshpay-web@web-1.service"));
+          return new Exit(0, "");
+        };
+    assertTrue(restore(desk, false));
+    assertEquals(List.of("restore without the gateway", "cashier with the gateway"), steps);
+    assertEquals("newer", Files.readString(desk.data("web-1/desk.journal")));
+    assertEquals("first", Files.readString(desk.data("gateway-1/site.secret")));
+    assertEquals(desk.enabled, desk.active);
+  }
+
+  @Test
+  void aReplacementNeedsConfirmationAndAdmitsOnlyARestoredGateway() throws Exception {
+    var _ = backUp(0);
+    ModelHost spare = new ModelHost(folder.resolve("spare"));
+    Map<String, String> before = spare.snapshot();
+    assertEquals(
+        "NOT_THE_GATEWAY", assertThrows(CommandFailure.class, () -> restore(spare, false)).code());
+    assertEquals(before, spare.snapshot());
+
+    spare.meshCommands = _ -> new Exit(1, "the history is incomplete");
+    assertThrows(CommandFailure.class, () -> restore(spare, true));
+    assertEquals(State.REPLACEMENT, new Admission(spare.data("gateway-1")).state());
+
+    spare.meshCommands = _ -> new Exit(0, "");
+    assertTrue(restore(spare, true));
+    assertEquals(State.ADMITTED, new Admission(spare.data("gateway-1")).state());
+    assertEquals(State.REPLACEMENT, new Admission(spare.data("authority-1")).state());
+    assertEquals("saved", Files.readString(spare.data("gateway-1/gateway.held/coffee.wallet")));
+    assertEquals(desk.enabled, spare.enabled);
+  }
+
+  @Test
+  void aDamagedBackupIsRefusedOrYieldsIntactFiles() throws Exception {
+    var _ = backUp(0);
+    Path archive = LinuxHost.list(backups).getFirst();
+    byte[] intact = Files.readAllBytes(archive);
+    Path expected = folder.resolve("expected");
+    List<String> paths = BackupArchive.extract(archive, expected);
+    Random random = Seed.random();
+    for (int round = 0; round < 100 * Seed.ROUNDS; round++) {
+      byte[] damaged = intact.clone();
+      int index = random.nextInt(damaged.length);
+      damaged[index] = (byte) (damaged[index] ^ random.nextInt(1, 256));
+      Files.write(archive, damaged);
+      Path out = folder.resolve("out-" + round);
+      List<String> found;
+      try {
+        found = BackupArchive.extract(archive, out);
+      } catch (IOException refused) {
+        continue;
+      }
+      assertEquals(paths, found);
+      for (String path : paths) {
+        assertEquals(-1, Files.mismatch(expected.resolve(path), out.resolve(path)), path);
+      }
+    }
+
+    Files.write(archive, Arrays.copyOf(intact, intact.length / 2));
+    Map<String, String> before = desk.snapshot();
+    assertThrows(IOException.class, () -> restore(desk, false));
+    assertEquals(before, desk.snapshot());
+    assertEquals(desk.enabled, desk.active);
+  }
+}

@@ -1,0 +1,274 @@
+package io.meshpay.site.setup.plan;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.command.CommandFailure;
+import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.setup.plan.SiteFile.StallEntry;
+import io.meshpay.testing.Seed;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+final class SiteFileTest {
+  private static final String STALLS = "stall,fee,iban,tills\nGrill,7.5,cash,2\n";
+  private static final String PRODUCTS = "stall,product,price,note\nGrill,Bratwurst,4.50,\n";
+
+  @TempDir private Path directory;
+  private EditedSite site;
+
+  @BeforeEach
+  void edit() throws Exception {
+    site = EditedSite.of(SiteTemplate.FESTIVAL, directory);
+  }
+
+  private SiteFile read() throws Exception {
+    return SiteFile.read(directory, Instant.now());
+  }
+
+  private List<String> mistakes() {
+    String message = assertThrows(CommandFailure.class, this::read).toString();
+    return message.lines().skip(1).map(String::strip).toList();
+  }
+
+  private void assertOnly(String start, String remedy) {
+    List<String> found = mistakes();
+    assertTrue(
+        found.size() == 1
+            && found.getFirst().startsWith(start)
+            && found.getFirst().contains(remedy),
+        "expected " + start + remedy + ", but found " + found);
+  }
+
+  private void addLists(String stalls, String products) throws Exception {
+    Files.writeString(directory.resolve("stalls.csv"), stalls);
+    Files.writeString(directory.resolve("products.csv"), products);
+    if (!site.text().contains("stalls.csv")) {
+      site.append("stalls = \"stalls.csv\"\nproducts = \"products.csv\"");
+    }
+  }
+
+  @Test
+  void readsTheTemplateInEveryEncodingThatEditorsSave() throws Exception {
+    String text = site.replace("\"Tea\"", "\"Süßes Café\"").text();
+    List<Product> products = List.of(new Product("Tea", 250, 100), new Product("Cake", 300));
+    for (byte[] saved :
+        List.of(
+            text.getBytes(UTF_8),
+            ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_8),
+            text.getBytes(UTF_16))) {
+      Files.write(directory.resolve(SiteFile.NAME), saved);
+      SiteFile file = read();
+      assertEquals(
+          List.of(
+              new StallEntry(
+                  "susses-cafe", "Süßes Café", 500, "Süßes Café", "", 1, 5_000, products)),
+          file.stalls());
+      assertEquals(15_000, file.event().balanceCapUnits());
+      assertEquals(1, file.toleratedFaults());
+    }
+    String line = site.write(text).lineOf("Café");
+    Files.write(directory.resolve(SiteFile.NAME), text.getBytes(Charset.forName("windows-1252")));
+    assertOnly(line, "UTF-8");
+  }
+
+  @Test
+  void reportsEveryExampleThatWasLeftInPlace() throws Exception {
+    site.write(SiteTemplate.MARKET.text());
+    List<String> found = mistakes();
+    assertEquals(SiteTemplate.PLACEHOLDERS.size(), found.size(), found::toString);
+    for (String example : SiteTemplate.PLACEHOLDERS) {
+      String line = site.lineOf(example);
+      assertTrue(found.stream().anyMatch(each -> each.startsWith(line)), example);
+    }
+  }
+
+  @Test
+  void eachMistakeNamesItsLineAndRemedy() throws Exception {
+    String[][] cases = {
+      {"currency = \"EUR\"", "currency = \"Euro\"", "\"EUR\""},
+      {"Europe/Berlin", "Vienna", "did you mean \"Europe/Vienna\""},
+      {"\"06:00\"", "\"6 am\"", "\"23:59\""},
+      {"balanceCap = 150", "balancecap = 150", "did you mean balanceCap"},
+      {"[event]", "[evnet]", "did you mean event"},
+      {"limit = 5000", "limit = 5.000", "ambiguous"},
+      {"limit = 5000", "limit = 1e999999999", "limit"},
+      {"limit = 5000", "limit = 5000 €", "without a unit"},
+      {"price = 2.50", "price = 2,50", "decimal point"},
+      {"price = 3 }", "price = 3 },\n{ name = \"Pie\", price = -1 }", "above 0"},
+      {"feePercent = 5", "feePercent = 0.05", "\"5 %\" or \"0.05 %\""},
+      {"feePercent = 5", "feePercent = 101", "0 to 100"},
+      {"tills = 1", "tills = 1\ntills = 2", "occurs twice"},
+      {"[[stall]]", "[stall]", "[[stall]]"},
+      {"0532 0130 00", "0532 0130 01", "check digits"},
+      {"\"Summer Festival\"", "“Summer Festival”", "straight"},
+      {"\"Summer Festival\"", "\"Summer Festival”", "straight"},
+      {"\"Summer Festival\"", "Summer Festival", "must be quoted"},
+      {"\"Summer Festival\"", "\"Summer Festival", "closing quote"},
+      {"\"cashier-1\"", "\"first cashier\"", "no spaces"},
+      {"name = \"west\"", "name = \"east\" ", "another machine"},
+      {"\"gateway\", ", "\"gatway\", ", "write one of"},
+      {"\"desk\", \"access-point\"", "\"access-point\"", "same machine"},
+      {"\"wlan1\"", "\"wlan0\" ", "already connects"},
+      {"\"wlan1\"", "\"wlan1\"\nvisitorChannel = 1", "the mesh uses"},
+      {"\"wlan1\"", "\"wlan1; reboot\"", "ip link"},
+      {"\"fullchain.pem\"", "\"privkey.pem\" ", "no certificate"},
+      {"version = 1", "version = 2\nfuture = 1 ", "newer"},
+    };
+    String correct = site.text();
+    for (String[] each : cases) {
+      site.write(correct).replace(each[0], each[1] + "\0");
+      String line = site.lineOf(each[2].equals("newer") ? "version" : "\0");
+      site.replace("\0", "");
+      assertOnly(line, each[2]);
+    }
+  }
+
+  @Test
+  void reportsAllSyntaxErrorsAtOnce() throws Exception {
+    site.replace("\"EUR\"", "„EUR“").replace("feePercent = 5", "feePercent = 5%");
+    List<String> found = mistakes();
+    assertEquals(2, found.size(), found::toString);
+    assertTrue(found.get(0).startsWith(site.lineOf("EUR")), found::toString);
+    assertTrue(found.get(1).startsWith(site.lineOf("5%")), found::toString);
+  }
+
+  @Test
+  void checksTheCertificateAgainstDomainAndDate() throws Exception {
+    assertTrue(
+        SiteFile.read(directory, Instant.now().plus(Duration.ofDays(80))).warnings().stream()
+            .anyMatch(each -> each.contains("expires")));
+    Instant late = Instant.now().plus(Duration.ofDays(91));
+    assertTrue(
+        assertThrows(CommandFailure.class, () -> SiteFile.read(directory, late))
+            .toString()
+            .contains("renew it"));
+    site.replace("pay.example.org", "pay.example.net");
+    assertOnly(site.lineOf("fullchain.pem"), "not valid for pay.example.net");
+  }
+
+  @Test
+  void readsAGermanWorkbookAndAnExcelCsv() throws Exception {
+    try (InputStream workbook = getClass().getResourceAsStream("stalls.xlsx")) {
+      Files.copy(workbook, directory.resolve("stalls.xlsx"));
+    }
+    Files.writeString(
+        directory.resolve("products.csv"),
+        "Preisliste;;\r\nStand;Artikel;Preis in €;Pfand\r\ncrêpes;Süß;3,5;0,5\r\n;;\r\nGrill;Wurst;4,00 €\r\n",
+        Charset.forName("windows-1252"));
+    site.append("stalls = \"stalls.xlsx\"\nproducts = \"products.csv\"");
+    List<Product> sweet = List.of(new Product("Süß", 350, 50));
+    String iban = "DE02120300000000202051";
+    assertEquals(
+        List.of(
+            new StallEntry("crepes", "Crêpes", 750, "Crêpes GbR", iban, 2, 2_050, sweet),
+            new StallEntry(
+                "grill", "Grill", 1_000, "Grill", "", 1, 0, List.of(new Product("Wurst", 400)))),
+        read().stalls().subList(1, 3));
+  }
+
+  @Test
+  void aCardLimitThatIsNotGivenFollowsTheOther() throws Exception {
+    site.replace("saleLimit = 50", "saleLimit = 200");
+    assertOnly(site.lineOf("dayLimit"), "below saleLimit");
+    site.replace("dayLimit =", "# dayLimit =");
+    assertEquals(new CardLimits(20_000, 20_000), read().cards());
+    site.replace("saleLimit = 200", "dayLimit = 20");
+    assertEquals(new CardLimits(2_000, 2_000), read().cards());
+  }
+
+  @Test
+  void refusesListsThatCouldBeMisread() throws Exception {
+    addLists(STALLS, PRODUCTS.replace("4.50,", "4,50"));
+    assertOnly("products.csv, line 2: ", "one number or two cells");
+    addLists(STALLS, "stall,product,price,deposit,note\nGrill,Beer,4,50,2\n");
+    assertOnly("products.csv, line 2: ", "one number or two cells");
+    addLists(STALLS, PRODUCTS.replace("price", "price (cents)"));
+    assertOnly("products.csv: ", "the currency is EUR");
+    addLists(STALLS, PRODUCTS.replace("Grill", "Gril"));
+    assertOnly("products.csv, line 2: ", "did you mean Grill?");
+    addLists(STALLS.replace("fee", "fee (EUR)"), PRODUCTS);
+    assertOnly("stalls.csv: ", "percentage");
+    addLists(STALLS + "TEA,5,,1\n", PRODUCTS);
+    assertOnly("stalls.csv, line 3: ", "another stall");
+    addLists(STALLS + "Total,7.5,,2\n", PRODUCTS);
+    assertOnly("stalls.csv, line 3: ", "a total");
+    addLists("stall,fee,account no\nGrill,5," + EditedSite.IBAN + "\n", PRODUCTS);
+    assertOnly("stalls.csv, line 2: ", "the title \"iban\"");
+  }
+
+  @Test
+  void damagedFilesAreReadOrRefusedWithAPlace() throws Exception {
+    SplittableRandom random = Seed.splittable();
+    // Checking a certificate would take most of the time.
+    site.replace("pay.example.org", "localhost").replace("\"mesh\"", "\"loopback\"");
+    site.write(site.text().replaceAll("(?m)^(certificate|key|visitorRadio) =.*", ""));
+    addLists(STALLS, PRODUCTS);
+    assertEquals(2, read().stalls().size());
+    List<String> names = List.of(SiteFile.NAME, SiteFile.NAME, "stalls.csv", "products.csv");
+    List<String> pieces =
+        List.of(
+            "\"",
+            "'",
+            "\"\"\"",
+            "[",
+            "]",
+            "[[",
+            "{",
+            "}",
+            "=",
+            ",",
+            ".",
+            "\n",
+            "\r",
+            "#",
+            "\\",
+            "\0",
+            "%",
+            "-",
+            "0",
+            "99999999999999999999",
+            "e9",
+            "nan",
+            "true",
+            "\\uD800",
+            "ü",
+            "");
+    int refused = 0;
+    for (int round = 0; round < 600 * Seed.ROUNDS; round++) {
+      Path file = directory.resolve(names.get(round % names.size()));
+      String correct = Files.readString(file);
+      StringBuilder text = new StringBuilder(correct.replaceAll(" *#.*", ""));
+      for (int edits = random.nextInt(1, 4); edits > 0; edits--) {
+        int at = random.nextInt(text.length());
+        text.replace(at, at + random.nextInt(6), pieces.get(random.nextInt(pieces.size())));
+      }
+      Files.writeString(file, text);
+      try {
+        read().stalls().forEach(stall -> assertEquals(stall.name(), stall.settings().name()));
+      } catch (CommandFailure e) {
+        refused++;
+        assertTrue(
+            e.toString().lines().skip(1).allMatch(line -> line.matches("  \\w+\\.\\w+[,:] .+")),
+            e::getMessage);
+      }
+      Files.writeString(file, correct);
+    }
+    assertTrue(refused > 0);
+  }
+}

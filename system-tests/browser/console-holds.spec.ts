@@ -1,0 +1,76 @@
+import { formatAddress, parseAddress, SigningKey } from '../../browser/client/src/index.js';
+import { expect, expectAccessible, meshpay } from './site.js';
+import { test } from './till-page.js';
+import { button } from './wallet-page.js';
+
+const PHONE = { width: 360, height: 740 };
+const IBAN = 'DE02120300000000202051';
+
+// Another token gives this file a site of its own, so that the restore affects no other test.
+test.use({ tokens: ['CHF:2'], viewport: PHONE });
+
+test(
+  'an organiser resolves the holds of a restore',
+  { tag: '@https' },
+  async ({ page, site, customers }) => {
+    test.setTimeout(200_000);
+    const openTab = (name: string): Promise<void> =>
+      page.getByRole('navigation').getByText(name, { exact: true }).click();
+    const press = async (...labels: (string | RegExp)[]): Promise<void> => {
+      for (const name of labels)
+        await page.getByRole('main').getByRole('button', { name, exact: true }).click();
+    };
+    const inspect = async (name: string): Promise<void> => {
+      await expectAccessible(page);
+      await page.screenshot({ path: test.info().outputPath(`${name}.png`), fullPage: true });
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
+    };
+
+    await site.addStall('Bakery', { payeeName: 'Bakery', iban: IBAN });
+    const { stalls } = await site.gatewayApi<{ stalls: { address: string }[] }>(
+      '/console/stalls',
+      {},
+    );
+    const key = SigningKey.generate();
+    await site.fund(formatAddress(key.publicKey), '20.00', 'CHF');
+    const visitor = customers.wallet(key);
+    const [token] = customers.committee.tokens;
+    if (!token) throw new Error('the committee has no token');
+    await visitor.pay({ to: parseAddress(stalls[0]?.address ?? ''), token, amount: 1000n });
+    await visitor.withdraw({ to: `Visitor ${IBAN}`, token, amount: 300n });
+
+    await page.goto(`/console#login=${site.organiserLogin}`);
+    await openTab('Payouts');
+    await press('Settle all stalls', 'Settle now');
+    await expect(button(page, 'Done')).toBeVisible();
+    await openTab('Money');
+    await expect(page.getByText(/You also owe 13\.00/)).toBeVisible();
+    await expect(page.getByText('A request is unfinished')).toHaveCount(0);
+    await inspect('money');
+
+    await site.gateway.kill();
+    await meshpay('gateway', 'restore', '--config', site.gatewayConfig);
+    await site.startAll();
+    await site.gatewayApi('/console/confirm-restore', {});
+    await openTab('Payouts');
+    await expect(page.getByText('On hold after a restore')).toBeVisible();
+    await inspect('holds');
+    await press(/^Not paid, release it: #\d+ Bakery/);
+    await expect(page.getByText('it is paid twice')).toBeVisible();
+    await inspect('release');
+    await press(
+      'Not paid, release it',
+      'Done',
+      /^Already paid: #\d+ Visitor/,
+      'Already paid',
+      'Done',
+    );
+    await expect(page.getByText(/wait for a file: 1, for 10\.00/)).toBeVisible();
+    await expect(page.getByText('On hold after a restore')).toHaveCount(0);
+    await openTab('Log');
+    await expect(page.getByRole('row', { name: /held withdrawal/ })).toHaveText([
+      /organiser/,
+      /organiser/,
+    ]);
+  },
+);

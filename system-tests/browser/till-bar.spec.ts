@@ -1,0 +1,174 @@
+import { formatLink } from '../../browser/client/src/index.js';
+import { FakeCamera, typeCode } from './fake-camera.js';
+import { expectFits } from './layout.js';
+import { expect } from './site.js';
+import { expectCents, inspect, logIn, product, row, sell, test } from './till-page.js';
+import { button, expectScreen } from './wallet-page.js';
+
+const PRODUCTS = [
+  { name: 'Beer', priceUnits: '450', depositUnits: '200' },
+  { name: 'Pretzel', priceUnits: '200' },
+  { name: 'Fries <b>large</b>', priceUnits: '300' },
+];
+
+test('a bar sells two products in three taps, and takes cups back @https', async ({
+  page,
+  site,
+  customers,
+}) => {
+  const [terminal, customer] = await Promise.all([site.addStall('Queue'), customers.funded('50')]);
+  const { stallId } = terminal;
+  await site.addProducts(stallId, PRODUCTS);
+  await page.addInitScript(`window.taps = 0; addEventListener('pointerdown', () => taps++, true)`);
+  await page.route('**/api/till/basket', (route) => route.abort());
+  await logIn(page, terminal, 'Queue');
+  const main = page.getByRole('main');
+
+  await test.step('the next sale starts from "Paid"', async () => {
+    const places = [];
+    for (const [sale, names] of [
+      ['Pretzel', 'Fries'],
+      ['Pretzel', 'Pretzel'],
+    ].entries()) {
+      places.push(await product(page, 'Fries').boundingBox());
+      await customers.pay(customer, await sell(page, ...names));
+      await expectScreen(page, 'Paid');
+      expect(await page.evaluate('taps')).toBe(3 * (sale + 1));
+    }
+    expect(places[1]).toEqual(places[0]);
+    await expectCents(customer, 4100n);
+    await inspect(page, 'paid');
+  });
+
+  await test.step('a basket is corrected, and the payer reads its items', async () => {
+    for (const name of ['Beer', 'Beer', 'Beer', 'Deposit back']) await product(page, name).click();
+    await expect(button(page, 'Open (0)')).toBeVisible();
+    await inspect(page, 'products');
+    await expectFits(page);
+    await button(page, 'Keypad').click();
+    for (const key of ['1', 'Decimal separator', '2']) await button(page, key).click();
+    await button(page, 'Products').click();
+    await button(page, /^Basket/).click();
+    await button(page, 'One less Beer').click();
+    await button(page, 'Round up').click();
+    await inspect(page, 'basket');
+    const link = await sell(page);
+    expect(customers.request(link)).toMatchObject({
+      amount: 1300n,
+      reference: '2× Beer · Other 1.20 · Deposit 4.00 · Deposit back −2.00 · Tip 0.80',
+    });
+    await inspect(page, 'sale');
+    await expectFits(page);
+    await customers.pay(customer, link);
+    await button(page, 'Next sale').click();
+  });
+
+  await test.step('a payout whose answer is lost is confirmed after a reload', async () => {
+    await product(page, 'Deposit back').click();
+    await button(page, /^Pay out 2\.00/).click();
+    await expectScreen(page, 'Deposit back');
+    await typeCode(page, formatLink(site.url, { kind: 'address', address: customer.publicKey }));
+    await page.getByLabel('PIN').fill(`${terminal.pin}0`);
+    await button(page, 'Pay out').click();
+    await expect(page.getByRole('alert')).toHaveText('The PIN is wrong. Nothing was sent.');
+    await inspect(page, 'return');
+    await expectCents(customer, 2800n);
+    await page.evaluate(`{
+      const send = fetch;
+      fetch = (url, init) => send(url, init).then((r) => (url.endsWith('/return') ? Response.error() : r));
+    }`);
+    await page.getByLabel('PIN').fill(terminal.pin);
+    await button(page, 'Pay out').click();
+    await expectScreen(page, 'Payout not confirmed');
+    await expectCents(customer, 3000n);
+    await page.unroute('**/api/till/basket');
+    await page.reload();
+    await button(page, 'Check').click();
+    await expectScreen(page, 'Deposit paid out');
+    await inspect(page, 'return-paid');
+    await button(page, 'Done').click();
+  });
+
+  await test.step('the stored baskets reach the gateway', async () => {
+    await expect
+      .poll(() => site.gatewayApi('/console/products', { stall: stallId }))
+      .toMatchObject({
+        products: [
+          { name: 'Beer', quantity: 2 },
+          { name: 'Pretzel', quantity: 3 },
+          { quantity: 1 },
+        ],
+      });
+  });
+
+  await test.step('a payment is found by its item or its payer', async () => {
+    await button(page, 'Takings').click();
+    await expect(main).toContainText(/Deposits paid out\s*−2\.00 USD\s*Stall’s balance\s*20\.00/);
+    await inspect(page, 'takings');
+    await page.getByLabel('Search').fill('fries');
+    await expect(row(page, 'Payment')).toHaveText([/Fries <b>large<\/b> \+5\.00/]);
+    await inspect(page, 'search');
+    await typeCode(page, formatLink(site.url, { kind: 'address', address: customer.publicKey }));
+    await expect(row(page, 'Payment')).toHaveCount(3);
+    await button(page, 'Back').click();
+  });
+
+  await test.step('the buttons follow the console, and outlast the gateway', async () => {
+    await site.addProducts(stallId, [{ name: 'Cider', priceUnits: '400' }]);
+    await page.evaluate(`dispatchEvent(new Event('online'))`);
+    await expect(product(page, 'Cider')).toBeVisible();
+    await page.route('**/api/till/*', (route) => route.abort());
+    await page.reload();
+    await expect(main).toContainText('cards and refunds are paused');
+    await sell(page, 'Cider');
+    await expect(main).toContainText('Cards are paused. Phones still pay.');
+  });
+});
+
+test('a card pays after its PIN, and not again by staying in view @https', async ({
+  page,
+  site,
+}) => {
+  const [terminal, card, camera] = await Promise.all([
+    site.addStall('Cards'),
+    site.fundedCard('10.00'),
+    FakeCamera.attach(page),
+  ]);
+  await site.addProducts(terminal.stallId, PRODUCTS);
+  await site.gatewayApi('/desk/card-pin', {
+    key: 'a'.repeat(32),
+    serial: card.serial,
+    pin: '2468',
+  });
+  await logIn(page, terminal, 'Cards');
+  const main = page.getByRole('main');
+  async function enterPin(pin: string): Promise<void> {
+    await page.getByLabel('Card PIN').fill(pin);
+    await button(page, 'Pay').click();
+  }
+
+  await sell(page, 'Beer');
+  await camera.show(card.link);
+  await enterPin('1357');
+  await expect(page.getByRole('alert')).toContainText('The PIN is wrong');
+  await inspect(page, 'pin');
+  await enterPin('2468');
+  await expectScreen(page, 'Paid');
+  await expect(main).toContainText('Left on the card: 3.50 USD');
+  await inspect(page, 'card-paid');
+
+  await sell(page, 'Beer');
+  await expect(main).toContainText('Same card as before');
+  await inspect(page, 'same-card');
+  await button(page, 'Charge this card').click();
+  await expect(page.getByRole('alert')).toHaveText(
+    'Not enough money on the card. Left on the card: 3.50 USD',
+  );
+  await inspect(page, 'low-balance');
+
+  await button(page, 'Cancel sale').click();
+  await button(page, 'Takings').click();
+  await typeCode(page, card.link);
+  await expect(main).toContainText('Payments from the scanned card');
+  await expect(row(page, 'Payment')).toHaveText([/Beer .*\+6\.50/]);
+});

@@ -1,0 +1,294 @@
+// The pages in a hurried hand: second taps, the back gesture, new tabs, small and rotated screens.
+import { randomUUID } from 'node:crypto';
+import type { Locator, Page } from '@playwright/test';
+import { type SigningKey, formatLink, randomOrderId, signTransfer } from '../../browser/client/src/index.js';
+import { seedToWords } from '../../browser/client/src/protocol/recovery.js';
+import { writeCameraFile } from './fake-camera.js';
+import { expectFits } from './layout.js';
+import { enterAskedWords } from './onboarding.js';
+import { expect, expectAccessible, meshpay } from './site.js';
+import { type Customers, charge, expectCents, openTill, row, test } from './till-page.js';
+import {
+  button,
+  expectBalance,
+  expectScreen,
+  goHome,
+  newAccount,
+  openFundedWallet,
+  openLink,
+  withdrawCash,
+} from './wallet-page.js';
+
+test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
+
+/** Taps a button, and taps the same spot again as soon as the next screen has appeared. */
+async function tapTwice(page: Page, target: Locator, nextTitle: string): Promise<void> {
+  const box = await target.boundingBox();
+  if (!box) throw new Error('the button is not on the screen');
+  // The page's timers stand still, so that a slow machine cannot outlast the guard.
+  await page.clock.pauseAt(Date.now() + 2000);
+  await page.touchscreen.tap(box.x + 0.75 * box.width, box.y + box.height / 2);
+  await expect
+    .poll(
+      async () => {
+        const title = await page.getByRole('heading', { level: 1 }).innerText();
+        if (title !== nextTitle) await page.clock.runFor(100);
+        return title;
+      },
+      { intervals: [50] },
+    )
+    .toBe(nextTitle);
+  await page.clock.runFor(700);
+  await page.touchscreen.tap(box.x + 0.75 * box.width, box.y + box.height / 2);
+  await page.clock.resume();
+  await expect(page.locator('.tap-shield')).toHaveCount(0);
+  await expectScreen(page, nextTitle);
+}
+
+/** Signs a payment of the key's first sequence number, and asks these authorities to vote for it. */
+async function requestVotes(
+  { committee, relay }: Customers,
+  key: SigningKey,
+  amount: bigint,
+  nodes: number[],
+): Promise<void> {
+  const order = signTransfer(committee, key, {
+    id: randomOrderId(),
+    recipient: newAccount().key.publicKey,
+    token: 1,
+    amount,
+    sequenceNumber: 0n,
+    timestampMicros: 1n,
+  });
+  const request = { type: 'transferRequest', epoch: committee.epoch, order } as const;
+  for (const node of nodes) {
+    expect((await relay.request(node, request, relay.deadline()))?.type).toBe('transferResponse');
+  }
+}
+
+test('no tap, gesture or new tab hides or repeats a cash-out @https', async ({
+  page,
+  context,
+  site,
+  newPhone,
+}) => {
+  writeCameraFile(site.cameraFile, 'no code');
+  const phone = await newPhone({ hasTouch: false });
+  const cashier = `anna-${randomUUID().slice(0, 4)}`;
+  const [{ link }] = await Promise.all([
+    meshpay<{ link: string }>(
+      'web',
+      'cashier',
+      'add',
+      cashier,
+      '--limit',
+      '9',
+      '--config',
+      site.webConfig,
+    ),
+    openFundedWallet(phone, site, '85.00'),
+  ]);
+  const large = await withdrawCash(phone, '80.00');
+  await expectFits(phone);
+  await goHome(phone);
+  const small = await withdrawCash(phone, '5.00');
+  await goHome(phone);
+  const uncollected = phone.getByRole('region', { name: 'Cash to collect' }).getByRole('button');
+  await expect(uncollected).toHaveCount(2);
+  await expectFits(phone);
+  await uncollected.filter({ hasText: '80.00' }).click();
+  await button(phone, 'I have received the cash').click();
+  await expect(uncollected).toHaveText([/5\.00 USD/]);
+
+  await page.clock.install();
+  await page.goto(link);
+  await button(page, 'Your shift').click();
+  await page.goBack();
+  await expectScreen(page, 'Cash desk');
+  await page.goto(large);
+  await button(page, /80\.00 USD\s*Ready/).click();
+  await tapTwice(page, button(page, 'Confirm cash-out'), 'Hand out the cash');
+  await page.goBack();
+  await expectFits(page);
+  await expectScreen(page, 'Hand out the cash');
+
+  const tab = await context.newPage();
+  await tab.goto(small);
+  await expectScreen(tab, 'Earlier cash-out not closed');
+  await expect(tab.getByText('not the code that you have just scanned')).toBeVisible();
+  await expectAccessible(tab);
+  await expectFits(tab);
+  await button(tab, 'Close it and continue').click();
+  await expect(button(tab, /5\.00 USD\s*Ready/)).toBeVisible();
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await expectScreen(page, 'Cash desk');
+  await expect(page.getByRole('region', { name: 'Your last entry' })).toContainText('80.00');
+  await tab.goto(large);
+  await expect(tab.getByRole('listitem')).toContainText(
+    new RegExp(`Already paid out · .*\\d:\\d\\d.* · by ${cashier}`),
+  );
+  await tab.close();
+
+  await test.step('a top-up is not reported until it is in the wallet', async () => {
+    await page.evaluate(() => {
+      const send = fetch;
+      window.fetch = async (...request) => {
+        const json = (await (await send(...request)).json()) as object;
+        return Response.json({ ...json, arrived: false });
+      };
+      addEventListener('repair', () => (window.fetch = send));
+    });
+    await button(page, 'Scan a visitor’s code').click();
+    await page.getByLabel('Paste a code or link').fill(newAccount().address);
+    await page.keyboard.press('Enter');
+    await button(page, '3').click();
+    await expectFits(page);
+    await page.keyboard.press('Enter');
+    await button(page, 'Confirm top-up').click();
+    await expectScreen(page, 'Not in the wallet yet');
+    await page.evaluate(() => dispatchEvent(new Event('repair')));
+    await expectScreen(page, 'Topped up');
+  });
+});
+
+test('the till fits, keeps a sale through a second tap, and follows Back and Enter @https', async ({
+  page,
+  customers,
+}) => {
+  // WebKit's rule: the first wake lock needs a user gesture.
+  await page.addInitScript(`
+    window.locks = 0;
+    navigator.wakeLock.request = async () => {
+      if (!window.event?.isTrusted || window.event.type === 'visibilitychange') throw new Error('denied');
+      window.locks++;
+      return { released: false, release: async () => undefined };
+    };`);
+  await page.clock.install();
+  const stall = newAccount();
+  const [customer] = await Promise.all([customers.funded('50'), openTill(page, stall.key)]);
+  await expectFits(page);
+  await button(page, 'Deutsch').click();
+  await expectFits(page);
+  await button(page, 'English').click();
+  expect(await page.evaluate('window.locks')).toBe(1);
+
+  for (const key of ['4', 'Decimal separator', '5']) await button(page, key).click();
+  await page.getByLabel('Description').fill('Tea');
+  await tapTwice(page, button(page, /^Charge /), 'Scan to pay');
+  await expect(page.getByText('Waiting for payment')).toBeVisible();
+  await expect(page.getByText(/Open link|Copy link/)).toHaveCount(0);
+  await expectFits(page);
+  await page.goBack();
+  await expect(button(page, /^Charge 4\.50/)).toBeVisible();
+  await expect(button(page, 'Open (0)')).toBeVisible();
+  await page.getByLabel('Description').press('Enter');
+  await expectScreen(page, 'Scan to pay');
+  await expect(page.getByRole('main')).toContainText(/4\.50 USD\s*Tea/);
+  await customers.pay(customer, (await page.locator('.qr').getAttribute('data-text')) ?? '');
+  await expectScreen(page, 'Paid');
+  await expectFits(page);
+  await button(page, 'Next sale').click();
+
+  await test.step('a sticker payment is announced and counted', async () => {
+    await customer.pay({ to: stall.address, token: 'USD', amount: 1200n });
+    await expect(page.getByText(/^Received 12\.00/)).toBeVisible();
+    await button(page, 'Takings').click();
+    await expect(page.getByRole('main')).toContainText(/2 payments\s*16\.50 USD/);
+    await expectFits(page);
+    await row(page, 'Tea').click();
+    await page.goBack();
+    await expectScreen(page, 'Today’s takings');
+  });
+});
+
+test('a frozen till says so, keeps selling, and unfreezes its account @https', async ({
+  page,
+  customers,
+}) => {
+  const key = await customers.fundedKey('10');
+  await requestVotes(customers, key, 100n, [0, 1]);
+  await requestVotes(customers, key, 200n, [2, 3]);
+  await openTill(page, key);
+  const banner = page.getByText('The stall’s account is frozen.');
+  await expect(banner).toBeVisible();
+  await charge(page, '1');
+  await expect(banner).toBeVisible();
+  await button(page, 'What to do').click();
+  await expectAccessible(page);
+  await expectFits(page);
+  await button(page, 'Unfreeze wallet').click();
+  await button(page, 'Pay all and unfreeze').click();
+  await expectScreen(page, 'Wallet unfrozen');
+  await button(page, 'Done').click();
+  await expect(button(page, 'Enter an amount')).toBeVisible();
+  await expect(banner).toBeHidden();
+  await expectCents(customers.wallet(key), 700n);
+});
+
+test('a wallet learns a new stall, collects takings, and can be removed @https', async ({
+  page,
+  context,
+  site,
+}) => {
+  const stall = newAccount();
+  const { key } = await openFundedWallet(page, site, '20.00');
+  await expect(page.getByText('Withdraw what is left before you leave')).toBeVisible();
+  const signing = ['--config', site.webConfig, '--wallet', site.gatewayWallet];
+  const name = `Bakery ${randomUUID().slice(0, 4)}`;
+  await Promise.all([
+    meshpay('web', 'stall', ...signing, '--address', stall.address, '--name', name),
+    site.fund(stall.address, '7.00'),
+  ]);
+  await openLink(page, `meshpay:${stall.address}`);
+  await expect(page.getByText(name)).toBeVisible();
+  await page.getByLabel('Amount').fill('۱۲٫۵');
+  await expectFits(page);
+  await page.getByLabel('Amount').press('Enter');
+  await page.keyboard.press('Enter');
+  await expect(button(page, /^Pay 12\.50/)).toBeVisible();
+  await expectFits(page);
+
+  await page.goto(formatLink('', { kind: 'restore', seed: stall.key.seed }));
+  await button(page, 'Move its money to my wallet').click();
+  await expectScreen(page, 'Move money to this wallet');
+  await button(page, 'Add to my wallet').click();
+  await expectScreen(page, 'Money moved');
+  await page.goBack();
+  await expectBalance(page, '27.00');
+  await button(page, 'Top up or receive').click();
+  await expectFits(page);
+  await goHome(page);
+
+  const otherTab = await context.newPage();
+  await otherTab.goto('/');
+  await expectScreen(otherTab, 'Wallet');
+  await button(page, 'Remove from this device').click();
+  await button(page, 'I have my backup').click();
+  await button(page, 'Remove from this device').click();
+  await expect(page.getByText('This is not the right word')).toHaveCount(2);
+  await enterAskedWords(page, seedToWords(key.seed));
+  await button(page, 'Remove from this device').click();
+  for (const tab of [page, otherTab]) await expectScreen(tab, 'Pay with your phone');
+});
+
+test('a new visitor is warned in a web view, and sees secrets only on request @https', async ({
+  newPhone,
+}) => {
+  const page = await newPhone({ userAgent: 'Mozilla/5.0 (Linux; Android 10; K; wv) Chrome/125.0' });
+  await page.goto('/');
+  await expect(page.getByText('open inside another app')).toBeVisible();
+  await expectFits(page);
+  await button(page, 'Create wallet').click();
+  await expect(button(page, 'Show recovery card')).toBeVisible();
+  await expect(page.locator('.qr, .words')).toHaveCount(0);
+  await expectFits(page);
+  await button(page, 'Show recovery card').click();
+  await expectFits(page);
+
+  const iconType = await page.evaluate(async () => {
+    const { href = '' } = document.querySelector<HTMLLinkElement>('link[rel=manifest]') ?? {};
+    const { icons } = (await (await fetch(href)).json()) as { icons: [{ src: string }] };
+    return (await fetch(icons[0].src)).headers.get('Content-Type');
+  });
+  expect(iconType).toBe('image/png');
+});

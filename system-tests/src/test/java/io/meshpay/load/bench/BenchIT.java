@@ -1,0 +1,263 @@
+package io.meshpay.load.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.committee.local.AuthorityHttpClient;
+import io.meshpay.committee.local.AuthorityProcess;
+import io.meshpay.committee.local.JavaCommand;
+import io.meshpay.committee.local.LocalCluster;
+import io.meshpay.system.cluster.CommitteeFixture;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs load tests against a running committee of four; the last test kills its quorum. */
+@TestMethodOrder(OrderAnnotation.class)
+final class BenchIT {
+  @TempDir private static Path folder;
+  private static CommitteeFixture committee;
+  private static LocalCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    committee = CommitteeFixture.create(folder.resolve("committee"), 20);
+    cluster = committee.start(folder.resolve("logs"));
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static List<String> arguments(String... more) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "bench",
+                "--committee",
+                committee.files().committee().toString(),
+                "--wallets",
+                committee.files().wallets().toString(),
+                "--warmup",
+                "0.5"));
+    arguments.addAll(List.of(more));
+    return arguments;
+  }
+
+  /** Runs with a long timeout, because other tests share the cores. */
+  private static CommandRun bench(String... more) {
+    List<String> arguments = arguments(more);
+    arguments.add("--payment-timeout=120");
+    return CommandRun.of(arguments.toArray(String[]::new));
+  }
+
+  private static JsonNode status(AuthorityProcess authority)
+      throws IOException, InterruptedException {
+    return authority.http().status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
+  }
+
+  private static List<String> digests() throws IOException, InterruptedException {
+    List<String> digests = new ArrayList<>();
+    for (AuthorityProcess authority : cluster.authorities()) {
+      digests.add(status(authority).path("stateDigest").asString());
+    }
+    return digests.stream().distinct().toList();
+  }
+
+  @Test
+  @Order(1)
+  void measuresOverTcpAndLeavesNothingPending() throws Exception {
+    Path file = folder.resolve("tcp.json");
+    Path page = folder.resolve("tcp.html");
+    CommandRun run =
+        bench(
+            "--in-flight",
+            "8",
+            "--duration",
+            "2",
+            "--json",
+            file.toString(),
+            "--html",
+            page.toString());
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    JsonNode json = JsonMapper.builder().build().readTree(Files.readString(file));
+    assertTrue(json.path("payments").asLong() > 0);
+    assertTrue(json.path("paymentsPerSecond").asDouble() > 0);
+    assertTrue(json.path("errors").isEmpty(), json.toString());
+    assertTrue(json.path("singleVerificationsPerSecond").asLong() > 0);
+    assertTrue(json.at("/cpuMicrosPerPayment/authority").asDouble() > 0, json.toString());
+    assertTrue(json.at("/cpuMicrosPerPayment/generator").asDouble() > 0);
+    assertEquals(4, json.at("/cpuMicrosPerPayment/authorities").size());
+    assertEquals(4, json.path("authorityProcesses").size());
+    assertTrue(json.at("/check/delivered").asBoolean(), json.toString());
+    assertEquals(2, json.path("seconds").size(), json.path("seconds").toString());
+    long order = json.at("/latencyMicros/order/p50").asLong();
+    assertTrue(order > 0 && order <= json.at("/latencyMicros/payment/p50").asLong());
+    assertEquals(8, json.at("/settings/inFlight").asInt());
+    assertEquals(20, json.at("/settings/wallets").asInt());
+    assertTrue(run.out().contains("payments/s"), run.out());
+    assertEquals(1, digests().size(), "every certificate is at every authority");
+    assertTrue(!json.path("seconds").isEmpty(), json.toString());
+    assertTrue(json.at("/seconds/0/authorityCpuPercent").asDouble() > 0, json.toString());
+    assertTrue(Files.readString(page).contains("</html>"));
+  }
+
+  @Test
+  @Order(2)
+  void measuresOverUdpAndPrintsOnlyJson() throws Exception {
+    CommandRun run = bench("--duration", "1", "--udp", "--json", "-");
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    JsonNode json = JsonMapper.builder().build().readTree(run.out());
+    assertEquals("udp", json.at("/settings/transport").asString());
+    assertTrue(json.path("errors").isEmpty(), json.toString());
+    assertEquals(1, digests().size());
+  }
+
+  @Test
+  @Order(3)
+  void anOpenLoopOfManyClientsKeepsItsRate() throws Exception {
+    Path log = folder.resolve("open.hlog");
+    CommandRun run =
+        bench(
+            "--duration",
+            "2",
+            "--rate",
+            "50",
+            "--clients",
+            "12",
+            "--hlog",
+            log.toString(),
+            "--json",
+            "-");
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    JsonNode json = JsonMapper.builder().build().readTree(run.out());
+    assertEquals("open", json.path("model").asString());
+    assertEquals(100, json.path("offered").asLong());
+    assertEquals(0, json.path("dropped").asLong());
+    assertEquals(100, json.at("/latencyMicros/payment/count").asLong());
+    assertEquals(48, json.at("/settings/connections").asInt());
+    assertTrue(Files.size(log) > 0);
+    assertEquals(1, digests().size());
+  }
+
+  @Test
+  @Order(3)
+  void killedRunLeavesWalletsUsable() throws Exception {
+    Process killed =
+        new ProcessBuilder(JavaCommand.of(arguments("--duration", "9", "--payment-timeout=120")))
+            .redirectErrorStream(true)
+            .start();
+    try (BufferedReader said = killed.inputReader(StandardCharsets.UTF_8)) {
+      String line = said.readLine();
+      while (line != null && !line.startsWith("paying: 1 s")) {
+        line = said.readLine();
+      }
+      assertNotNull(line, "it ended before it was killed");
+    } finally {
+      killed.destroyForcibly().waitFor();
+    }
+    CommandRun run = bench("--rate", "100", "--duration", "1", "--json", "-");
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    JsonNode json = JsonMapper.builder().build().readTree(run.out());
+    assertTrue(json.path("errors").isEmpty(), json.toString());
+    assertEquals(20, json.at("/settings/wallets").asInt(), "none was skipped: " + run.err());
+    assertEquals("0", equivocations());
+  }
+
+  @Test
+  @Order(3)
+  void paymentTimeoutAlsoAppliesToAccountQueries() throws Exception {
+    signalHalfOfCommittee("STOP");
+    CompletableFuture<CommandRun> pending =
+        CompletableFuture.supplyAsync(
+            () -> bench("--rate", "20", "--duration", "1"), Thread.ofPlatform()::start);
+    try {
+      // With the default timeout of 5 s, the run would have ended by then.
+      assertThrows(TimeoutException.class, () -> pending.get(10, TimeUnit.SECONDS));
+    } finally {
+      signalHalfOfCommittee("CONT");
+    }
+    CommandRun run = pending.get();
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+  }
+
+  private static void signalHalfOfCommittee(String signal) throws Exception {
+    for (AuthorityProcess authority : cluster.authorities().subList(0, 2)) {
+      String pid = Long.toString(authority.handle().pid());
+      assertEquals(0, new ProcessBuilder("kill", "-" + signal, pid).start().waitFor());
+    }
+  }
+
+  private static String equivocations() throws IOException, InterruptedException {
+    return status(cluster.authorities().getFirst()).path("equivocations").asString();
+  }
+
+  @Test
+  @Order(4)
+  void reportsUsageErrorsBeforeStarting() {
+    assertEquals(2, bench("--token", "EUR").exitCode());
+    assertEquals(2, bench("--in-flight", "0").exitCode());
+    assertEquals(2, bench("--json", "/nowhere/result.json").exitCode());
+    String wallets = folder.resolve("logs").toString();
+    CommandRun noWallets = bench("--wallets", wallets);
+    assertEquals(2, noWallets.exitCode(), noWallets.err());
+    CommandRun founded = bench("--accounts", "10");
+    assertEquals(2, founded.exitCode());
+    assertTrue(
+        founded.err().contains("--accounts applies only to a temporary committee"), founded.err());
+  }
+
+  /** Runs two commands concurrently, because both only wait for a timeout. */
+  @Test
+  @Order(5)
+  void exitsWithThreeWithoutQuorum() throws Exception {
+    cluster.authority("authority-1").kill();
+    cluster.authority("authority-2").kill();
+    CompletableFuture<CommandRun> other =
+        CompletableFuture.supplyAsync(
+            () -> CommandRun.of(arguments("--duration", "1").toArray(String[]::new)),
+            Thread.ofPlatform()::start);
+    assertErrorStandsOnALineOfItsOwn();
+    CommandRun run = other.get();
+    assertEquals(3, run.exitCode(), run.out() + run.err());
+    assertTrue(run.err().contains("no quorum"), run.err());
+  }
+
+  private static void assertErrorStandsOnALineOfItsOwn() {
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    PrintWriter err = new PrintWriter(terminal, true, StandardCharsets.UTF_8);
+    CommandLine bench =
+        new CommandLine(new BenchCommand(new ProgressReporter(err, true, System::nanoTime)));
+    bench.setErr(err);
+    assertEquals(3, bench.execute(arguments().stream().skip(1).toArray(String[]::new)));
+    String said = terminal.toString(StandardCharsets.UTF_8);
+    assertTrue(said.contains("\rquerying accounts"), said);
+    assertTrue(said.matches("(?s).* \rmeshpay: no quorum[^\r]*"), said);
+  }
+}

@@ -1,0 +1,122 @@
+package io.meshpay.load.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.committee.local.JavaCommand;
+import io.meshpay.committee.local.LocalCommittee;
+import io.meshpay.load.metrics.LoadStatistics;
+import io.meshpay.load.report.LoadResult;
+import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.cluster.LauncherEnvironment;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs load tests against temporary committees. */
+@Order(1) // Starts first, because it takes longest.
+final class TemporaryCommitteeBenchIT {
+  /** Cold JVMs that share two cores with other tests can need more than the default. */
+  private static final List<String> LONG_TIMEOUT = List.of("--payment-timeout", "60");
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void launch() {
+    LauncherEnvironment.emulate();
+  }
+
+  /** More phones watch their accounts than an authority allows long polls from one address. */
+  @Test
+  void phonesPayThroughAWebNode() {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "bench --web --clients 300 --rate 30 --warmup 1 --duration 2 --json -".split(" ")));
+    arguments.addAll(LONG_TIMEOUT);
+    arguments.addAll(CommitteeFixture.benchOptions());
+    CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    JsonNode json = JsonMapper.builder().build().readTree(run.out());
+    assertEquals("websocket", json.at("/settings/transport").asString());
+    assertEquals(300, json.at("/settings/connections").asInt());
+    assertTrue(json.at("/check/executions").asLong() > 0, json.toString());
+    assertTrue(json.at("/check/differences").isEmpty(), json.toString());
+    assertTrue(json.at("/webNodeProcess/residentBytes").asLong() > 0, json.toString());
+  }
+
+  @Test
+  void rampFindsRateAndAllAuthoritiesPassAudit() {
+    Path data = folder.resolve("kept");
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "bench",
+                "--accounts",
+                "30",
+                "--slo",
+                "p50=5s",
+                "--step-seconds",
+                "1",
+                "--warmup",
+                "3",
+                "--journal-sync",
+                "none",
+                "--data",
+                data.toString(),
+                "--json",
+                "-"));
+    arguments.addAll(LONG_TIMEOUT);
+    arguments.addAll(CommitteeFixture.benchOptions());
+    CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    JsonNode json = JsonMapper.builder().build().readTree(run.out());
+    assertEquals("ramp", json.path("model").asString());
+    assertTrue(json.path("steps").size() > 1, json.path("steps").toString());
+    // A rate that failed once, for example in a machine pause, is retried.
+    boolean isMet = json.at("/steps/0/met").asBoolean() || json.at("/steps/1/met").asBoolean();
+    assertTrue(isMet, json.path("steps").toString());
+    assertEquals(json.at("/check/executions").asLong(), json.at("/check/acknowledged").asLong());
+    assertEquals(30, json.at("/check/accountsRead").asInt());
+    assertTrue(json.at("/check/differences").isEmpty(), json.toString());
+    assertTrue(json.at("/journal/recordsPerSecond").asDouble() > 0);
+    assertEquals("none", json.at("/settings/journalSync").asString());
+    assertTrue(Files.exists(data.resolve("wallets/0001.wallet")));
+    assertTrue(Files.exists(data.resolve("logs/authority-4.log")));
+
+    CommandRun again = CommandRun.of("bench", "--data", data.toString());
+    assertEquals(2, again.exitCode(), again.err());
+    assertTrue(again.err().contains("exists"), again.err());
+  }
+
+  @Test
+  void paymentsContinueAfterAuthorityDiesAndReportNamesIt() throws Exception {
+    ProgressReporter silent =
+        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
+    LocalCommittee.Size size =
+        new LocalCommittee.Size(
+            4, 8, 1_000_000, CommitteeFixture.TUNING, JavaCommand.SMALL_PROCESS);
+    try (LocalCommittee committee = LocalCommittee.start(folder.resolve("four"), size, silent)) {
+      committee.cluster().authority("authority-4").kill();
+      LoadResult result =
+          CommitteeBench.closedLoop(4, 2, 1, new LoadStatistics(), silent).run(committee);
+      assertTrue(result.payments() > 0);
+      assertEquals(0, result.failed());
+      assertEquals(1, result.check().differences().size(), result.check().toString());
+      String difference = result.check().differences().getFirst();
+      assertTrue(difference.startsWith("authority-4 ended"), difference);
+      assertEquals(false, result.check().isDelivered());
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.meshpay.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.committee.local.ClusterShape;
+import io.meshpay.committee.local.LocalAuthority;
+import io.meshpay.mesh.MeshLimits;
+import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.link.NodeConnector;
+import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.mesh.transport.MeshVertx;
+import io.meshpay.mesh.transport.TransportChoice;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.AccountInfoRequest;
+import io.meshpay.protocol.message.AccountInfoResponse;
+import io.meshpay.protocol.message.ArrivalRequest;
+import io.meshpay.protocol.message.ArrivalResponse;
+import io.meshpay.protocol.message.ChangeRequest;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.ExecutionsRequest;
+import io.meshpay.protocol.message.ExecutionsResponse;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.ShardMapRequest;
+import io.meshpay.protocol.message.ShardMapResponse;
+import io.meshpay.protocol.transport.FrameReceiver;
+import io.meshpay.protocol.transport.Link;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Await;
+import io.vertx.core.Vertx;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the paths of encrypted clients through a real cluster of three machines and shards. */
+class ClusterRoutingIT {
+  private static final int SHARDS = 3;
+  private static final int ACCOUNTS = 4;
+
+  @TempDir Path folder;
+
+  @Test
+  void anyMachineServesAnyClientAndCurrentClientsFailOver() throws Exception {
+    CommitteeFixture base = CommitteeFixture.create(folder, ACCOUNTS, 1);
+    MeshKeys keys = MeshKeys.generate();
+    Files.writeString(MeshKeyFile.beside(base.files().committee()), keys.toText());
+    for (LocalAuthority member : base.members()) {
+      Path committee = AuthorityConfig.read(member.config()).committee();
+      Files.writeString(MeshKeyFile.beside(committee), keys.toText());
+    }
+    ClusterMemberFixture files = ClusterMemberFixture.convert(base, new ClusterShape(3, SHARDS, 3));
+    MeshVertx mesh = MeshVertx.open(Vertx.builder(), TransportChoice.parse("auto"), null);
+    MeshNetwork network = new MeshNetwork(mesh, 1);
+    try (EmbeddedCluster cluster = new EmbeddedCluster(files)) {
+      cluster.startAll();
+      for (Endpoint machine : files.committee().machines(0)) {
+        checkClientOfOneMachine(network, files.committee(), keys, machine);
+      }
+      cluster.payRound(ACCOUNTS);
+      // The first machine has the member's endpoint, so only the list of machines can help.
+      cluster.crash(0, 0);
+      cluster.payRound(ACCOUNTS);
+    } finally {
+      network.close().await();
+      mesh.close().await();
+    }
+  }
+
+  /** Acts as a released client, which knows one endpoint and nothing of shards. */
+  private static void checkClientOfOneMachine(
+      MeshNetwork network, Committee committee, MeshKeys keys, Endpoint machine) throws Exception {
+    NodeConnector connector =
+        new NodeConnector(
+            network,
+            MeshLimits.DEFAULT,
+            MeshSecurity.of(committee.withMachines(0, List.of()), keys));
+    InetSocketAddress address = new InetSocketAddress(machine.host(), machine.port());
+    Responses responses = new Responses();
+    Link tcp = connector.connectTcp(0, address, responses).await();
+    Link udp = connector.connectUdp(0, address, responses).await();
+    for (int shard = 0; shard < SHARDS; shard++) {
+      byte[] key = new byte[PublicKey.BYTES];
+      key[0] = (byte) shard;
+      PublicKey account = PublicKey.of(key);
+      assertInstanceOf(
+          AccountInfoResponse.class, responses.ask(tcp, new AccountInfoRequest(1, account)));
+      assertInstanceOf(
+          AccountInfoResponse.class, responses.ask(udp, new AccountInfoRequest(2, account)));
+      ArrivalRequest poll = new ArrivalRequest(3, account, 1, 20);
+      assertInstanceOf(ArrivalResponse.class, responses.ask(tcp, poll));
+      assertEquals(
+          new ErrorMessage(3, ErrorCode.MESSAGE_TOO_LARGE, poll.templateId(), 0),
+          responses.ask(udp, poll));
+    }
+    assertInstanceOf(ExecutionsResponse.class, responses.ask(tcp, new ExecutionsRequest(4, 1)));
+    assertInstanceOf(LinkResponse.class, responses.ask(tcp, new LinkRequest(5, 1, 0)));
+    // Only the change service itself finds the payload malformed.
+    Message change = responses.ask(tcp, new ChangeRequest(6, new byte[] {-1}));
+    assertTrue(
+        !(change instanceof ErrorMessage error) || error.code() == ErrorCode.MALFORMED,
+        change::toString);
+    Message map = responses.ask(tcp, new ShardMapRequest(7));
+    assertEquals(SHARDS, assertInstanceOf(ShardMapResponse.class, map).leaders().size());
+  }
+
+  private static final class Responses implements FrameReceiver {
+    private final Queue<byte[]> received = new ConcurrentLinkedQueue<>();
+
+    /** Sends a request, and repeats it while the answer asks for that. */
+    Message ask(Link link, Message.Request request) throws Exception {
+      byte[] bytes = MessageCodec.encode(request);
+      List<Message> answers = new ArrayList<>();
+      EmbeddedCluster.await(
+          () -> {
+            link.send(new UnsafeBuffer(bytes), 0, bytes.length);
+            link.flush();
+            Await.until(() -> !received.isEmpty(), request::toString);
+            byte[] response = received.remove();
+            answers.add(MessageCodec.decode(new UnsafeBuffer(response), 0, response.length));
+            return !(answers.getLast() instanceof ErrorMessage error
+                && Set.of(ErrorCode.OVERLOADED, ErrorCode.NOT_VOTING).contains(error.code()));
+          },
+          () -> answers.getLast().toString());
+      return answers.getLast();
+    }
+
+    @Override
+    public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
+      byte[] bytes = new byte[length];
+      buffer.getBytes(offset, bytes);
+      received.add(bytes);
+      link.completed(1);
+    }
+
+    @Override
+    public void onUnframed(Link link, long claimedBytes) {}
+  }
+}

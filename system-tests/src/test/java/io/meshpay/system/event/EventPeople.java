@@ -1,0 +1,195 @@
+package io.meshpay.system.event;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.system.cluster.RelayPhone;
+import io.meshpay.system.event.EventSite.Response;
+import io.meshpay.system.event.ExpectedBooks.StallBook;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What visitors, cashiers, stall keepers and the organiser do, with the requests that their pages
+ * send to the web node. Whatever succeeds is entered in the {@link ExpectedBooks}.
+ */
+final class EventPeople {
+  /** A visitor's wallet, and how far their phone's clock is off. */
+  static final class Visitor {
+    final SigningKey key = SigningKey.generate();
+    final String address = Address.format(key.publicKey());
+    final Duration clockError;
+    long cents;
+    long nextNumber;
+
+    Visitor(Duration clockError) {
+      this.clockError = clockError;
+    }
+  }
+
+  record Sale(Visitor visitor, StallBook stall, Order order) {}
+
+  /** A till's login code and PIN. */
+  record TillLogin(String code, String pin) {}
+
+  private final EventSite site;
+  private final ExpectedBooks books;
+  private final RandomGenerator random;
+  private final Map<String, PublicKey> stickers = new HashMap<>();
+
+  /** The business day under which sales must appear. */
+  String day = "";
+
+  EventPeople(EventSite site, ExpectedBooks books, RandomGenerator random) throws Exception {
+    this.site = site;
+    this.books = books;
+    this.random = random;
+    for (JsonNode each : console("stalls", Map.of()).path("stalls")) {
+      stickers.put(each.path("id").asString(), Address.parse(each.path("address").asString()));
+    }
+  }
+
+  String newKey() {
+    return "%016x%016x".formatted(random.nextLong(), random.nextLong());
+  }
+
+  String organiserLogin() {
+    return site.login("organiser/organiser-1", "code");
+  }
+
+  JsonNode console(String operation, Map<String, ?> request) throws Exception {
+    return site.call("console/" + operation, organiserLogin(), request);
+  }
+
+  private JsonNode desk(String cashier, String operation, Map<String, ?> request) throws Exception {
+    return site.call("desk/" + operation, site.login("cashier/" + cashier, "code"), request);
+  }
+
+  void topUp(String cashier, Visitor visitor, long cents) throws Exception {
+    topUp(cashier, visitor.address, cents);
+    visitor.cents += cents;
+  }
+
+  void topUp(String cashier, String address, long cents) throws Exception {
+    Map<String, ?> request = Map.of("key", newKey(), "address", address, "units", "" + cents);
+    EventSite.poll(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
+    books.topUp(cashier, cents);
+  }
+
+  Sale buy(Visitor visitor, StallBook stall, long cents) throws Exception {
+    PublicKey payee = Objects.requireNonNull(stickers.get(stall.id));
+    long phoneMicros = micros(site.now().plus(visitor.clockError));
+    try (RelayPhone phone = openWallet(visitor)) {
+      Order order = phone.pay(visitor.key, visitor.nextNumber++, payee, cents, phoneMicros).order();
+      visitor.cents -= cents;
+      books.sale(day, stall, cents);
+      return new Sale(visitor, stall, order);
+    }
+  }
+
+  void buy(CardCode card, StallBook stall, long cents) throws Exception {
+    site.call(
+        "till/card-pay",
+        site.login("till/" + stall.id + "/1", "code"),
+        Map.of("card", card.digits(), "orderId", newKey(), "units", "" + cents));
+    books.sale(day, stall, cents);
+  }
+
+  void moveToPhone(CardCode card, Visitor visitor) throws Exception {
+    Map<String, ?> request =
+        Map.of(
+            "key",
+            newKey(),
+            "card",
+            card.digits(),
+            "stubCode",
+            card.stubCode(),
+            "address",
+            visitor.address);
+    visitor.cents += site.call("card/move", "", request).path("units").asLong();
+  }
+
+  Response refund(TillLogin till, Sale sale, long cents) throws Exception {
+    Response response =
+        site.attempt(
+            "till/refund",
+            till.code(),
+            Map.of(
+                "payer",
+                sale.visitor().address,
+                "sequenceNumber",
+                "" + sale.order().sequenceNumber(),
+                "units",
+                "" + cents,
+                "number",
+                1,
+                "pin",
+                till.pin()));
+    if (response.status() == 200) {
+      sale.visitor().cents += cents;
+      books.refund(day, sale.stall(), cents);
+    }
+    return response;
+  }
+
+  /** The pickup code is described in docs/reference/site-api.md. */
+  void cashOut(String cashier, Visitor visitor) throws Exception {
+    String secret = newKey();
+    byte[] hash = MessageDigest.getInstance("SHA-256").digest(HexFormat.of().parseHex(secret));
+    String number = "" + visitor.nextNumber;
+    long cents = withdrawAll(visitor, "cash:" + HexFormat.of().formatHex(hash, 0, 16));
+    Map<String, ?> pickup = Map.of("address", visitor.address, "secret", secret);
+    EventSite.poll(
+        () ->
+            desk(cashier, "visitor", pickup)
+                .at("/withdrawals/0/status")
+                .asString("")
+                .equals("payable"));
+    Map<String, Object> request = new HashMap<>(pickup);
+    request.putAll(Map.of("key", newKey(), "units", "" + cents, "sequenceNumber", number));
+    desk(cashier, "cash-out", request);
+    books.cashOut(cashier, cents);
+  }
+
+  void withdrawToBank(Visitor visitor, String iban) throws Exception {
+    books.withdrawToBank(iban, withdrawAll(visitor, "A visitor " + iban));
+  }
+
+  private long withdrawAll(Visitor visitor, String recipient) throws Exception {
+    long cents = visitor.cents;
+    try (RelayPhone phone = openWallet(visitor)) {
+      long nowMicros = micros(site.now());
+      assertEquals(
+          "SETTLED",
+          phone
+              .withdrawPrivately(visitor.key, visitor.nextNumber++, cents, recipient, nowMicros)
+              .outcome()
+              .name());
+    }
+    visitor.cents = 0;
+    return cents;
+  }
+
+  /** Connects a visitor's phone, and waits until a quorum shows the balance that they expect. */
+  RelayPhone openWallet(Visitor visitor) throws Exception {
+    RelayPhone phone = site.newPhone();
+    phone.awaitBalance(visitor.key, visitor.cents);
+    return phone;
+  }
+
+  private static long micros(Instant time) {
+    return ChronoUnit.MICROS.between(Instant.EPOCH, time);
+  }
+}

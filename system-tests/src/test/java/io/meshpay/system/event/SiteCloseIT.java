@@ -1,0 +1,254 @@
+package io.meshpay.system.event;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.MeshPayCommand;
+import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.committee.local.AuthorityHttpClient;
+import io.meshpay.committee.local.JavaCommand;
+import io.meshpay.mesh.FreePorts;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.setup.bundle.Bundle;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.close.HandoverDisk;
+import io.meshpay.site.setup.close.KeyRotation;
+import io.meshpay.site.setup.close.MachineHandover;
+import io.meshpay.site.setup.close.RefundHost;
+import io.meshpay.site.setup.close.ServiceControl;
+import io.meshpay.system.event.EventPeople.Visitor;
+import io.meshpay.system.event.ExpectedBooks.StallBook;
+import io.meshpay.testing.Seed;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A site that has lost an authority moves to a refund host, where a visitor gets their money back.
+ * The test starts the processes itself; {@code cli/packages/test-site.sh} does so with systemd.
+ */
+final class SiteCloseIT {
+  private static final String EVENT =
+      """
+      version = 1
+      [event]
+      name = "Summer Festival"
+      currency = "EUR"
+      country = "DE"
+      timeZone = "Europe/Berlin"
+      balanceCap = 150
+      [organiser]
+      name = "Festival Association"
+      iban = "%s"
+      logins = ["organiser-1"]
+      [[cashier]]
+      name = "cashier-1"
+      limit = 500
+      [[stall]]
+      name = "tea"
+      feePercent = 10
+      iban = "%s"
+      """
+          .formatted(EventBank.ORGANISER_IBAN, EventBank.iban(100));
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
+  private final StallBook tea = new StallBook("tea", 1_000, EventBank.iban(100));
+  private final ExpectedBooks books = new ExpectedBooks();
+
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void movesTheMoneyToOneHostAndRetiresTheOldKeys() throws Exception {
+    try (EventSite site = new EventSite(directory, EVENT)) {
+      site.setClock(Instant.now());
+      site.startAll();
+      EventPeople people = new EventPeople(site, books, Seed.random());
+      Visitor early = new Visitor(Duration.ZERO);
+      Visitor late = new Visitor(Duration.ZERO);
+      people.topUp("cashier-1", early, 2_000);
+      people.topUp("cashier-1", late, 3_000);
+      CardCode card = CardCode.random(HeldKeys.read(site.file("gateway-1/site.secret")));
+      people.topUp("cashier-1", Address.format(card.account()), 2_000);
+      site.kill("authority-4");
+      people.buy(late, tea, 1_000);
+      people.buy(card, tea, 250);
+      people.withdrawToBank(early, EventBank.iban(200));
+      Committee old = CommitteeFile.read(site.file("gateway-1/committee.json"));
+
+      HandoverDisk disk = new HandoverDisk(Files.createDirectory(directory.resolve("usb")));
+      Path host = Files.createDirectory(directory.resolve("host"));
+      closeMachines(site, disk, host);
+      MachineManifest manifest = open(host, disk, "west");
+      site.moveTo(host);
+      site.startAll();
+      Committee rotated = rotate(host, manifest);
+
+      assertEquals(3, rotated.members().size());
+      for (AuthorityMember each : rotated.members()) {
+        assertEquals(-1, old.indexOf(each.key()), each.name());
+      }
+      assertEquals(manifest, open(host, disk, "west"));
+      assertEquals(rotated.id(), rotate(host, manifest).id());
+      assertRefused(
+          "ALREADY_OPENED", Files.createDirectory(directory.resolve("rival")), disk, "west");
+      assertNeverVotes("north", "authority-1");
+
+      EventSite.poll(
+          () -> CommitteeFile.read(site.file("web-1/committee.json")).epoch() == rotated.epoch());
+      people.moveToPhone(card, late);
+      people.withdrawToBank(late, EventBank.iban(201));
+      payEveryone(people, host);
+    }
+  }
+
+  private void closeMachines(EventSite site, HandoverDisk disk, Path host) throws Exception {
+    site.stopAll();
+    for (String machine : List.of("north", "east", "south", "desk")) {
+      Path data = directory.resolve(machine);
+      Bundle bundle = Bundle.read(directory.resolve("bundles/" + machine + ".zip"));
+      bundle.unpack(data);
+      for (MachineManifest.Service service : bundle.manifest().machine().services()) {
+        Files.move(
+            data.resolve(service.directory()), data.resolve("unused-" + service.directory()));
+        Files.move(site.file(service.directory()), data.resolve(service.directory()));
+      }
+    }
+    assertEquals(
+        "GATEWAY_FIRST", assertThrows(CommandFailure.class, () -> close("north", disk)).code());
+    assertFalse(Files.exists(directory.resolve("north/closed")));
+    assertRefused("INCOMPLETE", host, disk);
+    close("desk", disk);
+    String closed = directory.resolve("desk").toString();
+    assertEquals(
+        "SITE_CLOSED",
+        CommandRun.runJson(1, "site", "report", "--dir", closed).path("code").asString());
+    close("north", disk);
+    close("east", disk);
+    assertRefused("INCOMPLETE", host, disk, "west");
+    assertRefused("NO_QUORUM", host, disk, "west", "south");
+    close("south", disk);
+
+    Path twin = directory.resolve("twin");
+    Bundle.read(directory.resolve("bundles/south.zip")).unpack(twin);
+    assertEquals(
+        "NAME_TAKEN", assertThrows(CommandFailure.class, () -> close("twin", disk)).code());
+    assertTrue(Files.exists(twin.resolve("authority-3")));
+
+    Path archive = disk.directory().resolve("east.closed.zip");
+    byte[] damaged = Files.readAllBytes(archive);
+    damaged[100] ^= 0x55; // In the first file, which is the key.
+    Files.write(archive, damaged);
+    String message = assertThrows(IOException.class, () -> open(host, disk, "west")).getMessage();
+    assertTrue(String.valueOf(message).contains("on east again"), message);
+    close("east", disk);
+  }
+
+  private void close(String machine, HandoverDisk disk) throws Exception {
+    Path data = directory.resolve(machine);
+    new MachineHandover(data, control(data)).run(disk, _ -> {});
+  }
+
+  private static MachineManifest open(Path host, HandoverDisk disk, String... lost)
+      throws Exception {
+    return new RefundHost(host, control(host), _ -> {})
+        .open(
+            disk,
+            new RefundHost.Options(List.of(lost), "/backups", FreePorts.consecutiveOnLoopback(10)));
+  }
+
+  private static Committee rotate(Path host, MachineManifest manifest) throws Exception {
+    return new KeyRotation(host, manifest, List.of(), MeshPayCommand::commandLine, _ -> {}).run();
+  }
+
+  private static ServiceControl control(Path data) {
+    return new ServiceControl() {
+      @Override
+      public void stop() {}
+
+      @Override
+      public void start(MachineManifest manifest) throws IOException {
+        Files.write(data.resolve(MachineManifest.FILE), manifest.toJson());
+      }
+    };
+  }
+
+  private static void assertRefused(String code, Path host, HandoverDisk disk, String... lost)
+      throws IOException {
+    assertEquals(code, assertThrows(CommandFailure.class, () -> open(host, disk, lost)).code());
+    try (Stream<Path> files = Files.list(host)) {
+      assertEquals(List.of(), files.toList());
+    }
+  }
+
+  /** Starts a closed machine's authority by hand. */
+  private void assertNeverVotes(String machine, String authority) throws Exception {
+    Path data = directory.resolve(machine);
+    assertFalse(Files.exists(data.resolve(authority)));
+    String config = data.resolve("closed/" + authority + "/authority.toml").toString();
+    URI status = URI.create(MachineManifest.read(data).machine().services().getFirst().statusUrl());
+    Process process =
+        new ProcessBuilder(JavaCommand.of(List.of("authority", "run", "--config", config)))
+            .redirectErrorStream(true)
+            .redirectOutput(data.resolve("by-hand.log").toFile())
+            .start();
+    try (AuthorityHttpClient http = new AuthorityHttpClient(status.getHost(), status.getPort())) {
+      EventSite.poll(() -> !stateOf(http).equals("STARTING"));
+      assertEquals("RECOVERING", stateOf(http));
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  private static String stateOf(AuthorityHttpClient http) throws InterruptedException {
+    try {
+      return http.status().path("state").asString();
+    } catch (IOException notListening) {
+      return "STARTING";
+    }
+  }
+
+  /** Pays the stall and both visitors, one of whom had withdrawn before the move. */
+  private void payEveryone(EventPeople people, Path host) throws Exception {
+    Map<String, ?> settle = Map.of("key", people.newKey());
+    EventSite.poll(() -> people.console("settle", settle).path("complete").asBoolean());
+    books.settle(tea);
+    EventSite.poll(() -> people.console("payouts", Map.of()).at("/forBank/payments").asInt() == 3);
+    JsonNode order = people.console("bank-file", Map.of("key", people.newKey()));
+    EventBank bank = new EventBank();
+    bank.execute(order.at("/file/text").asString());
+    people.console("bank-paid", Map.of("order", order.at("/order/order").asString()));
+    assertEquals(
+        Map.of(
+            EventBank.iban(100), 1_125L, EventBank.iban(200), 2_000L, EventBank.iban(201), 3_750L),
+        bank.paidByIban);
+
+    Map<String, String> totals = new TreeMap<>();
+    for (JsonNode section :
+        CommandRun.runJson(0, "site", "report", "--dir", host.toString()).path("sections")) {
+      totals.put(section.path("id").asString(), section.path("units").asString());
+    }
+    assertEquals(Map.of("in", "7000", "out", "6875", "fees", "125", "unclaimed", "0"), totals);
+  }
+}

@@ -1,0 +1,493 @@
+package io.meshpay.system.event;
+
+import static io.meshpay.system.event.EventSite.GATEWAY;
+import static io.meshpay.system.event.EventSite.WEB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.system.event.EventPeople.Sale;
+import io.meshpay.system.event.EventPeople.TillLogin;
+import io.meshpay.system.event.EventPeople.Visitor;
+import io.meshpay.system.event.ExpectedBooks.StallBook;
+import io.meshpay.testing.Await;
+import io.meshpay.testing.Seed;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A festival of two days, on which much goes wrong, closes to the cent. With {@code
+ * -Dmeshpay.long=true} it has 10 stalls and 500 visitors, and the gateway is killed more often.
+ */
+final class TwoDayEventIT {
+  private static final boolean IS_FULL_SIZE = Boolean.getBoolean("meshpay.long");
+  private static final int STALLS = IS_FULL_SIZE ? 10 : 4;
+  private static final int VISITORS = IS_FULL_SIZE ? 500 : 16;
+  private static final int KILLS_WHILE_SETTLING = IS_FULL_SIZE ? 3 : 1;
+
+  private static final List<String> CASHIERS = List.of("cashier-1", "cashier-2");
+  private static final List<Integer> FEES_BASIS_POINTS = List.of(250, 500, 0, 1_275, 333);
+  private static final List<Duration> CLOCK_ERRORS =
+      Stream.of(0, 0, 0, 0, -5, 26, -24 * 400, 24 * 3_650).map(Duration::ofHours).toList();
+  private static final long FLOAT_CENTS = 20_000;
+  private static final long MISSING_CENTS = 200;
+  private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
+  private static final String FRIDAY = "2026-07-17";
+  private static final String SATURDAY = "2026-07-18";
+  private static final String SUNDAY = "2026-07-19";
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
+  private final Random random = Seed.random();
+  private final ExpectedBooks books = new ExpectedBooks();
+  private final EventBank bank = new EventBank();
+  private final List<Visitor> visitors = new ArrayList<>();
+  private final Map<String, TillLogin> tills = new TreeMap<>();
+
+  /** Every third stall is paid in cash, beginning with the first. */
+  private final List<StallBook> stalls =
+      IntStream.range(0, STALLS)
+          .mapToObj(
+              i ->
+                  new StallBook(
+                      "stall-" + i,
+                      FEES_BASIS_POINTS.get(i % FEES_BASIS_POINTS.size()),
+                      i % 3 == 0 ? "" : EventBank.iban(100 + i)))
+          .toList();
+
+  private EventSite site;
+  private EventPeople people;
+
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void closesToTheCent() throws Exception {
+    // Friday afternoon: the gates open, and the first backup is taken.
+    people.day = FRIDAY;
+    openDrawers();
+    visitorsArrive(VISITORS / 2);
+    visitorsBuy();
+    Path backup = directory.resolve("friday.books");
+    gateway("backup", "--to", backup.toString());
+
+    // Friday night: a till is stolen, and an authority loses its power. The bars stay open.
+    aTillIsStolen(stalls.get(1));
+    site.kill("authority-2");
+    turnClockTo(SATURDAY + "T01:30");
+    visitorsBuy();
+    assertSalesByDay();
+    visitorsLeave(VISITORS / 8);
+    countDrawers(MISSING_CENTS);
+
+    // Two stalls leave with their money, one in cash and one by bank.
+    settleOne(stalls.get(0));
+    settleOne(stalls.get(1));
+    payCash(stalls.get(0));
+    JsonNode fridayOrder = people.console("bank-file", Map.of("key", people.newKey()));
+    bank.execute(fridayOrder.at("/file/text").asString());
+
+    // Saturday: the ledger is lost. Its backup lacks the theft, the night and all payouts.
+    site.kill(GATEWAY);
+    site.kill(WEB);
+    restoreLedger(backup);
+    turnClockTo(SATURDAY + "T12:00");
+    people.day = SATURDAY;
+    assertStolenTillIsRefused(stalls.get(1));
+    openDrawers();
+    visitorsArrive(VISITORS / 2);
+    visitorsBuy();
+    turnClockTo(SUNDAY + "T00:45");
+    visitorsBuy();
+    assertSalesByDay();
+
+    // Closing: most visitors take their money back, and settling is interrupted.
+    visitorsLeave(VISITORS / 2);
+    countDrawers(0);
+    people.console("end-sales", Map.of());
+    settleAllThroughKills();
+    settleAndUploadBankFile();
+
+    // A phone that was offline delivers a last payment, which makes another period.
+    people.buy(visitors.getFirst(), stalls.get(2), 199);
+    books.settle(stalls.get(2));
+    settleAndUploadBankFile();
+    for (StallBook stall : stalls) {
+      if (stall.iban.isEmpty()) {
+        payCash(stall);
+      }
+    }
+    importBankStatement();
+
+    assertEquals(books.owedByIban, bank.paidByIban);
+    assertStatements();
+    assertFinalReport();
+    assertSafe();
+  }
+
+  @BeforeEach
+  void buildAndStartSite() throws Exception {
+    StringBuilder toml =
+        new StringBuilder(
+            """
+            version = 1
+            [event]
+            name = "Summer Festival"
+            currency = "EUR"
+            country = "DE"
+            timeZone = "%s"
+            businessDayStart = "06:00"
+            balanceCap = 150
+            [organiser]
+            name = "Festival Association"
+            iban = "%s"
+            logins = ["organiser-1"]
+            """
+                .formatted(ZONE, EventBank.ORGANISER_IBAN));
+    CASHIERS.forEach(each -> toml.append("[[cashier]]\nname = '" + each + "'\nlimit = 50000\n"));
+    for (StallBook each : stalls) {
+      toml.append(
+          "[[stall]]\nname = '%s'\nfeePercent = %s\niban = '%s'\nrefundLimit = 500\n"
+              .formatted(
+                  each.id,
+                  BigDecimal.valueOf(each.feeBasisPoints, 2),
+                  each.iban.isEmpty() ? "cash" : each.iban));
+    }
+    site = new EventSite(directory, toml.toString());
+    stalls.forEach(each -> tills.put(each.id, printedTill(each)));
+    site.setClock(localTime(FRIDAY + "T16:00"));
+    site.startAll();
+    people = new EventPeople(site, books, random);
+  }
+
+  @AfterEach
+  void stopSite() {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  private static Instant localTime(String text) {
+    return LocalDateTime.parse(text).atZone(ZONE).toInstant();
+  }
+
+  /** Lets the gateway see all sales so far, and returns when it has the new time. */
+  private void turnClockTo(String text) throws Exception {
+    assertSalesByDay();
+    Instant time = localTime(text);
+    site.setClock(time);
+    EventSite.poll(
+        () -> statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
+  }
+
+  private TillLogin printedTill(StallBook stall) {
+    String name = "till/" + stall.id + "/1";
+    return new TillLogin(site.login(name, "code"), site.login(name, "pin"));
+  }
+
+  private <T> T anyOf(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  private void openDrawers() throws Exception {
+    for (String cashier : CASHIERS) {
+      people.console(
+          "move-cash",
+          Map.of(
+              "key",
+              people.newKey(),
+              "cashier",
+              cashier,
+              "direction",
+              "float",
+              "units",
+              "" + FLOAT_CENTS));
+      books.drawers.put(cashier, FLOAT_CENTS);
+    }
+  }
+
+  /** Counts both drawers, of which the first lacks some cash. */
+  private void countDrawers(long missingCents) throws Exception {
+    for (JsonNode drawer : people.console("drawers", Map.of()).path("drawers")) {
+      String cashier = drawer.path("cashier").asString();
+      long missing = cashier.equals(CASHIERS.getFirst()) ? missingCents : 0;
+      long counted = Objects.requireNonNull(books.drawers.remove(cashier)) - missing;
+      JsonNode shift =
+          people.console(
+              "count-drawer",
+              Map.of(
+                  "key",
+                  people.newKey(),
+                  "cashier",
+                  cashier,
+                  "shift",
+                  drawer.at("/open/shift").asString(),
+                  "countedUnits",
+                  "" + counted));
+      assertEquals(-missing, cents(shift, "differenceUnits"), shift.toString());
+    }
+    assertEquals(Map.of(), books.drawers);
+  }
+
+  private void visitorsArrive(int count) throws Exception {
+    for (int i = 0; i < count; i++) {
+      Visitor visitor = new Visitor(CLOCK_ERRORS.get(i % CLOCK_ERRORS.size()));
+      visitors.add(visitor);
+      people.topUp(CASHIERS.get(i % 2), visitor, 500L * random.nextInt(12, 20));
+    }
+  }
+
+  /** Everyone buys something, and every stall sells. Some get all or part of it refunded. */
+  private void visitorsBuy() throws Exception {
+    for (int i = 0; i < visitors.size(); i++) {
+      StallBook stall = i < STALLS ? stalls.get(i) : anyOf(stalls);
+      long price = random.nextInt(150, 1_200);
+      Sale sale = people.buy(visitors.get(i), stall, price);
+      if (i % 5 == 4) {
+        long refund = random.nextBoolean() ? price : price / 3;
+        TillLogin till = Objects.requireNonNull(tills.get(stall.id));
+        assertEquals("", people.refund(till, sale, refund).code());
+      }
+    }
+  }
+
+  /** They take their balance in cash or by bank. The others keep theirs. */
+  private void visitorsLeave(int count) throws Exception {
+    for (int i = 0; i < count; i++) {
+      Visitor visitor = visitors.remove(random.nextInt(visitors.size()));
+      if (i % 2 == 0) {
+        people.cashOut(CASHIERS.get(i / 2 % 2), visitor);
+      } else {
+        people.withdrawToBank(visitor, EventBank.iban(1_000 + random.nextInt(1_000_000)));
+      }
+    }
+  }
+
+  /** The thief lacks the PIN. The organiser revokes the till, and the stall gets another. */
+  private void aTillIsStolen(StallBook stall) throws Exception {
+    TillLogin stolen = printedTill(stall);
+    String guess = stolen.pin().equals("123456") ? "654321" : "123456";
+    Sale sale = people.buy(visitors.getFirst(), stall, 900);
+    assertEquals("WRONG_PIN", people.refund(new TillLogin(stolen.code(), guess), sale, 900).code());
+
+    String terminal =
+        site.call("till/login", stolen.code(), Map.of()).at("/terminal/id").asString();
+    people.console("revoke-terminal", Map.of("terminalId", terminal));
+    assertStolenTillIsRefused(stall);
+    JsonNode added =
+        people.console("add-terminal", Map.of("key", people.newKey(), "stallId", stall.id));
+    tills.put(
+        stall.id, new TillLogin(added.path("login").asString(), added.path("pin").asString()));
+  }
+
+  private void assertStolenTillIsRefused(StallBook stall) throws Exception {
+    Sale sale = people.buy(visitors.getFirst(), stall, 100);
+    assertEquals("UNAUTHORIZED", people.refund(printedTill(stall), sale, 100).code());
+  }
+
+  /** Follows docs/operate/gateway-recovery.md. Nothing that was paid may become payable again. */
+  private void restoreLedger(Path backup) throws Exception {
+    for (String suffix : List.of("", "-wal", "-shm")) {
+      Files.deleteIfExists(site.file(GATEWAY + "/gateway.books" + suffix));
+    }
+    gateway("restore", "--from", backup.toString());
+    site.startAll();
+    assertEquals("RESTORE_UNCONFIRMED", siteCommand(1, "settle").path("code").asString());
+    people.console("confirm-restore", Map.of());
+    assertEquals("[]", people.console("replay-desk", Map.of()).path("problems").toString());
+
+    assertFalse(people.console("bank-file", Map.of("key", people.newKey())).has("file"));
+    assertEquals("paid", statement(stalls.get(0)).at("/periods/0/status").asString());
+    assertEquals("held", statement(stalls.get(1)).at("/periods/0/status").asString());
+    importBankStatement();
+  }
+
+  private void settleOne(StallBook stall) throws Exception {
+    JsonNode result = people.console("settle", Map.of("key", people.newKey(), "stall", stall.id));
+    books.settle(stall);
+    assertEquals(stall.periods.getLast(), figures(result.at("/stalls/0/settled")));
+    awaitReceipts();
+  }
+
+  /** A withdrawal is payable only when a quorum has acknowledged its receipt. */
+  private void awaitReceipts() throws Exception {
+    EventSite.poll(
+        () ->
+            !people.console("payouts", Map.of()).findValuesAsString("status").contains("pending"));
+  }
+
+  /** Two runs start at once, and the gateway is killed as soon as they begin another stall. */
+  private void settleAllThroughKills() throws Exception {
+    JsonNode preview = siteCommand(0, "settle", "--dry-run").path("stalls");
+    for (int i = 0; i < STALLS; i++) {
+      books.settle(stalls.get(i));
+      assertEquals(stalls.get(i).periods.getLast(), figures(preview.path(i).path("settled")));
+    }
+    for (int kill = 0; kill < KILLS_WHILE_SETTLING; kill++) {
+      long begun = settlementsBegun();
+      List<CompletableFuture<?>> runs = List.of(settleInBackground(), settleInBackground());
+      Await.until(
+          () -> settlementsBegun() > begun || runs.stream().allMatch(CompletableFuture::isDone));
+      site.kill(GATEWAY);
+      runs.forEach(CompletableFuture::join);
+      site.startAll();
+    }
+    Map<String, ?> request = Map.of("key", people.newKey());
+    EventSite.poll(() -> people.console("settle", request).path("complete").asBoolean());
+    awaitReceipts();
+  }
+
+  private CompletableFuture<?> settleInBackground() {
+    Map<String, ?> request = Map.of("key", people.newKey());
+    return site.post("console/settle", people.organiserLogin(), request);
+  }
+
+  private long settlementsBegun() throws Exception {
+    return people
+        .console("actions", Map.of("before", ""))
+        .path("actions")
+        .valueStream()
+        .filter(each -> each.path("action").asString().equals("settle"))
+        .count();
+  }
+
+  /** The first copy of the file gets lost on the way to the bank. */
+  private void settleAndUploadBankFile() throws Exception {
+    Path lost = directory.resolve(people.newKey() + ".xml");
+    Path again = directory.resolve(people.newKey() + ".xml");
+    String order = siteCommand(0, "settle", "--out", lost.toString()).at("/order/order").asString();
+    siteCommand(0, "settle", "--order", order, "--out", again.toString());
+    assertEquals(Files.readString(lost), Files.readString(again));
+    bank.execute(Files.readString(again));
+  }
+
+  /** Pays the latest period. A second request for it is refused. */
+  private void payCash(StallBook stall) throws Exception {
+    int period = stall.periods.size();
+    people.console("pay-cash", Map.of("key", people.newKey(), "stall", stall.id, "period", period));
+    Map<String, ?> second = Map.of("key", people.newKey(), "stall", stall.id, "period", period);
+    assertEquals(
+        "NOT_PAYABLE", site.attempt("console/pay-cash", people.organiserLogin(), second).code());
+  }
+
+  private void importBankStatement() throws Exception {
+    Path file = Files.writeString(directory.resolve("statement.xml"), bank.statement());
+    gateway("credit", "--file", file.toString());
+  }
+
+  private void assertSalesByDay() throws Exception {
+    Map<String, Long> shown = new TreeMap<>();
+    long total = books.netByDay.values().stream().mapToLong(each -> each).sum();
+    EventSite.poll(
+        () -> {
+          JsonNode sales = people.console("sales", Map.of("day", "all"));
+          shown.clear();
+          sales
+              .path("days")
+              .valueStream()
+              .filter(each -> cents(each, "netUnits") != 0)
+              .forEach(each -> shown.put(each.path("day").asString(), cents(each, "netUnits")));
+          return cents(sales.path("total"), "netUnits") == total;
+        });
+    assertEquals(books.netByDay, shown);
+  }
+
+  private void assertStatements() throws Exception {
+    for (StallBook stall : stalls) {
+      JsonNode statement = statement(stall);
+      JsonNode periods = statement.path("periods");
+      assertEquals(stall.periods, periods.valueStream().map(TwoDayEventIT::figures).toList());
+      periods.forEach(each -> assertEquals("paid", each.path("status").asString(), stall.id));
+      assertEquals(0, cents(statement, "balanceUnits"));
+    }
+  }
+
+  private void assertFinalReport() throws Exception {
+    for (Visitor visitor : visitors) {
+      people.openWallet(visitor).close();
+    }
+    Map<String, Long> reported = new TreeMap<>();
+    Path csv = directory.resolve("report.csv");
+    JsonNode report = siteCommand(0, "report", "--csv", csv.toString());
+    for (JsonNode section : report.path("sections")) {
+      section
+          .path("rows")
+          .forEach(row -> reported.put(row.path("id").asString(), cents(row, "units")));
+    }
+    reported.values().removeIf(cents -> cents == 0);
+    assertEquals(
+        Map.of(
+            "cash", books.cashIn,
+            "visitorsCash", books.cashToVisitors,
+            "visitorsBank", books.bankToVisitors,
+            "stallsCash", books.cashToStalls,
+            "stallsBank", books.bankToStalls,
+            "fees", books.fees,
+            "visitors", visitors.stream().mapToLong(each -> each.cents).sum()),
+        reported);
+    assertEquals("balanced", report.path("moneyStatus").asString());
+    assertTrue(Files.readString(csv).contains("stalls\"," + BigDecimal.valueOf(books.fees, 2)));
+    String text = CommandRun.of("site", "report", "--dir=" + site.file("")).out();
+    assertTrue(text.matches("(?s).*Came in +" + BigDecimal.valueOf(books.cashIn, 2) + ".*"), text);
+    System.out.println(text);
+  }
+
+  private void assertSafe() throws Exception {
+    JsonNode drawers = people.console("drawers", Map.of());
+    assertEquals(
+        books.cashIn - books.cashToVisitors - MISSING_CENTS, cents(drawers, "inSafeUnits"));
+    assertEquals(0, cents(drawers, "inDrawersUnits"));
+  }
+
+  private JsonNode statement(StallBook stall) throws Exception {
+    return people.console("statement", Map.of("stall", stall.id));
+  }
+
+  private static List<Long> figures(JsonNode period) {
+    return Stream.of("salesUnits", "refundsUnits", "feeUnits", "payoutUnits")
+        .map(field -> cents(period, field))
+        .toList();
+  }
+
+  private static long cents(JsonNode object, String field) {
+    assertTrue(object.has(field), () -> "no " + field + " in " + object);
+    return Long.parseLong(object.path(field).asString());
+  }
+
+  private JsonNode siteCommand(int exitCode, String... words) {
+    return run(exitCode, "site", words, "--dir=" + site.file(""));
+  }
+
+  private void gateway(String... words) {
+    run(0, "gateway", words, "--config=" + site.file(GATEWAY + "/gateway.toml"));
+  }
+
+  private static JsonNode run(int exitCode, String group, String[] words, String place) {
+    List<String> line = new ArrayList<>(List.of(words));
+    line.addFirst(group);
+    line.add(place);
+    return CommandRun.runJson(exitCode, line.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,602 @@
+package io.meshpay.system.gateway;
+
+import static io.meshpay.system.gateway.HeldSiteFixture.LOGIN;
+import static io.meshpay.system.gateway.HeldSiteFixture.STALL;
+import static io.meshpay.system.gateway.PayoutSite.newKey;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.client.MeshPay;
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.net.CommitteeFlows;
+import io.meshpay.client.net.QueryListener;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.Waiting;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.ledger.CreditOrderId;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.mesh.FreePorts;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.aid.AidCard;
+import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.testing.Await;
+import io.meshpay.testing.PostgresProcess;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+
+/** Tests cards against real authorities. A card pays at most 50 at once and 150 a day. */
+@Execution(ExecutionMode.SAME_THREAD)
+final class CardsIT {
+  private static final int USD = 1;
+  private static final String PAY = "/till/card-pay";
+  private static final String MOVE = "/till/card-move";
+  private static final String WITHDRAW = "/desk/card-withdraw";
+  private static final String CASHIER = "cashier-1";
+
+  @TempDir private static Path shared;
+  private static CommitteeFixture fixture;
+  private static EmbeddedAuthorities authorities;
+  private static CommitteeClient client;
+  private static ClientCalls calls;
+  private static MeshPay visitor;
+
+  @TempDir private Path folder;
+  private final String secret = HeldKeys.generateSecret();
+  private final HeldKeys keys = HeldKeys.parse(secret);
+  private final PublicKey stall = keys.stallAccount(STALL);
+  private final AtomicLong clockMillis = new AtomicLong(System.currentTimeMillis());
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = CommitteeFixture.create(shared.resolve("committee"), 1, 1);
+    authorities = EmbeddedAuthorities.start(fixture.members());
+    client = CommitteeClient.open(fixture.committee(), ClientOptions.ofThisMachine());
+    calls = callsWithin(FlowSettings.DEFAULT.deadlineMicros());
+    visitor = MeshPay.open(fixture.files().wallet(1, 1), fixture.files().committee());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    visitor.close();
+    client.close();
+    authorities.close();
+  }
+
+  @Test
+  void paysOnceWithinTheLimitsAndAnswersARepeatAfterABlock() throws Exception {
+    CardCode card = funded("170");
+    Map<String, ?> sale = sale(card, 5_000);
+    try (HeldSiteFixture site = open("site")) {
+      Map<String, ?> late = with(sale, "attempt", newKey());
+      assertEquals("none", outcome(site, late));
+      site.assertRefused("ATTEMPT_ENDED", PAY, LOGIN, late);
+      JsonNode paid = pay(site, sale);
+      TransferOrder order = assertInstanceOf(TransferOrder.class, orderOf(paid));
+      assertEquals(
+          List.of(sale.get("orderId"), stall, 5_000L, 12_000L),
+          List.of(order.orderId(), order.recipient(), order.amount(), units(paid)));
+
+      desk(site, "block", Map.of("serial", card.serial()));
+      assertEquals(paid.path("certificate"), pay(site, sale).path("certificate"));
+      assertEquals("paid", outcome(site, sale));
+      site.assertRefused("CARD_BLOCKED", PAY, LOGIN, sale(card, 1));
+      site.assertRefused("CARD_BLOCKED", "/desk/card-address", "", Map.of("serial", card.serial()));
+      desk(site, "unblock", Map.of("serial", card.serial()));
+
+      site.assertRefused("SALE_REUSED", PAY, LOGIN, with(sale, "units", "1"));
+      site.assertRefused("SALE_PAID", PAY, LOGIN, with(sale, "card", funded("50").digits()));
+      site.assertRefused("SALE_LIMIT", PAY, LOGIN, sale(card, 5_001));
+      site.assertRefused("UNAUTHORIZED", PAY, "d".repeat(32), sale(card, 1));
+      pay(site, sale(card, 5_000));
+      pay(site, sale(card, 4_000));
+      site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_001));
+      clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
+      site.assertRefused("INSUFFICIENT_BALANCE", PAY, LOGIN, sale(card, 3_001));
+      pay(site, sale(card, 1_001));
+      clockMillis.addAndGet(-TimeUnit.DAYS.toMillis(1)); // The clock was wrong.
+      site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_001));
+      site.console("end-sales", Map.of());
+      site.assertRefused("SALES_ENDED", PAY, LOGIN, sale(card, 1));
+      assertEquals(15_001, balance(stall));
+
+      JsonNode history = site.call("/till/card-history", "", Map.of("card", card.digits()));
+      assertEquals(1_999, units(history));
+      assertEquals(Collections.nCopies(4, "Coffee"), history.findValuesAsString("stall"));
+    }
+  }
+
+  @Test
+  void concurrentRequestsPayASaleOnceAndNeverOverdrawACard() throws Exception {
+    CardCode card = funded("10");
+    Map<String, ?> contested = sale(funded("1"), 100);
+    try (HeldSiteFixture site = open("site")) {
+      List<Map<String, ?>> sales = List.of(sale(card, 400), sale(card, 400), sale(card, 400));
+      assertEquals(List.of("", "", "INSUFFICIENT_BALANCE"), race(site, sales));
+      Map<String, ?> rival = with(contested, "card", funded("1").digits());
+      assertEquals(
+          List.of("", "", "SALE_PAID", "SALE_PAID"),
+          race(site, List.of(contested, rival, contested, rival)));
+      assertEquals(900, balance(stall));
+    }
+  }
+
+  @Test
+  void guessesAreLimitedAcrossARestartAndOnlyTheStubMovesMoney() throws Exception {
+    CardCode card = funded("10");
+    Map<String, ?> sale = with(sale(card, 100), "pin", "97531864");
+    PublicKey phone = SigningKey.generate().publicKey();
+    Map<String, ?> move =
+        Map.of(
+            "key", newKey(),
+            "card", card.digits(),
+            "stubCode", card.stubCode(),
+            "pin", "97531864",
+            "address", Address.format(phone));
+    try (HeldSiteFixture site = open("site")) {
+      desk(site, "pin", Map.of("serial", card.serial(), "pin", "97531864"));
+      site.assertRefused("PIN_REQUIRED", PAY, LOGIN, with(sale, "pin", ""));
+      List<String> codes = race(site, Collections.nCopies(8, with(sale, "pin", "0000")));
+      assertEquals(5, Collections.frequency(codes, "WRONG_PIN"), codes.toString());
+      for (int guess = 0; guess < 5; guess++) {
+        Map<String, ?> wrong = with(move, "stubCode", "000000000" + guess);
+        assertEquals("WRONG_STUB_CODE", codeOf(() -> site.call(MOVE, "", wrong)));
+      }
+    }
+    try (HeldSiteFixture site = open("site")) {
+      for (String change : List.of("block", "block", "unblock")) {
+        desk(site, change, Map.of("serial", card.serial()));
+      }
+      assertEquals(List.of(CASHIER), site.callersOf("block-card"));
+      site.assertRefused("PIN_LOCKED", PAY, LOGIN, sale);
+      site.assertRefused("STUB_CODE_LOCKED", MOVE, "", move);
+      desk(site, "pin", Map.of("serial", card.serial(), "pin", "97531864"));
+      pay(site, sale);
+      site.assertRefused("PIN_REQUIRED", MOVE, "", with(move, "pin", ""));
+      site.assertRefused("NOT_A_VISITOR", MOVE, "", with(move, "address", Address.format(stall)));
+      assertEquals("900", site.call(MOVE, "", move).path("units").asString());
+      assertTrue(site.call(MOVE, "", move).path("repeated").asBoolean());
+      site.assertRefused("CARD_EMPTY", MOVE, "", with(move, "key", newKey()));
+      assertEquals(900, balance(phone));
+    }
+    for (String file : List.of("books", "log")) {
+      String text = Files.readString(folder.resolve("site/" + file), StandardCharsets.ISO_8859_1);
+      assertTrue(text.contains(card.serial()), file);
+      for (String hidden : List.of("97531864", card.digits(), card.stubCode(), "keyset")) {
+        assertFalse(text.contains(hidden), file + " contains " + hidden);
+      }
+    }
+  }
+
+  @Test
+  void aReplacementGetsTheBalanceThePinAndLaterMoney() throws Exception {
+    CardCode lost = AidCard.of(keys, "A-17", "").code();
+    visitor.pay(Address.format(lost.account()), "10");
+    CardCode second = CardCode.random(keys);
+    CardCode third = CardCode.random(keys);
+    String replace = "/desk/card-replace";
+    try (HeldSiteFixture site = open("site")) {
+      site.assertRefused("UNKNOWN_CARD", "/desk/card", "", Map.of("serial", second.serial()));
+      Map<String, ?> setPin = Map.of("key", newKey(), "serial", lost.serial(), "pin", "1111");
+      desk(site, "pin", setPin);
+      desk(site, "pin", Map.of("serial", lost.serial(), "pin", "2222"));
+      desk(site, "pin", setPin); // A late repeat.
+      site.assertRefused("KEY_REUSED", "/desk/card-block", "", setPin);
+
+      Map<String, ?> first = Map.of("serial", lost.serial(), "newCard", second.digits());
+      site.assertRefused("CARD_IN_USE", replace, "", with(first, "newCard", funded("1").digits()));
+      desk(site, "replace", first);
+      desk(site, "replace", first);
+      site.assertRefused("CARD_REPLACED", replace, "", with(first, "newCard", third.digits()));
+      site.assertRefused("CARD_REPLACED", "/desk/card-unblock", "", with(first, "key", newKey()));
+      site.assertRefused("CARD_BLOCKED", PAY, LOGIN, with(sale(lost, 1), "pin", "2222"));
+      desk(site, "replace", Map.of("serial", second.serial(), "newCard", third.digits()));
+
+      visitor.pay(Address.format(lost.account()), "5");
+      site.assertRefused("PIN_REQUIRED", PAY, LOGIN, sale(third, 100));
+      assertEquals(0, units(pay(site, with(sale(third, 1_500), "pin", "2222"))));
+      JsonNode found = site.call("/desk/card", CASHIER, Map.of("recipient", "A-17"));
+      assertEquals(third.serial(), found.path("serial").asString());
+      assertEquals(List.of(CASHIER, CASHIER), site.callersOf("replace-card"));
+    }
+    try (HeldSiteFixture site = open("restored")) {
+      site.site.restore();
+      desk(site, "replace", Map.of("serial", second.serial(), "newCard", third.digits()));
+      assertEquals(third.serial(), site.site.cards().current(second.serial()).serial());
+    }
+  }
+
+  @Test
+  void aTillCannotUseUpTheIdOfAForwardingOrder() throws Exception {
+    CardCode card = funded("9");
+    UUID guess = CreditOrderId.of("held\0card-" + card.serial() + "\0forward:1");
+    CardCode next = CardCode.random(keys);
+    try (HeldSiteFixture site = open("site")) {
+      pay(site, with(sale(card, 100), "orderId", guess));
+      desk(site, "replace", Map.of("serial", card.serial(), "newCard", next.digits()));
+      assertEquals(800, balance(next.account()));
+    }
+  }
+
+  @Test
+  void withoutAQuorumTheDeskIsRefusedOnlyIfNothingCanHaveBeenSigned() throws Exception {
+    CardCode card = funded("9");
+    Map<String, ?> made =
+        Map.of("key", newKey(), "serial", card.serial(), "address", visitor.address());
+    Map<String, ?> replace =
+        Map.of("serial", card.serial(), "newCard", CardCode.random(keys).digits());
+    try (HeldSiteFixture site = open("site")) {
+      desk(site, "move", made);
+    }
+    try (HeldSiteFixture site = open("site", withoutQuorum())) {
+      site.assertRefused("NOT_SIGNED", WITHDRAW, CASHIER, cashOut(card, 1, 1));
+      site.assertRefused("NOT_SIGNED", "/desk/card-move", CASHIER, with(made, "key", newKey()));
+      site.assertRefused("NOT_SIGNED", "/desk/card-replace", CASHIER, replace);
+      assertThrows(IOException.class, () -> desk(site, "move", made));
+      assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 0, 1)));
+      assertThrows(IOException.class, site.site::restore); // It records the restore first.
+      assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
+      assertThrows(IOException.class, () -> desk(site, "replace", replace));
+    }
+    try (HeldSiteFixture site = open("site")) {
+      assertEquals("none", outcome(site, with(sale(card, 1), "serial", card.serial())));
+      site.console("confirm-restore", Map.of());
+    }
+    // A look at the card before the confirmation is no proof that no order was lost.
+    try (HeldSiteFixture site = open("site", withoutQuorum())) {
+      assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
+    }
+  }
+
+  @Test
+  void aSaleIsPaidOnceOrRefusedForGoodAfterACrashAtEachCommit() throws Exception {
+    CardCode card = funded("9");
+    List<Boolean> paid = new ArrayList<>();
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+      for (boolean hasCrashed = true; hasCrashed; ) {
+        Map<String, ?> sale = sale(card, 10);
+        try (HeldSiteFixture site = open("site")) {
+          var _ = driver.crashAt(paid.size());
+          pay(site, sale);
+        } catch (LedgerException | IOException e) {
+          assertTrue(String.valueOf(e.getMessage()).contains("simulated crash"), e.getMessage());
+        }
+        hasCrashed = driver.recover();
+        long expected = 10L * paid.size();
+        try (HeldSiteFixture site = open("site")) {
+          Await.until(() -> balance(stall) == expected); // Without a request.
+          paid.add(isPaidDespiteABlock(site, card, sale));
+        }
+      }
+    }
+    assertEquals(List.of(false, true, true, true, true), paid);
+    assertEquals(860, balance(card.account()));
+  }
+
+  @Test
+  void aTimeOutAtAnyStepIsNeverReportedAsARefusal() throws Exception {
+    CardCode card = funded("9");
+    long paidUnits = 0;
+    boolean hasTimedOut = true;
+    for (long micros = 500; hasTimedOut; micros += micros / 2) {
+      Map<String, ?> sale = sale(card, 10);
+      try (HeldSiteFixture site = open("site", callsWithin(micros))) {
+        pay(site, sale);
+        hasTimedOut = false;
+      } catch (IOException e) {
+        assertTrue(String.valueOf(e.getMessage()).contains("try again"), e.getMessage());
+      }
+      try (HeldSiteFixture site = open("site")) {
+        paidUnits += isPaidDespiteABlock(site, card, sale) ? 10 : 0;
+      }
+      assertEquals(paidUnits, balance(stall));
+    }
+  }
+
+  private static boolean isPaidDespiteABlock(
+      HeldSiteFixture site, CardCode card, Map<String, ?> sale) throws Exception {
+    desk(site, "block", Map.of("serial", card.serial()));
+    String code = codeOf(() -> pay(site, sale));
+    desk(site, "unblock", Map.of("serial", card.serial()));
+    assertEquals(outcome(site, sale).equals("paid") ? "" : "CARD_BLOCKED", code);
+    return code.isEmpty();
+  }
+
+  @Test
+  void aRollbackThatNobodyAnnouncedPausesCardsAndKeepsTheDaysSpending() throws Exception {
+    CardCode card = funded("200");
+    Map<String, ?> sale = sale(card, 5_000);
+    try (HeldSiteFixture site = open("lost")) {
+      for (Map<String, ?> each : List.of(sale, sale(card, 5_000), sale(card, 4_000))) {
+        pay(site, each);
+      }
+    }
+    try (HeldSiteFixture site = open("old")) {
+      assertEquals("paid", outcome(site, with(sale, "serial", card.serial())));
+      assertTrue(pay(site, sale).path("repeated").asBoolean());
+      site.assertRefused("RESTORE_UNCONFIRMED", PAY, LOGIN, sale(funded("1"), 1));
+      site.console("confirm-restore", Map.of());
+      site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_001));
+      assertEquals(5_000, units(pay(site, sale(card, 1_000))));
+    }
+  }
+
+  @Test
+  void lostOrdersAreFinishedAfterARestoreAndACommitteeChange() throws Exception {
+    CardCode frozen = funded("9");
+    List<TransferOrder> rivals = List.of(signAs(frozen, 100), signAs(frozen, 200));
+    for (int member = 0; member < 4; member++) {
+      vote(member, rivals.get(member / 2));
+    }
+    try (HeldSiteFixture site = open("site")) {
+      site.site.restore();
+      site.console("confirm-restore", Map.of());
+      Map<String, ?> earlier = sale(funded("1"), 100);
+      pay(site, earlier);
+      var _ = CommitteeSteps.change(fixture, folder.resolve("change"));
+      assertEquals(550, units(pay(site, sale(frozen, 50))));
+      assertTrue(pay(site, earlier).path("repeated").asBoolean());
+
+      CardCode card = funded("9");
+      TransferOrder lost = signAs(card, 100);
+      vote(3, lost);
+      assertEquals(lost, orderOf(pay(site, with(sale(card, 100), "orderId", lost.orderId()))));
+      assertEquals(550, balance(stall));
+    }
+  }
+
+  @Test
+  void aGatewayOnPostgresKeepsItsCardsThroughARestore() throws Exception {
+    Path backup = folder.resolve("backup");
+    CardCode card = funded("20");
+    CardCode lost = funded("5");
+    Map<String, ?> sale = sale(card, 500);
+    Map<String, ?> cashOut = cashOut(card, 2, 700);
+    try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst());
+        GatewayOperator operator =
+            new GatewayOperator(SiteApiClient.configure(fixture, secret), postgres)) {
+      try (GatewayOperator.Service gateway = operator.new Service();
+          SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
+        assertEquals(1_900, units(api.post(PAY, LOGIN, sale(card, 100))));
+        operator.run("backup", "--to=" + backup);
+        api.post(PAY, LOGIN, sale);
+        api.post("/desk/card-block", CASHIER, Map.of("key", newKey(), "serial", lost.serial()));
+        assertEquals("{}", api.post(WITHDRAW, CASHIER, cashOut).toString());
+      }
+      operator.rollBack(backup);
+      JsonNode restored = operator.run("restore", "--payer=" + Address.format(card.account()));
+      assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
+      try (GatewayOperator.Service gateway = operator.new Service();
+          SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
+        assertTrue(api.post(PAY, LOGIN, sale).path("repeated").asBoolean());
+        assertEquals("{}", api.post(WITHDRAW, "cashier-2", cashOut).toString());
+        assertEquals(
+            "RESTORE_UNCONFIRMED", api.post(PAY, LOGIN, sale(card, 1)).path("code").asString());
+        api.post("/console/confirm-restore", "organiser-1", Map.of());
+        assertEquals("CARD_BLOCKED", api.post(PAY, LOGIN, sale(lost, 1)).path("code").asString());
+        assertEquals(600, units(api.post(PAY, LOGIN, sale(card, 100))));
+        creditAid(api);
+        cashOutWithACrashAtEachCommit(operator.driver(), api);
+      }
+    }
+  }
+
+  private static void creditAid(SiteApiClient api) throws Exception {
+    Map<String, ?> line = Map.of("id", "A-1", "name", "", "units", "300");
+    JsonNode booked =
+        api.post(
+            "/console/aid", "", Map.of("period", "2027-01", "pay", true, "lines", List.of(line)));
+    assertEquals("CREDITED", booked.at("/lines/0/status").asString(), booked.toString());
+    JsonNode period = api.post("/console/aid-periods", "", Map.of()).at("/periods/0");
+    assertEquals("2027-01", period.path("period").asString());
+    assertEquals("300", period.path("units").asString());
+    JsonNode found =
+        api.post("/desk/card", CASHIER, Map.of("recipient", "A-1", "withoutBalance", true));
+    assertEquals(booked.at("/lines/0/serial"), found.path("serial"));
+  }
+
+  private void cashOutWithACrashAtEachCommit(CrashingDriver driver, SiteApiClient api)
+      throws Exception {
+    CardCode card = funded("1");
+    int number = 0;
+    try (ExecutorService desk = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (boolean hasCrashed = true; hasCrashed; number++) {
+        Map<String, ?> request = cashOut(card, number, 1);
+        Future<Boolean> crash = driver.crashAt(number);
+        Future<JsonNode> done = desk.submit(() -> api.post(WITHDRAW, CASHIER, request));
+        Await.until(() -> crash.isDone() || done.isDone());
+        hasCrashed = driver.recover();
+        assertEquals("{}", done.get().toString());
+        assertEquals(99 - number, balance(card.account()));
+      }
+    }
+    assertTrue(number > 8, "the log, the order, the withdrawal and the wallet each take a commit");
+  }
+
+  private static Map<String, ?> cashOut(CardCode card, int number, long units) {
+    return Map.of(
+        "serial", card.serial(),
+        "sequenceNumber", Integer.toString(number),
+        "units", Long.toString(units),
+        "recipient", "cash:" + "f".repeat(32));
+  }
+
+  private HeldSiteFixture open(String directory) throws Exception {
+    return open(directory, calls);
+  }
+
+  private HeldSiteFixture open(String directory, ClientCalls mesh) throws Exception {
+    try (DiskWalletStorage storage = new DiskWalletStorage(fixture.files().gatewayWallet(1))) {
+      SigningKey gateway = Wallet.view(storage).unlock(null);
+      return new HeldSiteFixture(folder.resolve(directory), keys, mesh, gateway, clockMillis::get);
+    }
+  }
+
+  private static ClientCalls callsWithin(long micros) {
+    return new ClientCalls(
+        client,
+        FlowSettings.DEFAULT.withDeadlineMicros(micros),
+        ClientOptions.ofThisMachine().microClock(),
+        ClientCalls.ProgressDisplay.NONE);
+  }
+
+  /** Loses the answers to all account queries. Even the shortest deadline lets some through. */
+  private static ClientCalls withoutQuorum() {
+    InvocationHandler partition =
+        (_, method, arguments) -> {
+          if (!method.getName().equals("query")) {
+            return method.invoke(client, arguments);
+          }
+          ((QueryListener) arguments[2]).onOutcome(new QueryOutcome.NoQuorum(0, 3, List.of()));
+          return null;
+        };
+    return new ClientCalls(
+        (CommitteeFlows)
+            Proxy.newProxyInstance(
+                CardsIT.class.getClassLoader(), new Class<?>[] {CommitteeFlows.class}, partition),
+        FlowSettings.DEFAULT,
+        ClientOptions.ofThisMachine().microClock(),
+        Waiting.ASLEEP,
+        ClientCalls.ProgressDisplay.NONE);
+  }
+
+  private CardCode funded(String amount) throws Exception {
+    CardCode card = CardCode.random(keys);
+    visitor.pay(Address.format(card.account()), amount);
+    return card;
+  }
+
+  private static Map<String, ?> sale(CardCode card, long units) {
+    return Map.of(
+        "card", card.digits(), "orderId", UUID.randomUUID(), "units", Long.toString(units));
+  }
+
+  private static Map<String, ?> with(Map<String, ?> request, String field, Object value) {
+    Map<String, Object> changed = new HashMap<>(request);
+    changed.put(field, value);
+    return changed;
+  }
+
+  private static JsonNode pay(HeldSiteFixture site, Map<String, ?> sale) throws Exception {
+    return site.call(PAY, LOGIN, sale);
+  }
+
+  private static String outcome(HeldSiteFixture site, Map<String, ?> sale) throws Exception {
+    return site.call("/till/card-sale", LOGIN, sale).path("status").asString();
+  }
+
+  private static void desk(HeldSiteFixture site, String name, Map<String, ?> body)
+      throws Exception {
+    site.call(
+        "/desk/card-" + name,
+        CASHIER,
+        body.containsKey("key") ? body : with(body, "key", newKey()));
+  }
+
+  /** Sends all sales at once, and returns the sorted codes of their outcomes. */
+  private static List<String> race(HeldSiteFixture site, List<Map<String, ?>> sales)
+      throws Exception {
+    List<Callable<String>> requests = new ArrayList<>();
+    sales.forEach(each -> requests.add(() -> codeOf(() -> pay(site, each))));
+    try (ExecutorService tills = Executors.newVirtualThreadPerTaskExecutor()) {
+      return tills.invokeAll(requests).stream().map(Future::resultNow).sorted().toList();
+    }
+  }
+
+  /** Returns the code of a request's refusal; empty if it succeeds. */
+  private static String codeOf(Callable<JsonNode> request) throws Exception {
+    while (true) {
+      try {
+        request.call();
+        return "";
+      } catch (SiteRefusal e) {
+        return e.code();
+      } catch (IOException e) {
+        assertTrue(String.valueOf(e.getMessage()).contains("busy"), e.getMessage());
+      }
+    }
+  }
+
+  private static long units(JsonNode response) {
+    assertTrue(response.has("balanceUnits"), response.toString());
+    return response.path("balanceUnits").asLong();
+  }
+
+  private static Order orderOf(JsonNode paid) throws Exception {
+    byte[] certificate = HexFormat.of().parseHex(paid.path("certificate").asString());
+    return Receipt.parse(certificate).certificate().order();
+  }
+
+  /** Signs a card's first order, as a gateway did whose ledger is lost. */
+  private TransferOrder signAs(CardCode card, long units) throws Exception {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    byte[] siteSecret = HexFormat.of().parseHex(secret.strip().replaceFirst(".*:", ""));
+    mac.init(new SecretKeySpec(siteSecret, mac.getAlgorithm()));
+    String name = "MeshPay site account\0card-" + card.serial();
+    return TransferOrder.sign(
+        SigningKey.fromSeed(mac.doFinal(name.getBytes(StandardCharsets.UTF_8))),
+        calls.committee().signingContext(),
+        UUID.randomUUID(),
+        stall,
+        USD,
+        units,
+        0,
+        0);
+  }
+
+  /** Repeats the request until the authority has executed the top-up that funds the order. */
+  private static void vote(int member, TransferOrder order) {
+    TransferRequest request = new TransferRequest(1, calls.committee().epoch(), order);
+    Await.until(
+        () -> CommitteeSteps.ask(calls.committee(), member, request) instanceof TransferResponse);
+  }
+
+  private static long balance(PublicKey account) throws IOException {
+    return assertInstanceOf(QueryOutcome.Answered.class, calls.query(account))
+        .balance(USD)
+        .longValueExact();
+  }
+}

@@ -1,0 +1,120 @@
+package io.meshpay.system.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.site.accounts.card.CardOperations;
+import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.SiteFiles;
+import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
+import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
+import io.meshpay.site.accounts.custody.StallSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One run of the held accounts of a site with one stall, without a gateway around them. */
+final class HeldSiteFixture implements AutoCloseable {
+  static final String STALL = "coffee";
+  static final String LOGIN = "c".repeat(32);
+  static final String PIN = "123456";
+  static final long REFUND_LIMIT_UNITS = 1_000;
+
+  final HeldSite site;
+  private final PrimaryLedger ledger;
+  private final SiteOperations operations = new SiteOperations();
+
+  HeldSiteFixture(
+      Path directory, HeldKeys keys, ClientCalls calls, Signer gateway, LongSupplier clockMillis)
+      throws Exception {
+    ledger =
+        LedgerDatabase.openFile(Files.createDirectories(directory).resolve("books"), clockMillis);
+    SiteFiles files =
+        new SiteFiles(
+            plan(keys),
+            keys,
+            directory.resolve("secret"),
+            directory.resolve("held"),
+            directory.resolve("log"));
+    site =
+        HeldSite.open(
+            files, ledger.transactions(), calls, gateway.publicKey(), () -> {}, clockMillis);
+    site.serve(operations, gateway);
+    CardOperations.register(operations, site, ledger.transactions(), calls, clockMillis);
+  }
+
+  static SitePlan plan(HeldKeys keys) {
+    PlannedStall stall =
+        new PlannedStall(
+            STALL,
+            new StallSettings("Coffee", 500, "", "", REFUND_LIMIT_UNITS),
+            List.of(new SitePlan.Product("Espresso", 250, 200)),
+            List.of(new PlannedTerminal("Till 1", HeldKeys.loginHash(LOGIN), PIN)));
+    return new SitePlan(
+        "Festival",
+        "USD",
+        ZoneOffset.UTC,
+        LocalTime.of(6, 0),
+        "Association",
+        "",
+        keys.fingerprint(),
+        List.of(stall));
+  }
+
+  JsonNode call(String path, String caller, Map<String, ?> body) throws Exception {
+    return Objects.requireNonNull(operations.at(path))
+        .call(new SiteRequest(caller, JsonMapper.shared().valueToTree(body)));
+  }
+
+  JsonNode console(String name, Map<String, ?> body) throws Exception {
+    return call("/console/" + name, "organiser-1", body);
+  }
+
+  JsonNode refund(Map<String, ?> request) throws Exception {
+    return call("/till/refund", LOGIN, request);
+  }
+
+  /** Asserts a refusal that leaves the action log as it was. */
+  void assertRefused(String code, String path, String caller, Map<String, ?> body)
+      throws Exception {
+    JsonNode before = console("actions", Map.of());
+    assertEquals(code, assertThrows(SiteRefusal.class, () -> call(path, caller, body)).code());
+    assertEquals(before, console("actions", Map.of()));
+  }
+
+  void assertRefundRefused(String code, Map<String, ?> request) throws Exception {
+    assertRefused(code, "/till/refund", LOGIN, request);
+  }
+
+  /** Returns the callers of the actions of one kind, newest first. */
+  List<String> callersOf(String action) throws Exception {
+    return console("actions", Map.of())
+        .path("actions")
+        .valueStream()
+        .filter(each -> each.path("action").asString().equals(action))
+        .map(each -> each.path("caller").asString())
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    site.close();
+    ledger.close();
+  }
+}

@@ -1,0 +1,568 @@
+package io.meshpay.system.gateway;
+
+import static io.meshpay.system.gateway.HeldSiteFixture.LOGIN;
+import static io.meshpay.system.gateway.HeldSiteFixture.PIN;
+import static io.meshpay.system.gateway.HeldSiteFixture.STALL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.client.MeshPay;
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.request.RefundId;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.custody.HeldAccount;
+import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.testing.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+
+/** Tests held stall accounts against real authorities. Each test has its own site secret. */
+@Execution(ExecutionMode.SAME_THREAD)
+final class HeldStallsIT {
+  private static final int USD = 1;
+  private static final String RETURN = "/till/return";
+
+  @TempDir private static Path shared;
+  private static CommitteeFixture fixture;
+  private static EmbeddedAuthorities authorities;
+  private static CommitteeClient client;
+  private static ClientCalls calls;
+  private static MeshPay visitor;
+
+  @TempDir private Path folder;
+  private final String secret = HeldKeys.generateSecret();
+  private final HeldKeys keys = HeldKeys.parse(secret);
+  private final PublicKey stall = keys.stallAccount(STALL);
+  private final AtomicLong clockMillis = new AtomicLong(System.currentTimeMillis());
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = CommitteeFixture.create(shared.resolve("committee"), 1, 2);
+    authorities = EmbeddedAuthorities.start(fixture.members());
+    ClientOptions options = ClientOptions.ofThisMachine();
+    client = CommitteeClient.open(fixture.committee(), options);
+    calls =
+        new ClientCalls(
+            client, FlowSettings.DEFAULT, options.microClock(), ClientCalls.ProgressDisplay.NONE);
+    visitor = MeshPay.open(fixture.files().wallet(1, 1), fixture.files().committee());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    visitor.close();
+    client.close();
+    authorities.close();
+  }
+
+  @Test
+  void refundsOnceWithinThePaymentAndTheDailyLimit() throws Exception {
+    Order small = sell(stall, "6");
+    Order large = sell(stall, "20");
+    try (HeldSiteFixture site = open("site")) {
+      assertFalse(site.refund(refund(small, 400, 1)).path("repeated").asBoolean());
+      JsonNode repeat = site.refund(withPin(refund(small, 400, 1), "0000"));
+      assertTrue(repeat.path("repeated").asBoolean());
+      assertEquals("600", repeat.path("refundRemainingUnits").asString());
+      site.assertRefundRefused("OTHER_REFUND", refund(small, 100, 1));
+      site.assertRefundRefused("MORE_THAN_PAID", refund(small, 201, 2));
+      site.assertRefundRefused("REFUND_LIMIT", refund(large, 601, 1));
+      site.assertRefundRefused("UNKNOWN_PAYMENT", refund(sell(keys.feeAccount(), "1"), 100, 1));
+      site.assertRefused("UNAUTHORIZED", "/till/refund", "d".repeat(32), refund(large, 1, 1));
+      assertEquals(2_200, balance(stall));
+
+      clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
+      site.refund(refund(large, 601, 1));
+      List<Order> sent = site.site.accounts().withStall(STALL, HeldAccount::sent);
+      assertTrue(RefundId.isRefund(sent.get(0), small) && RefundId.isRefund(sent.get(1), large));
+      assertEquals(List.of("Coffee, Till 1", "Coffee, Till 1"), site.callersOf("refund"));
+
+      site.site.accounts().withStall(STALL, a -> a.transfer("all", keys.feeAccount(), 1_599));
+      site.assertRefundRefused("INSUFFICIENT_BALANCE", refund(small, 100, 2));
+    }
+  }
+
+  @Test
+  void depositsArePaidOutOnceAtListedPricesWithinTheRefundLimit() throws Exception {
+    Order payment = sell(stall, "20");
+    PublicKey wallet = SigningKey.generate().publicKey();
+    Map<String, ?> request = cups(2, 200, "address", Address.format(wallet));
+    Map<String, ?> query = Map.of("orderId", request.get("orderId"));
+    CardCode card = CardCode.random(keys);
+    try (HeldSiteFixture site = open("site")) {
+      Map<String, ?> delayed = cups(1, 200, "card", card.digits());
+      site.assertRefused("NOT_PAID", RETURN, LOGIN, Map.of("orderId", delayed.get("orderId")));
+      site.assertRefused("NOT_PAID", RETURN, LOGIN, delayed);
+      Map<String, ?> guess = withPin(request, "0000");
+      assertEquals(
+          "WRONG_PIN",
+          assertThrows(SiteRefusal.class, () -> site.call(RETURN, LOGIN, guess)).code());
+      assertFalse(site.call(RETURN, LOGIN, request).path("repeated").asBoolean());
+      assertEquals(site.call(RETURN, LOGIN, query), site.call(RETURN, LOGIN, guess));
+      site.call(RETURN, LOGIN, cups(1, 200, "card", card.digits()));
+
+      Map<String, Object> other = new HashMap<>(cups(1, 200, "address", Address.format(wallet)));
+      other.putAll(query);
+      site.assertRefused("OTHER_RETURN", RETURN, LOGIN, other);
+      site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 300, "card", card.digits()));
+      site.assertRefused("REFUND_LIMIT", RETURN, LOGIN, cups(3, 200, "card", card.digits()));
+      site.assertRefundRefused("REFUND_LIMIT", refund(payment, 401, 1));
+      for (PublicKey own : List.of(stall, keys.feeAccount(), calls.committee().issuers().get(0))) {
+        site.assertRefused(
+            "NOT_A_VISITOR", RETURN, LOGIN, cups(1, 200, "address", Address.format(own)));
+      }
+      Map<String, ?> espresso =
+          Map.of("name", "Espresso", "priceUnits", "250", "depositUnits", "200");
+      site.console("edit-product", Map.of("stallId", STALL, "before", espresso));
+      site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 200, "card", card.digits()));
+    }
+    try (HeldSiteFixture site = open("restored")) {
+      JsonNode repeat = site.call(RETURN, LOGIN, request);
+      assertTrue(repeat.path("repeated").asBoolean());
+      assertEquals("400", repeat.path("refundRemainingUnits").asString());
+      site.assertRefused(
+          "RESTORE_UNCONFIRMED", RETURN, LOGIN, cups(1, 200, "address", Address.format(wallet)));
+    }
+    assertEquals(
+        List.of(1_400L, 400L, 200L),
+        List.of(balance(stall), balance(wallet), balance(card.account())));
+  }
+
+  @Test
+  void depositsArePaidOutOnceAfterACrashAtEachCommit() throws Exception {
+    sell(stall, "50");
+    PublicKey wallet = SigningKey.generate().publicKey();
+    int round = 0;
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+      for (boolean hasCrashed = true; hasCrashed; ) {
+        Map<String, ?> request = cups(1, 200, "address", Address.format(wallet));
+        clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
+        try (HeldSiteFixture site = open("site")) {
+          var _ = driver.crashAt(round++);
+          try {
+            site.call(RETURN, LOGIN, request);
+          } catch (LedgerException e) {
+            assertTrue(String.valueOf(e.getMessage()).contains("simulated crash"), e.getMessage());
+          }
+        }
+        hasCrashed = driver.recover();
+        try (HeldSiteFixture site = open("site")) {
+          JsonNode result = site.call(RETURN, LOGIN, request);
+          assertEquals(200L * round, balance(wallet));
+          assertEquals(800, result.path("refundRemainingUnits").asLong());
+        }
+      }
+    }
+    assertTrue(round > 8, "a payout of deposits has four commits");
+  }
+
+  private static Map<String, ?> cups(int quantity, long units, String field, String recipient) {
+    return Map.of(
+        "orderId",
+        UUID.randomUUID().toString(),
+        "lines",
+        List.of(),
+        "returns",
+        List.of(Map.of("depositUnits", Long.toString(units), "quantity", quantity)),
+        "keypadUnits",
+        "0",
+        "tipUnits",
+        "0",
+        "pin",
+        PIN,
+        field,
+        recipient);
+  }
+
+  @Test
+  void concurrentRefundsStayWithinTheLimit() throws Exception {
+    Order payment = sell(stall, "50");
+    try (HeldSiteFixture site = open("site");
+        ExecutorService tills = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Callable<Boolean>> requests = new ArrayList<>();
+      for (int number : List.of(1, 1, 2, 2, 3, 3)) {
+        requests.add(() -> isPaidNow(site, refund(payment, 400, number)));
+      }
+      int paid = 0;
+      for (Future<Boolean> each : tills.invokeAll(requests)) {
+        paid += each.get() ? 1 : 0;
+      }
+      assertEquals(2, paid);
+      assertEquals(4_200, balance(stall));
+    }
+  }
+
+  private static boolean isPaidNow(HeldSiteFixture site, Map<String, ?> request) throws Exception {
+    while (true) {
+      try {
+        return !site.refund(request).path("repeated").asBoolean();
+      } catch (SiteRefusal e) {
+        assertEquals("REFUND_LIMIT", e.code());
+        return false;
+      } catch (IOException e) {
+        assertTrue(String.valueOf(e.getMessage()).contains("busy"), e.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void wrongPinsLockTheTillAcrossARestart() throws Exception {
+    Map<String, ?> request = refund(sell(stall, "5"), 100, 1);
+    try (HeldSiteFixture site = open("site")) {
+      for (int guess = 0; guess < 5; guess++) {
+        Map<String, ?> wrong = withPin(request, "00000" + guess);
+        assertEquals("WRONG_PIN", assertThrows(SiteRefusal.class, () -> site.refund(wrong)).code());
+      }
+    }
+    try (HeldSiteFixture site = open("site")) {
+      site.assertRefundRefused("PIN_LOCKED", request);
+      assertEquals(500, balance(stall));
+      clockMillis.addAndGet(TimeUnit.MINUTES.toMillis(16));
+      site.refund(request);
+      assertEquals(400, balance(stall));
+    }
+  }
+
+  @Test
+  void aRefundIsPaidAndRecordedOnceAfterACrashAtEachCommit() throws Exception {
+    Order payment = sell(stall, "9");
+    int number = 0;
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+      for (boolean hasCrashed = true; hasCrashed; ) {
+        Map<String, ?> request = refund(payment, 10, ++number);
+        try (HeldSiteFixture site = open("site")) {
+          var _ = driver.crashAt(number - 1);
+          try {
+            site.refund(request);
+          } catch (LedgerException e) {
+            assertTrue(String.valueOf(e.getMessage()).contains("simulated crash"), e.getMessage());
+          }
+        }
+        hasCrashed = driver.recover();
+        try (HeldSiteFixture site = open("site")) {
+          JsonNode result = site.refund(request);
+          assertEquals(900 - 10L * number, balance(stall));
+          assertEquals(1_000 - 10L * number, result.path("refundRemainingUnits").asLong());
+          assertFalse(site.callersOf("refund").contains("gateway"));
+        }
+      }
+    }
+    assertTrue(number > 6, "a refund has three commits");
+  }
+
+  @Test
+  void aStoredOrderIsFinishedAtTheNextStartWithoutARequest() throws Exception {
+    sell(stall, "9");
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder);
+        HeldSiteFixture site = open("site")) {
+      var _ = driver.crashAt(1); // Just after the intent is committed.
+      assertThrows(
+          LedgerException.class,
+          () -> site.site.accounts().withStall(STALL, a -> a.transfer("fee", stall, 100)));
+    }
+    try (Wallet wallet =
+        Wallet.open(new DiskWalletStorage(folder.resolve("site/held/stall-coffee.wallet")))) {
+      wallet.sign(
+          wallet.unlock(null),
+          calls.committee(),
+          0,
+          UUID.randomUUID(),
+          keys.feeAccount(),
+          USD,
+          100,
+          0);
+    }
+    try (var _ = open("site")) {
+      Await.until(() -> balance(stall) == 800);
+    }
+  }
+
+  @Test
+  void anOrderThatOnlyOneAuthorityHasSeenSurvivesTheLossOfTheDirectory() throws Exception {
+    sell(stall, "9");
+    TransferOrder lost = signAsStall("lost", 100);
+    vote(3, lost);
+    try (HeldSiteFixture site = open("restored")) {
+      site.site.restore();
+      Await.until(() -> balance(stall) == 800);
+      assertEquals(List.of(lost), site.site.accounts().withStall(STALL, HeldAccount::sent));
+    }
+  }
+
+  @Test
+  void aFrozenAccountIsThawedAndRefundsAPaymentOfAnEarlierEpoch() throws Exception {
+    Order payment = sell(stall, "9");
+    List<TransferOrder> rivals = List.of(signAsStall("site", 100), signAsStall("site", 200));
+    for (int member = 0; member < 4; member++) {
+      vote(member, rivals.get(member / 2));
+    }
+    try (HeldSiteFixture site = open("site")) {
+      var _ = CommitteeSteps.change(fixture, folder.resolve("change"));
+      site.refund(refund(payment, 50, 1));
+      assertEquals(550, balance(stall));
+    }
+  }
+
+  @Test
+  void aRollbackThatNobodyAnnouncedSuspendsRefunds() throws Exception {
+    Order payment = sell(stall, "20");
+    try (HeldSiteFixture site = open("lost")) {
+      site.refund(refund(payment, 700, 1));
+    }
+    try (HeldSiteFixture site = open("old")) {
+      assertTrue(site.refund(refund(payment, 700, 1)).path("repeated").asBoolean());
+      site.assertRefundRefused("RESTORE_UNCONFIRMED", refund(payment, 100, 2));
+      site.console("confirm-restore", Map.of());
+      site.assertRefundRefused("REFUND_LIMIT", refund(payment, 301, 2));
+      assertEquals(1_300, balance(stall));
+    }
+  }
+
+  @Test
+  void stallsFromTheConsoleAreFoundAgainAndTheirAccountsAreNotReused() throws Exception {
+    String unsold;
+    try (HeldSiteFixture site = open("lost")) {
+      sell(keys.stallAccount(addStall(site, "Tea").path("stallId").asString()), "3");
+      unsold = addStall(site, "Soup").path("stallId").asString();
+    }
+    try (HeldSiteFixture site = open("old")) {
+      Await.until(() -> site.site.stalls().size() == 2);
+      JsonNode listed = site.console("stalls", Map.of());
+      assertTrue(listed.path("restoreUnconfirmed").asBoolean());
+      assertEquals("recovered", listed.at("/stalls/1/status").asString());
+      String found = listed.at("/stalls/1/id").asString();
+      assertEquals(300, site.site.accounts().withStall(found, HeldAccount::balanceUnits));
+      assertNotEquals(unsold, addStall(site, "Cake").path("stallId").asString());
+      JsonNode edited = site.console("edit-stall", Map.of("stallId", found, "name", "Tea"));
+      assertEquals("open", edited.path("status").asString());
+    }
+    sell(keys.stallAccount(unsold), "1");
+    try (HeldSiteFixture site = open("old")) {
+      Await.until(() -> site.site.state().find(unsold) != null);
+    }
+  }
+
+  @Test
+  void theConsoleAddsAndRevokesOnce() throws Exception {
+    try (HeldSiteFixture site = open("site")) {
+      Map<String, ?> request = Map.of("key", key(), "name", " Tea ");
+      JsonNode added = site.console("add-stall", request);
+      assertEquals(added, site.console("add-stall", request));
+      String login = added.path("login").asString();
+      assertEquals("Tea", site.call("/till/login", login, Map.of()).at("/stall/name").asString());
+      String add = "/console/add-stall";
+      site.assertRefused("KEY_REUSED", add, "o", Map.of("key", request.get("key"), "name", "Bar"));
+      site.assertRefused("NAME_TAKEN", add, "o", Map.of("key", key(), "name", "COFFEE"));
+      assertThrows(IllegalArgumentException.class, () -> addStall(site, "Coffee\u200b"));
+
+      String id = added.path("stallId").asString();
+      JsonNode second = site.console("add-terminal", Map.of("key", key(), "stallId", id));
+      site.console("revoke-terminal", Map.of("terminalId", added.path("terminalId")));
+      assertEquals(added, site.console("add-stall", request));
+      site.assertRefused("UNAUTHORIZED", "/till/login", login, Map.of());
+      site.call("/till/login", second.path("login").asString(), Map.of());
+      site.console("revoke-stall", Map.of("stallId", id));
+      site.assertRefused("UNAUTHORIZED", "/till/login", second.path("login").asString(), Map.of());
+
+      site.console("end-sales", Map.of());
+      site.console("end-sales", Map.of());
+      site.assertRefused("SALES_ENDED", add, "o", Map.of("key", key(), "name", "Bar"));
+      JsonNode names = site.call("/till/stall-names", "", Map.of());
+      assertEquals(List.of("Coffee"), names.path("stalls").findValuesAsString("name"));
+      assertEquals(Address.format(keys.stallAccount(id)), names.at("/withdrawn/0").asString());
+      assertTrue(names.path("salesEnded").asBoolean());
+      assertEquals(List.of("organiser-1"), site.callersOf("end-sales"));
+    }
+  }
+
+  @Test
+  void onlyTheFirstActiveGatewayHoldsTheAccounts() throws Exception {
+    SigningKey second = keyOf(fixture.files().gatewayWallet(2));
+    String message =
+        assertThrows(
+                OperatorException.class,
+                () -> new HeldSiteFixture(folder, keys, calls, second, clockMillis::get))
+            .getMessage();
+    assertTrue(String.valueOf(message).startsWith("only gateway-1 may hold"), message);
+    assertFalse(Files.exists(folder.resolve("log")));
+  }
+
+  @Test
+  void aGatewayKeepsItsSiteThroughABackupAndARestore() throws Exception {
+    Path config = SiteApiClient.configure(fixture, secret);
+    Path secretFile = config.resolveSibling("site.secret");
+    Path backup = folder.resolve("backup");
+    Map<String, ?> refund = refund(sell(stall, "20"), 700, 1);
+    JsonNode added;
+    try (GatewayOperator operator = new GatewayOperator(config, null)) {
+      try (GatewayOperator.Service gateway = operator.new Service()) {
+        operator.run("backup", "--to=" + backup);
+        added = post(gateway, "/console/add-stall", "o", Map.of("key", key(), "name", "Tea"));
+        post(gateway, "/till/refund", LOGIN, refund);
+        JsonNode till = post(gateway, "/till/login", LOGIN, Map.of()).at("/terminal/id");
+        post(gateway, "/console/revoke-terminal", "o", Map.of("terminalId", till));
+        // The second directory is empty, so only the mesh knows of the first one's payout.
+        assertEquals(payOut("first"), payOut("second"));
+        assertEquals(List.of(100L, 200L), List.of(balance(stall), balance(keys.feeAccount())));
+      }
+
+      Files.writeString(secretFile, HeldKeys.generateSecret());
+      String refusal = operator.attempt(List.of("run")).path("message").asString();
+      assertTrue(refusal.startsWith("cannot use the site secret"), refusal);
+      Files.write(
+          secretFile,
+          Files.readAllBytes(Path.of(backup + ".site-secret")),
+          StandardOpenOption.TRUNCATE_EXISTING);
+      JsonNode restored = operator.run("restore", "--from=" + backup);
+      assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
+
+      try (GatewayOperator.Service gateway = operator.new Service()) {
+        assertEquals(
+            "UNAUTHORIZED", post(gateway, "/till/login", LOGIN, Map.of()).path("code").asString());
+        JsonNode tea = post(gateway, "/till/login", added.path("login").asString(), Map.of());
+        assertEquals("Tea", tea.at("/stall/name").asString());
+        JsonNode stalls = post(gateway, "/console/stalls", "o", Map.of());
+        assertTrue(stalls.path("restoreUnconfirmed").asBoolean());
+        assertEquals("300", stalls.at("/stalls/0/refundRemainingUnits").asString());
+      }
+    }
+  }
+
+  private List<Order> payOut(String directory) throws Exception {
+    try (HeldSiteFixture site = open(directory)) {
+      site.site.accounts().withStall(STALL, HeldAccount::sent);
+      site.console("confirm-restore", Map.of());
+      return site.site
+          .accounts()
+          .withStall(
+              STALL,
+              account -> {
+                Order fee = account.transfer("fee", keys.feeAccount(), 200);
+                Order payout = account.withdraw("payout", 1_000, "cash for the stall");
+                assertTrue(account.isSettled(assertInstanceOf(WithdrawalOrder.class, payout)));
+                return List.of(fee, payout);
+              });
+    }
+  }
+
+  private static JsonNode post(
+      GatewayOperator.Service gateway, String path, String caller, Map<String, ?> body)
+      throws Exception {
+    try (SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
+      return api.post(path, caller, body);
+    }
+  }
+
+  private HeldSiteFixture open(String directory) throws Exception {
+    SigningKey gateway = keyOf(fixture.files().gatewayWallet(1));
+    return new HeldSiteFixture(folder.resolve(directory), keys, calls, gateway, clockMillis::get);
+  }
+
+  private static SigningKey keyOf(Path wallet) throws Exception {
+    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+      return Wallet.view(storage).unlock(null);
+    }
+  }
+
+  /** Signs the stall's first order with the key in the wallet of a site directory. */
+  private TransferOrder signAsStall(String directory, long units) throws Exception {
+    try (HeldSiteFixture site = open(directory)) {
+      site.site.accounts().withStall(STALL, HeldAccount::sent);
+    }
+    return TransferOrder.sign(
+        keyOf(folder.resolve(directory).resolve("held/stall-coffee.wallet")),
+        calls.committee().signingContext(),
+        UUID.randomUUID(),
+        keys.feeAccount(),
+        USD,
+        units,
+        0,
+        0);
+  }
+
+  /** Repeats the request until the authority has executed the sale that funds the order. */
+  private static void vote(int member, TransferOrder order) {
+    TransferRequest request = new TransferRequest(1, calls.committee().epoch(), order);
+    Await.until(
+        () -> CommitteeSteps.ask(calls.committee(), member, request) instanceof TransferResponse);
+  }
+
+  private static Order sell(PublicKey payee, String amount) throws Exception {
+    String receipt = visitor.pay(Address.format(payee), amount).receipt();
+    return Receipt.parse(receipt.getBytes(StandardCharsets.US_ASCII)).certificate().order();
+  }
+
+  private static long balance(PublicKey account) throws IOException {
+    return assertInstanceOf(QueryOutcome.Answered.class, calls.query(account))
+        .balance(USD)
+        .longValueExact();
+  }
+
+  private static Map<String, ?> refund(Order payment, long units, int number) {
+    return Map.of(
+        "payer", Address.format(payment.payer()),
+        "sequenceNumber", Long.toString(payment.sequenceNumber()),
+        "orderId", payment.orderId().toString(),
+        "units", Long.toString(units),
+        "number", number,
+        "pin", PIN);
+  }
+
+  private static Map<String, ?> withPin(Map<String, ?> request, String pin) {
+    Map<String, Object> changed = new HashMap<>(request);
+    changed.put("pin", pin);
+    return changed;
+  }
+
+  private static JsonNode addStall(HeldSiteFixture site, String name) throws Exception {
+    return site.console("add-stall", Map.of("key", key(), "name", name));
+  }
+
+  private static String key() {
+    return UUID.randomUUID().toString().replace("-", "");
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The {@code meshpay bench} commands, and the phases of a load test: warm-up, measurement, rate
- * ramp and report.
- */
-@NullMarked
-package io.meshpay.tools.bench;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Runs authorities and gateways as local child processes, for the demo, load tests and integration
- * tests.
- */
-@NullMarked
-package io.meshpay.tools.harness;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Creates the files of a new committee, for {@code meshpay committee create} and the harness. */
-@NullMarked
-package io.meshpay.tools.setup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Closing a site. Each machine hands its services over on a disk and can then no longer vote, and
- * one host continues them for the refund period with new keys.
- */
-@NullMarked
-package io.meshpay.tools.site.close;
-
-import org.jspecify.annotations.NullMarked;

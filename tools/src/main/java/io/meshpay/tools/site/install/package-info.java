@@ -1,5 +1,0 @@
-/** Sets up one machine of a site under systemd, and backs up and restores the gateway's machine. */
-@NullMarked
-package io.meshpay.tools.site.install;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The print pack of a site: poster, stickers, login cards and instructions. */
-@NullMarked
-package io.meshpay.tools.site.print;
-
-import org.jspecify.annotations.NullMarked;

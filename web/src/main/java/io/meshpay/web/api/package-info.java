@@ -1,5 +1,0 @@
-/** What the JSON APIs behind the pages share: logins, limits and error responses. */
-@NullMarked
-package io.meshpay.web.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The health of a whole site, as its services' status pages report it. The console and {@code
- * meshpay site check} share it.
- */
-@NullMarked
-package io.meshpay.web.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.meshpay.web.site;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What the gateway publishes about the stalls whose accounts it holds.
+ *
+ * @param names the entries for {@code stalls.json} of the stalls that are open
+ * @param withdrawn the addresses of the others
+ */
+public record PublishedStalls(List<JsonNode> names, List<String> withdrawn, boolean salesEnded) {
+  public static final PublishedStalls NONE = new PublishedStalls(List.of(), List.of(), false);
+
+  /** Reads a response of {@code /till/stall-names}, or what {@link #toJson} wrote. */
+  public static PublishedStalls parse(JsonNode json) throws IOException {
+    if (!json.path("stalls").isArray() || !json.path("salesEnded").isBoolean()) {
+      throw new IOException("the list of stalls has no \"stalls\" or no \"salesEnded\"");
+    }
+    return new PublishedStalls(
+        json.path("stalls").valueStream().toList(),
+        json.path("withdrawn")
+            .valueStream()
+            .filter(JsonNode::isString)
+            .map(JsonNode::asString)
+            .toList(),
+        json.path("salesEnded").asBoolean());
+  }
+
+  public ObjectNode toJson() {
+    ObjectNode json = JsonMapper.shared().createObjectNode();
+    json.putArray("stalls").addAll(names);
+    withdrawn.forEach(json.putArray("withdrawn")::add);
+    return json.put("salesEnded", salesEnded);
+  }
+
+  /**
+   * Returns the body of {@code /stalls.json}. For a held stall, only the gateway's word counts.
+   *
+   * @param signedByHand the entries of the node's own {@code stalls.json}
+   */
+  public ObjectNode mergedWith(Iterable<JsonNode> signedByHand) {
+    Set<JsonNode> held = new HashSet<>();
+    names.forEach(entry -> held.add(entry.path("address")));
+    ObjectNode json = toJson();
+    json.path("withdrawn").forEach(held::add);
+    ArrayNode stalls = json.withArrayProperty("stalls");
+    for (JsonNode entry : signedByHand) {
+      if (!held.contains(entry.path("address"))) {
+        stalls.add(entry);
+      }
+    }
+    return json;
+  }
+}

@@ -1,5 +1,0 @@
-/** Printed prepaid vouchers: funded accounts whose keys a wallet page sweeps. */
-@NullMarked
-package io.meshpay.web.voucher;
-
-import org.jspecify.annotations.NullMarked;
