@@ -20,7 +20,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,7 +107,7 @@ final class ExampleSales {
   }
 
   /** Lets the visitor buy, more often as the day goes on. */
-  void pay(HeldKeys keys) throws IOException, OperatorException, InterruptedException {
+  void pay(CustodialKeys keys) throws IOException, OperatorException, InterruptedException {
     ClientOptions options =
         ClientOptions.ofThisMachine().withMeshKeys(MeshKeyFile.read(site.files().meshKey()));
     try (CommitteeClient client = CommitteeClient.open(site.committee(), options)) {

@@ -14,7 +14,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.setup.build.Logins;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
@@ -89,7 +89,7 @@ final class WebDemo {
       ExampleSales sales = new ExampleSales(demo);
       sales.book();
       GatewayConfig gateway = GatewayConfig.read(files.gatewayConfig(1));
-      HeldKeys keys = HeldKeys.read(Objects.requireNonNull(gateway.site()).secretFile());
+      CustodialKeys keys = CustodialKeys.read(Objects.requireNonNull(gateway.site()).secretFile());
       CardCode card = CardCode.random(keys);
       for (String address : List.of(visitor.address(), Address.format(card.account()))) {
         call(files.gatewayConfig(1), "gateway", "credit", "--to", address, "--amount", BALANCE);

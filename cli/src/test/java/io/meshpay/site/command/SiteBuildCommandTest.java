@@ -8,7 +8,7 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.client.request.QrCode;
 import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.print.Language;
 import io.meshpay.site.setup.bundle.Bundle;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ final class SiteBuildCommandTest {
       throws Exception {
     Path machine = directory.resolve("machine");
     Bundle.read(directory.resolve("bundles/market.zip")).unpack(machine);
-    HeldKeys keys = HeldKeys.read(directory.resolve("keys/site.secret"));
+    CustodialKeys keys = CustodialKeys.read(directory.resolve("keys/site.secret"));
     String out = "--out=" + directory.resolve("cards.html");
     Set<Path> sheets = new HashSet<>();
     for (Path place : List.of(directory, machine)) {

@@ -13,8 +13,8 @@ import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.card.CardOperations;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.payout.PayoutOperations;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 /** Assembles a site's stalls, cards, sales, payouts and aid in a gateway. */
 public final class SiteAccounts implements GatewaySite {
   /** A web node waits 8 seconds, and must still learn that a card has signed nothing. */
-  private static final FlowSettings HELD_FLOWS = FlowSettings.DEFAULT.withDeadlineMicros(6_000_000);
+  private static final FlowSettings CUSTODIAL_FLOWS =
+      FlowSettings.DEFAULT.withDeadlineMicros(6_000_000);
 
   /** {@link java.util.ServiceLoader} creates it. */
   public static final class Provider implements GatewaySiteProvider {
@@ -53,11 +54,11 @@ public final class SiteAccounts implements GatewaySite {
     PrimaryLedger ledger = host.ledger();
     LedgerCheck check = host.ledgerCheck();
     SiteOperations operations = new SiteOperations();
-    HeldSite held =
-        HeldSite.open(
+    Custody held =
+        Custody.open(
             files,
             ledger.transactions(),
-            calls(host, HELD_FLOWS),
+            calls(host, CUSTODIAL_FLOWS),
             host.key().publicKey(),
             check::requireVerified,
             System::currentTimeMillis);
@@ -94,17 +95,17 @@ public final class SiteAccounts implements GatewaySite {
   @Override
   public Restored restore(PrimaryLedger ledger, ClientCalls calls, PublicKey gateway)
       throws OperatorException, IOException, LedgerException {
-    try (HeldSite site =
-        HeldSite.open(
+    try (Custody site =
+        Custody.open(
             files, ledger.transactions(), calls, gateway, () -> {}, System::currentTimeMillis)) {
       site.restore();
       return new Restored(
           Stream.concat(
-                  site.stalls().stream().map(HeldStall::account), Stream.of(site.feeAccount()))
+                  site.stalls().stream().map(CustodialStall::account), Stream.of(site.feeAccount()))
               .toList(),
           site.stalls().stream()
-              .filter(each -> each.status() == HeldStall.Status.RECOVERED)
-              .map(HeldStall::id)
+              .filter(each -> each.status() == CustodialStall.Status.RECOVERED)
+              .map(CustodialStall::id)
               .toList());
     }
   }

@@ -9,7 +9,7 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.aid.AidStatus;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ final class AidReport {
    * Writes the new cards. Those that an earlier run has credited get a file of their own: that run
    * may have been killed before it wrote them, or they may be handed out already.
    */
-  void printCards(CardPrinter printer, HeldKeys keys, Path file) throws IOException {
+  void printCards(CardPrinter printer, CustodialKeys keys, Path file) throws IOException {
     Function<Predicate<AidResult>, List<CardPrinter.Entry>> cards =
         filter ->
             with(filter.and(each -> each.status().isBooked() && !each.isBlocked())).stream()

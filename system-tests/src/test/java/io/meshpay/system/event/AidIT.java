@@ -12,7 +12,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.web.config.WebConfig;
@@ -54,7 +54,7 @@ final class AidIT {
   private Path directory;
 
   private EventSite site;
-  private HeldKeys keys;
+  private CustodialKeys keys;
   private GatewayConnection gateway;
 
   @BeforeEach
@@ -75,7 +75,7 @@ final class AidIT {
         feePercent = 0
         """;
     site = new EventSite(directory, event, List.of("north", "desk"));
-    keys = HeldKeys.read(directory.resolve("keys/site.secret"));
+    keys = CustodialKeys.read(directory.resolve("keys/site.secret"));
     site.setClock(Instant.now());
     start();
     int port = GatewayConfig.read(site.file(GATEWAY + "/gateway.toml")).http().port();

@@ -16,7 +16,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.close.HandoverDisk;
@@ -89,7 +89,7 @@ final class SiteCloseIT {
       Visitor late = new Visitor(Duration.ZERO);
       people.topUp("cashier-1", early, 2_000);
       people.topUp("cashier-1", late, 3_000);
-      CardCode card = CardCode.random(HeldKeys.read(site.file("gateway-1/site.secret")));
+      CardCode card = CardCode.random(CustodialKeys.read(site.file("gateway-1/site.secret")));
       people.topUp("cashier-1", Address.format(card.account()), 2_000);
       site.kill("authority-4");
       people.buy(late, tea, 1_000);

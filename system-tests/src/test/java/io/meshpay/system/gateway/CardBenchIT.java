@@ -6,7 +6,7 @@ import io.meshpay.committee.local.LocalCluster;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.system.cluster.CommitteeFixture;
 import io.meshpay.testing.Await;
 import java.io.IOException;
@@ -48,8 +48,8 @@ final class CardBenchIT {
   @Test
   void measuresCardPayments() throws Exception {
     CommitteeFixture fixture = CommitteeFixture.create(folder.resolve("committee"), 1, 1);
-    String secret = HeldKeys.generateSecret();
-    HeldKeys keys = HeldKeys.parse(secret);
+    String secret = CustodialKeys.generateSecret();
+    CustodialKeys keys = CustodialKeys.parse(secret);
     var _ = SiteApiClient.configure(fixture, secret);
     List<CardCode> cards = Stream.generate(() -> CardCode.random(keys)).limit(CARDS).toList();
     int port = FreePorts.onLoopback(1).getFirst();

@@ -34,7 +34,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.aid.AidCard;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.system.cluster.CommitteeFixture;
 import io.meshpay.system.cluster.EmbeddedAuthorities;
 import io.meshpay.testing.Await;
@@ -85,8 +85,8 @@ final class CardsIT {
   private static MeshPay visitor;
 
   @TempDir private Path folder;
-  private final String secret = HeldKeys.generateSecret();
-  private final HeldKeys keys = HeldKeys.parse(secret);
+  private final String secret = CustodialKeys.generateSecret();
+  private final CustodialKeys keys = CustodialKeys.parse(secret);
   private final PublicKey stall = keys.stallAccount(STALL);
   private final AtomicLong clockMillis = new AtomicLong(System.currentTimeMillis());
 

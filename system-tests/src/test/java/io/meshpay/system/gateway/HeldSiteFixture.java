@@ -11,8 +11,8 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.site.accounts.card.CardOperations;
-import io.meshpay.site.accounts.custody.HeldKeys;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
@@ -36,12 +36,16 @@ final class HeldSiteFixture implements AutoCloseable {
   static final String PIN = "123456";
   static final long REFUND_LIMIT_UNITS = 1_000;
 
-  final HeldSite site;
+  final Custody site;
   private final PrimaryLedger ledger;
   private final SiteOperations operations = new SiteOperations();
 
   HeldSiteFixture(
-      Path directory, HeldKeys keys, ClientCalls calls, Signer gateway, LongSupplier clockMillis)
+      Path directory,
+      CustodialKeys keys,
+      ClientCalls calls,
+      Signer gateway,
+      LongSupplier clockMillis)
       throws Exception {
     ledger =
         LedgerDatabase.openFile(Files.createDirectories(directory).resolve("books"), clockMillis);
@@ -53,19 +57,19 @@ final class HeldSiteFixture implements AutoCloseable {
             directory.resolve("held"),
             directory.resolve("log"));
     site =
-        HeldSite.open(
+        Custody.open(
             files, ledger.transactions(), calls, gateway.publicKey(), () -> {}, clockMillis);
     site.serve(operations, gateway);
     CardOperations.register(operations, site, ledger.transactions(), calls, clockMillis);
   }
 
-  static SitePlan plan(HeldKeys keys) {
+  static SitePlan plan(CustodialKeys keys) {
     PlannedStall stall =
         new PlannedStall(
             STALL,
             new StallSettings("Coffee", 500, "", "", REFUND_LIMIT_UNITS),
             List.of(new SitePlan.Product("Espresso", 250, 200)),
-            List.of(new PlannedTerminal("Till 1", HeldKeys.loginHash(LOGIN), PIN)));
+            List.of(new PlannedTerminal("Till 1", CustodialKeys.loginHash(LOGIN), PIN)));
     return new SitePlan(
         "Festival",
         "USD",

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.meshpay.client.MeshPay;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.system.cluster.CommitteeFixture;
 import io.meshpay.system.cluster.EmbeddedAuthorities;
@@ -35,7 +35,7 @@ final class PayoutSite {
 
   final GatewayOperator operator;
   final MeshPay visitor;
-  private final HeldKeys keys;
+  private final CustodialKeys keys;
   private final CommitteeFixture committee;
   private final EmbeddedAuthorities authorities;
   private GatewayOperator.Service gateway;
@@ -49,8 +49,8 @@ final class PayoutSite {
     committee = CommitteeFixture.create(directory.resolve("committee"), 1, 1);
     authorities = EmbeddedAuthorities.start(committee.members());
     Path config = committee.files().gatewayConfig(1);
-    String secret = HeldKeys.generateSecret();
-    keys = HeldKeys.parse(secret);
+    String secret = CustodialKeys.generateSecret();
+    keys = CustodialKeys.parse(secret);
     OwnerOnlyFiles.write(config.resolveSibling("secret"), secret.getBytes(StandardCharsets.UTF_8));
     OwnerOnlyFiles.write(config.resolveSibling("api"), API_TOKEN.getBytes(StandardCharsets.UTF_8));
     SitePlan plan =

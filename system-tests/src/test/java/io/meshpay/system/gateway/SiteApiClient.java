@@ -1,6 +1,6 @@
 package io.meshpay.system.gateway;
 
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.system.cluster.CommitteeFixture;
 import io.meshpay.testing.Await;
 import java.io.IOException;
@@ -35,7 +35,8 @@ final class SiteApiClient implements AutoCloseable {
     writePrivately(config.resolveSibling("site.secret"), secret);
     writePrivately(config.resolveSibling("token"), API_TOKEN);
     Files.writeString(
-        config.resolveSibling("plan.json"), HeldSiteFixture.plan(HeldKeys.parse(secret)).toJson());
+        config.resolveSibling("plan.json"),
+        HeldSiteFixture.plan(CustodialKeys.parse(secret)).toJson());
     return Files.writeString(
         config,
         """

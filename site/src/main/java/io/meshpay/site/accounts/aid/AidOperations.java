@@ -13,9 +13,9 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.message.Balance;
-import io.meshpay.site.accounts.custody.HeldAccounts;
-import io.meshpay.site.accounts.custody.HeldCard;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.CustodialAccounts;
+import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.custody.Custody;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -50,10 +50,10 @@ public final class AidOperations {
       WHERE request_id LIKE 'aid:20%' AND LENGTH(request_id) > 37
       GROUP BY aid_period ORDER BY aid_period""";
 
-  private final HeldSite site;
+  private final Custody site;
   private final PrimaryLedger ledger;
   private final ClientCalls calls;
-  private final HeldAccounts.SigningGuard guard;
+  private final CustodialAccounts.SigningGuard guard;
   private final Runnable payCredits;
 
   /**
@@ -61,10 +61,10 @@ public final class AidOperations {
    * @param payCredits wakes the worker that pays booked credits
    */
   public AidOperations(
-      HeldSite site,
+      Custody site,
       PrimaryLedger ledger,
       ClientCalls calls,
-      HeldAccounts.SigningGuard guard,
+      CustodialAccounts.SigningGuard guard,
       Runnable payCredits) {
     this.site = site;
     this.ledger = ledger;
@@ -98,7 +98,7 @@ public final class AidOperations {
   }
 
   /** A requested credit, to the card that now stands for the recipient. */
-  private record Line(AidCard first, HeldCard card, Credit credit) {}
+  private record Line(AidCard first, CustodialCard card, Credit credit) {}
 
   /** Previews some lines of a list, or books them. One at a time, so that the cap holds. */
   private synchronized ObjectNode aid(SiteRequest request)
@@ -152,7 +152,7 @@ public final class AidOperations {
       }
       SiteRequest line = new SiteRequest(request.caller(), object);
       AidCard first = AidCard.of(site.keys(), line.text("id"), line.text("name"));
-      HeldCard card = site.cards().current(first.code().serial());
+      CustodialCard card = site.cards().current(first.code().serial());
       Credit credit =
           new Credit(
               first.creditKey(period),
@@ -235,11 +235,11 @@ public final class AidOperations {
   }
 
   /** Returns the credits to a card and to those that it has replaced, oldest first. */
-  private List<EarlierCredit> creditsTo(HeldCard card) throws LedgerException {
-    List<HeldCard> cards = new ArrayList<>(site.cards().predecessors(card).reversed());
+  private List<EarlierCredit> creditsTo(CustodialCard card) throws LedgerException {
+    List<CustodialCard> cards = new ArrayList<>(site.cards().predecessors(card).reversed());
     cards.add(card);
     List<EarlierCredit> credits = new ArrayList<>();
-    for (HeldCard each : cards) {
+    for (CustodialCard each : cards) {
       credits.addAll(
           ledger
               .transactions()
@@ -251,7 +251,7 @@ public final class AidOperations {
     return credits;
   }
 
-  private String address(HeldCard card) {
+  private String address(CustodialCard card) {
     return Address.format(site.cards().account(card.serial()));
   }
 }

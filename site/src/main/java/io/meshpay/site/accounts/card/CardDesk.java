@@ -7,18 +7,18 @@ import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.aid.AidCard;
 import io.meshpay.site.accounts.custody.CardRegistry;
-import io.meshpay.site.accounts.custody.HeldCard;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.custody.Custody;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Looks up, blocks and replaces cards for a cashier, whom the web node has authenticated. */
-record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionRunner ledger) {
+record CardDesk(Custody site, CardRegistry cards, CardFunds funds, TransactionRunner ledger) {
   ObjectNode lookUp(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     boolean needsBalance = !request.body().path("withoutBalance").asBoolean(false);
-    for (HeldCard card : candidates(request)) {
+    for (CustodialCard card : candidates(request)) {
       CardFunds.Reading reading = needsBalance ? funds.read(card) : null;
       // Every serial has an account, so a typing error would otherwise block the wrong card.
       boolean isProven = request.has("card") || (request.has("serial") && request.has("stubCode"));
@@ -39,8 +39,8 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
   }
 
   /** Returns the name in the latest aid list, which a cashier compares with the person's papers. */
-  private String recipientName(HeldCard card) throws LedgerException {
-    for (HeldCard each :
+  private String recipientName(CustodialCard card) throws LedgerException {
+    for (CustodialCard each :
         Stream.concat(Stream.of(card), cards.predecessors(card).stream()).toList()) {
       List<String> names =
           ledger.query(
@@ -54,7 +54,7 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
   }
 
   /** Returns whether the desk has changed the card, or the ledger has a credit for it. */
-  private boolean isKnown(HeldCard card) throws LedgerException {
+  private boolean isKnown(CustodialCard card) throws LedgerException {
     String address = Address.format(cards.account(card.serial()));
     return !card.isBlank()
         || !ledger
@@ -62,7 +62,7 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
             .isEmpty();
   }
 
-  private List<HeldCard> candidates(SiteRequest request) throws SiteRefusal, LedgerException {
+  private List<CustodialCard> candidates(SiteRequest request) throws SiteRefusal, LedgerException {
     if (Stream.of("card", "serial", "recipient").filter(request::has).count() != 1) {
       throw new IllegalArgumentException("give exactly one of card, serial and recipient");
     }
@@ -95,11 +95,11 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
 
   /** The two cards are the idempotency key. Reading the new card moves the balance to it. */
   ObjectNode replace(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    HeldCard blank = cards.scanned(request.text("newCard"));
-    HeldCard old = cards.card(request.text("serial"));
+    CustodialCard blank = cards.scanned(request.text("newCard"));
+    CustodialCard old = cards.card(request.text("serial"));
     try {
       cards.replace(request.caller(), old.serial(), blank.serial(), funds.classify(blank, old));
-      HeldCard issued = cards.card(blank.serial());
+      CustodialCard issued = cards.card(blank.serial());
       return describe(issued, funds.read(issued));
     } catch (IOException e) {
       if (cards.card(old.serial()).successor().equals(blank.serial())) {
@@ -112,13 +112,13 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
     }
   }
 
-  private ObjectNode describe(HeldCard card, CardFunds.Reading reading) {
+  private ObjectNode describe(CustodialCard card, CardFunds.Reading reading) {
     return describe(card)
         .put("balanceUnits", Long.toString(reading.units()))
         .put("sequenceNumber", Long.toString(reading.nextSequenceNumber()));
   }
 
-  private ObjectNode describe(HeldCard card) {
+  private ObjectNode describe(CustodialCard card) {
     ObjectNode json =
         CardFunds.describe(card)
             .put("address", Address.format(cards.account(card.serial())))

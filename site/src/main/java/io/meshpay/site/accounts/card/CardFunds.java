@@ -8,11 +8,11 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardRegistry.Candidate;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldAccounts;
-import io.meshpay.site.accounts.custody.HeldCard;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialAccounts;
+import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads a card's money, and collects what has reached the cards that it replaced. */
-record CardFunds(HeldSite site) {
+record CardFunds(Custody site) {
   private static final Logger LOG = LoggerFactory.getLogger(CardFunds.class);
   private static final String FORWARD = "forward:";
 
@@ -37,7 +37,7 @@ record CardFunds(HeldSite site) {
   }
 
   /** Does not open the card's wallet, so reading delays no payment. */
-  Reading read(HeldCard card) throws LedgerException, IOException {
+  Reading read(CustodialCard card) throws LedgerException, IOException {
     long uncollected = collect(card);
     Reading own = query(card.serial());
     return new Reading(own.units() + uncollected, own.nextSequenceNumber());
@@ -50,7 +50,7 @@ record CardFunds(HeldSite site) {
   }
 
   /** Collects a card's money, and then runs the work with its account. */
-  <T> T withCard(String serial, HeldAccounts.Work<T> work)
+  <T> T withCard(String serial, CustodialAccounts.Work<T> work)
       throws SiteRefusal, LedgerException, IOException {
     var _ = collect(site.cards().card(serial));
     return site.accounts().withCard(serial, work);
@@ -62,12 +62,12 @@ record CardFunds(HeldSite site) {
    *
    * @return what could not be moved now
    */
-  private long collect(HeldCard card) throws LedgerException, IOException {
+  private long collect(CustodialCard card) throws LedgerException, IOException {
     if (card.isReplaced()) {
       return 0;
     }
     long uncollected = 0;
-    for (HeldCard old : site.cards().predecessors(card)) {
+    for (CustodialCard old : site.cards().predecessors(card)) {
       long units = query(old.serial()).units();
       try {
         if (units > 0) {
@@ -82,7 +82,7 @@ record CardFunds(HeldSite site) {
     return uncollected;
   }
 
-  private long forward(HeldAccount old, HeldCard successor)
+  private long forward(CustodialAccount old, CustodialCard successor)
       throws SiteRefusal, LedgerException, IOException {
     long units = old.balanceUnits();
     if (units > 0) {
@@ -93,7 +93,8 @@ record CardFunds(HeldSite site) {
   }
 
   /** Finds out whether a card can replace another. */
-  Candidate classify(HeldCard card, HeldCard old) throws SiteRefusal, LedgerException, IOException {
+  Candidate classify(CustodialCard card, CustodialCard old)
+      throws SiteRefusal, LedgerException, IOException {
     if (query(card.serial()).isUnused()) {
       return Candidate.UNUSED;
     }
@@ -103,14 +104,14 @@ record CardFunds(HeldSite site) {
         : Candidate.IN_USE;
   }
 
-  private static boolean hasForwarded(HeldAccount old, PublicKey successor) {
+  private static boolean hasForwarded(CustodialAccount old, PublicKey successor) {
     return old.sent().stream()
         .filter(each -> each.orderId().equals(old.orderId(FORWARD + each.sequenceNumber())))
         .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
   }
 
   /** Returns the stall that has this account, or null. */
-  @Nullable HeldStall stallOf(PublicKey account) {
+  @Nullable CustodialStall stallOf(PublicKey account) {
     String address = Address.format(account);
     return site.stalls().stream()
         .filter(each -> each.address().equals(address))
@@ -118,7 +119,7 @@ record CardFunds(HeldSite site) {
         .orElse(null);
   }
 
-  void requireBalance(HeldAccount account, long units) throws SiteRefusal {
+  void requireBalance(CustodialAccount account, long units) throws SiteRefusal {
     if (units > account.balanceUnits()) {
       throw new SiteRefusal(
           "INSUFFICIENT_BALANCE", "the card has only " + amount(account.balanceUnits()));
@@ -134,7 +135,7 @@ record CardFunds(HeldSite site) {
   }
 
   /** Returns what everyone who has a card's code may know about it. */
-  static ObjectNode describe(HeldCard card) {
+  static ObjectNode describe(CustodialCard card) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("serial", card.serial())

@@ -13,9 +13,9 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.HeldCard;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ArrayNode;
@@ -25,12 +25,12 @@ import tools.jackson.databind.node.ObjectNode;
  * The operation {@code till/card-history}: a card's balance from a quorum, and its newest payments
  * from one authority, which could omit some.
  */
-record CardHistory(HeldSite site, CardFunds funds, ClientCalls calls) implements SiteOperation {
+record CardHistory(Custody site, CardFunds funds, ClientCalls calls) implements SiteOperation {
   private static final int PAYMENTS_MAX = 50;
 
   @Override
   public ObjectNode call(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    HeldCard card = site.cards().scanned(request.text("card"));
+    CustodialCard card = site.cards().scanned(request.text("card"));
     ObjectNode json =
         CardFunds.describe(card)
             .put("balanceUnits", Long.toString(funds.read(card).units()))
@@ -60,7 +60,7 @@ record CardHistory(HeldSite site, CardFunds funds, ClientCalls calls) implements
       json.put("kind", isSent ? "cash-out" : "top-up");
       return;
     }
-    HeldStall stall = funds.stallOf(isSent ? transfer.recipient() : transfer.payer());
+    CustodialStall stall = funds.stallOf(isSent ? transfer.recipient() : transfer.payer());
     if (stall != null) {
       json.put("kind", isSent ? "payment" : "refund").put("stall", stall.name());
     } else if (calls.committee().issuers().contains(transfer.payer())) {

@@ -7,10 +7,10 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldAccounts;
-import io.meshpay.site.accounts.custody.HeldCard;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialAccounts;
+import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.custody.Custody;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param gateways the accounts of the committee's gateways
  */
-record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gateways) {
+record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gateways) {
   private static final String HOLDER = "holder";
 
   /** Only the desk pays such a withdrawal, and it names no person. */
@@ -35,7 +35,7 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
 
   @FunctionalInterface
   private interface Authorization {
-    void check(HeldCard card) throws SiteRefusal, LedgerException;
+    void check(CustodialCard card) throws SiteRefusal, LedgerException;
   }
 
   ObjectNode moveForHolder(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
@@ -139,14 +139,14 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
    * request, and debit the card when its holder has left.
    */
   private ObjectNode signOrRefuse(
-      String serial, String key, @Nullable Long number, HeldAccounts.Work<ObjectNode> work)
+      String serial, String key, @Nullable Long number, CustodialAccounts.Work<ObjectNode> work)
       throws SiteRefusal, LedgerException, IOException {
     try {
       return funds.withCard(serial, work);
     } catch (IOException e) {
       // A commit that seemed to fail may still store the order.
       boolean isUnsigned =
-          e instanceof HeldAccount.NotSignedException
+          e instanceof CustodialAccount.NotSignedException
               || (!(e.getCause() instanceof LedgerException)
                   && site.accounts().isProvablyUnsigned(serial, key, number));
       if (isUnsigned) {

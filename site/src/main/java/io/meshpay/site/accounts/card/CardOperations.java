@@ -3,7 +3,7 @@ package io.meshpay.site.accounts.card;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteOperations;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.Custody;
 import java.util.function.LongSupplier;
 
 /** Registers the operations on cards, which {@code docs/reference/site-api.md} lists. */
@@ -12,7 +12,7 @@ public final class CardOperations {
 
   public static void register(
       SiteOperations operations,
-      HeldSite site,
+      Custody site,
       TransactionRunner ledger,
       ClientCalls calls,
       LongSupplier clockMillis) {

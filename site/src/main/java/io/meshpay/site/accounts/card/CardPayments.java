@@ -9,9 +9,9 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CardLimits;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldCard;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteState.Till;
 import io.meshpay.site.accounts.sales.BusinessDays;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * sync and is known not to have paid the sale.
  */
 record CardPayments(
-    HeldSite site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
+    Custody site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
   ObjectNode pay(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     PublicKey stall = site.till(request.caller()).stall().account();
     String serial = CardCode.parse(site.keys(), request.text("card")).serial();
@@ -80,12 +80,12 @@ record CardPayments(
     }
   }
 
-  private void authorize(Till till, String serial, String pin, HeldAccount account, long units)
+  private void authorize(Till till, String serial, String pin, CustodialAccount account, long units)
       throws SiteRefusal, LedgerException {
     if (site.state().hasSalesEnded()) {
       throw new SiteRefusal("SALES_ENDED", "sales have ended; the desk pays out cards");
     }
-    HeldCard card = site.cards().usable(serial);
+    CustodialCard card = site.cards().usable(serial);
     CardLimits limits = site.plan().cardLimits();
     if (units > limits.saleUnits()) {
       throw new SiteRefusal(
@@ -102,7 +102,7 @@ record CardPayments(
   }
 
   /** The gateway has dated these orders itself, and the mesh keeps them through any restore. */
-  private long spentToday(HeldAccount account) {
+  private long spentToday(CustodialAccount account) {
     BusinessDays days = site.plan().businessDays();
     LocalDate today = days.dayOf(clockMillis.getAsLong());
     long units = 0;
@@ -159,7 +159,7 @@ record CardPayments(
   }
 
   private static ObjectNode paid(
-      String serial, HeldAccount account, Order order, boolean isRepeat) {
+      String serial, CustodialAccount account, Order order, boolean isRepeat) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("status", "paid")
@@ -172,7 +172,7 @@ record CardPayments(
   /** Describes a scanned card, with the addresses from which it may have paid. */
   ObjectNode card(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     var _ = site.till(request.caller());
-    HeldCard card = site.cards().scanned(request.text("card"));
+    CustodialCard card = site.cards().scanned(request.text("card"));
     CardLimits limits = site.plan().cardLimits();
     ObjectNode json =
         CardFunds.describe(card)
@@ -181,7 +181,7 @@ record CardPayments(
             .put("dayLimitUnits", Long.toString(limits.dayUnits()));
     ArrayNode addresses = json.putArray("addresses");
     addresses.add(Address.format(site.cards().account(card.serial())));
-    for (HeldCard old : site.cards().predecessors(card)) {
+    for (CustodialCard old : site.cards().predecessors(card)) {
       addresses.add(Address.format(site.cards().account(old.serial())));
     }
     return json;

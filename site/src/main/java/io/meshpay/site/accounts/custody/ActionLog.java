@@ -163,21 +163,28 @@ public final class ActionLog {
   }
 
   /** Records an action that creates or changes a stall. */
-  void change(String key, String caller, String action, HeldStall stall, String details)
+  void change(String key, String caller, String action, CustodialStall stall, String details)
       throws LedgerException {
-    append(key, caller, action, stall.id(), 0, details, HeldJson.MAPPER.writeValueAsString(stall));
+    append(
+        key, caller, action, stall.id(), 0, details, CustodyJson.MAPPER.writeValueAsString(stall));
   }
 
-  void change(String caller, String action, HeldStall stall, String details)
+  void change(String caller, String action, CustodialStall stall, String details)
       throws LedgerException {
     change(randomKey(), caller, action, stall, details);
   }
 
   /** Records an action that changes a card. */
-  void change(String key, String caller, String action, HeldCard card, String details)
+  void change(String key, String caller, String action, CustodialCard card, String details)
       throws LedgerException {
     append(
-        key, caller, action, card.subject(), 0, details, HeldJson.MAPPER.writeValueAsString(card));
+        key,
+        caller,
+        action,
+        card.subject(),
+        0,
+        details,
+        CustodyJson.MAPPER.writeValueAsString(card));
   }
 
   static String randomKey() {

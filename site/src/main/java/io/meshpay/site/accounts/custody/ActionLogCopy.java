@@ -44,7 +44,7 @@ record ActionLogCopy(Path file) {
           throw new IOException(file + " was written by a newer version; upgrade MeshPay");
         }
         reader.accept(
-            HeldJson.MAPPER.readValue(content.substring(VERSION.length()), SiteAction.class));
+            CustodyJson.MAPPER.readValue(content.substring(VERSION.length()), SiteAction.class));
       }
     }
   }
@@ -57,7 +57,9 @@ record ActionLogCopy(Path file) {
     StringBuilder lines = new StringBuilder();
     for (SiteAction each : actions) {
       // The line break comes first, so that a torn line does not spoil the next one.
-      lines.append('\n').append(withChecksum(VERSION + HeldJson.MAPPER.writeValueAsString(each)));
+      lines
+          .append('\n')
+          .append(withChecksum(VERSION + CustodyJson.MAPPER.writeValueAsString(each)));
     }
     boolean isNew = !Files.exists(file);
     try (FileChannel channel =

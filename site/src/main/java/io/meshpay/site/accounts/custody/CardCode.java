@@ -28,16 +28,16 @@ public final class CardCode {
   private static final long RANDOM_SERIAL_END = 900_000_000_000L;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final HeldKeys keys;
+  private final CustodialKeys keys;
   private final String serial;
 
-  private CardCode(HeldKeys keys, String serial) {
+  private CardCode(CustodialKeys keys, String serial) {
     this.keys = keys;
     this.serial = serial;
   }
 
   /** Returns a blank card. */
-  public static CardCode random(HeldKeys keys) {
+  public static CardCode random(CustodialKeys keys) {
     return of(keys, Long.toString(RANDOM.nextLong(RANDOM_SERIAL_MIN, RANDOM_SERIAL_END)));
   }
 
@@ -46,7 +46,7 @@ public final class CardCode {
    *
    * @throws IllegalArgumentException if it is not a serial
    */
-  public static CardCode of(HeldKeys keys, String serial) {
+  public static CardCode of(CustodialKeys keys, String serial) {
     String digits = serial.replace(" ", "");
     if (!SERIAL.matcher(digits).matches()) {
       throw new IllegalArgumentException(
@@ -56,7 +56,7 @@ public final class CardCode {
   }
 
   /** Verifies scanned digits, or refuses with {@code CARD_MISREAD} or {@code UNKNOWN_CARD}. */
-  public static CardCode parse(HeldKeys keys, String digits) throws SiteRefusal {
+  public static CardCode parse(CustodialKeys keys, String digits) throws SiteRefusal {
     if (!CODE.matcher(digits).matches() || remainder(digits) != 1) {
       throw new SiteRefusal(
           "CARD_MISREAD", "the card's code was not read correctly; scan it again");
@@ -90,7 +90,7 @@ public final class CardCode {
   }
 
   public PublicKey account() {
-    return keys.key(HeldKeys.CARD_PREFIX + serial).publicKey();
+    return keys.key(CustodialKeys.CARD_PREFIX + serial).publicKey();
   }
 
   /** Compares secrets in constant time. */

@@ -19,10 +19,10 @@ public final class CardRegistry {
 
   private static final Pattern PIN = Pattern.compile("([0-9]{4,8})?");
 
-  private final HeldKeys keys;
+  private final CustodialKeys keys;
   private final ActionLog actions;
 
-  CardRegistry(HeldKeys keys, ActionLog actions) {
+  CardRegistry(CustodialKeys keys, ActionLog actions) {
     this.keys = keys;
     this.actions = actions;
   }
@@ -36,20 +36,22 @@ public final class CardRegistry {
   }
 
   /** Returns the card with these scanned digits; see {@link CardCode#parse}. */
-  public HeldCard scanned(String digits) throws SiteRefusal, LedgerException {
+  public CustodialCard scanned(String digits) throws SiteRefusal, LedgerException {
     return card(CardCode.parse(keys, digits).serial());
   }
 
   /** Returns the card with this serial; see {@link CardCode#of}. */
-  public HeldCard card(String serial) throws LedgerException {
-    HeldCard blank = HeldCard.blank(CardCode.of(keys, serial).serial());
+  public CustodialCard card(String serial) throws LedgerException {
+    CustodialCard blank = CustodialCard.blank(CardCode.of(keys, serial).serial());
     SiteAction change = actions.lastChange(blank.subject());
-    return change == null ? blank : HeldJson.MAPPER.readValue(change.stallJson(), HeldCard.class);
+    return change == null
+        ? blank
+        : CustodyJson.MAPPER.readValue(change.stallJson(), CustodialCard.class);
   }
 
   /** Returns the card that now stands for a serial, after all replacements. */
-  public HeldCard current(String serial) throws LedgerException {
-    HeldCard card = card(serial);
+  public CustodialCard current(String serial) throws LedgerException {
+    CustodialCard card = card(serial);
     for (int step = 0; card.isReplaced() && step < PREDECESSORS_MAX; step++) {
       card = card(card.successor());
     }
@@ -57,11 +59,11 @@ public final class CardRegistry {
   }
 
   /** Returns the cards that this one has replaced, newest first. */
-  public List<HeldCard> predecessors(HeldCard card) throws LedgerException {
-    List<HeldCard> found = new ArrayList<>();
-    for (HeldCard later = card;
+  public List<CustodialCard> predecessors(CustodialCard card) throws LedgerException {
+    List<CustodialCard> found = new ArrayList<>();
+    for (CustodialCard later = card;
         !later.predecessor().isEmpty() && found.size() < PREDECESSORS_MAX; ) {
-      HeldCard earlier = card(later.predecessor());
+      CustodialCard earlier = card(later.predecessor());
       if (!earlier.successor().equals(later.serial())) {
         break;
       }
@@ -81,8 +83,8 @@ public final class CardRegistry {
   }
 
   /** Returns a card, provided that it is not blocked and that no restore can have lost a block. */
-  public HeldCard usable(String serial) throws SiteRefusal, LedgerException {
-    HeldCard card = card(serial);
+  public CustodialCard usable(String serial) throws SiteRefusal, LedgerException {
+    CustodialCard card = card(serial);
     if (card.blocked()) {
       throw new SiteRefusal("CARD_BLOCKED", "this card is blocked; ask at the desk");
     }
@@ -91,7 +93,7 @@ public final class CardRegistry {
   }
 
   /** Blocks or unblocks a card, unless the action with this key is recorded. */
-  public HeldCard setBlocked(String key, String caller, String serial, boolean blocked)
+  public CustodialCard setBlocked(String key, String caller, String serial, boolean blocked)
       throws SiteRefusal, LedgerException {
     return change(
         key,
@@ -99,7 +101,8 @@ public final class CardRegistry {
         blocked ? SiteAction.BLOCK_CARD : SiteAction.UNBLOCK_CARD,
         serial,
         old ->
-            new HeldCard(old.serial(), blocked, old.pinHash(), old.predecessor(), old.successor()));
+            new CustodialCard(
+                old.serial(), blocked, old.pinHash(), old.predecessor(), old.successor()));
   }
 
   /**
@@ -107,7 +110,7 @@ public final class CardRegistry {
    *
    * @param pin empty to remove it
    */
-  public HeldCard setPin(String key, String caller, String serial, String pin)
+  public CustodialCard setPin(String key, String caller, String serial, String pin)
       throws SiteRefusal, LedgerException {
     if (!PIN.matcher(pin).matches()) {
       throw new IllegalArgumentException("invalid PIN: expected 4 to 8 digits");
@@ -118,15 +121,17 @@ public final class CardRegistry {
         caller,
         pin.isEmpty() ? SiteAction.CLEAR_CARD_PIN : SiteAction.SET_CARD_PIN,
         serial,
-        old -> new HeldCard(old.serial(), old.blocked(), hash, old.predecessor(), old.successor()));
+        old ->
+            new CustodialCard(
+                old.serial(), old.blocked(), hash, old.predecessor(), old.successor()));
   }
 
-  private HeldCard change(
-      String key, String caller, String action, String serial, UnaryOperator<HeldCard> change)
+  private CustodialCard change(
+      String key, String caller, String action, String serial, UnaryOperator<CustodialCard> change)
       throws SiteRefusal, LedgerException {
     synchronized (actions) {
       var _ = actions.refresh();
-      HeldCard old = card(serial);
+      CustodialCard old = card(serial);
       SiteAction earlier = actions.find(key);
       if (earlier != null) {
         if (!earlier.action().equals(action) || !earlier.stallId().equals(old.subject())) {
@@ -138,7 +143,7 @@ public final class CardRegistry {
         return old;
       }
       requireNotReplaced(old);
-      HeldCard changed = change.apply(old);
+      CustodialCard changed = change.apply(old);
       actions.change(key, caller, action, changed, "");
       return changed;
     }
@@ -152,8 +157,8 @@ public final class CardRegistry {
       throws SiteRefusal, LedgerException {
     synchronized (actions) {
       SiteState state = actions.refresh();
-      HeldCard old = card(serial);
-      HeldCard next = card(newSerial);
+      CustodialCard old = card(serial);
+      CustodialCard next = card(newSerial);
       if (old.successor().equals(next.serial())) {
         return;
       }
@@ -177,18 +182,18 @@ public final class CardRegistry {
           ActionLog.randomKey(),
           caller,
           SiteAction.ISSUE_CARD,
-          new HeldCard(next.serial(), false, old.pinHash(), old.serial(), ""),
+          new CustodialCard(next.serial(), false, old.pinHash(), old.serial(), ""),
           old.serial());
       actions.change(
           ActionLog.randomKey(),
           caller,
           SiteAction.REPLACE_CARD,
-          new HeldCard(old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
+          new CustodialCard(old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
           next.serial());
     }
   }
 
-  private static void requireNotReplaced(HeldCard card) throws SiteRefusal {
+  private static void requireNotReplaced(CustodialCard card) throws SiteRefusal {
     if (card.isReplaced()) {
       throw new SiteRefusal(
           "CARD_REPLACED", "this card has been replaced; use card " + card.successor());
@@ -196,7 +201,7 @@ public final class CardRegistry {
   }
 
   /** Checks a card's PIN, if it has one. An empty PIN is not counted as a guess. */
-  public void checkPin(HeldCard card, String caller, String pin)
+  public void checkPin(CustodialCard card, String caller, String pin)
       throws SiteRefusal, LedgerException {
     if (!card.hasPin()) {
       return;
@@ -209,14 +214,14 @@ public final class CardRegistry {
   }
 
   /** Checks the code on a card's stub, in which spaces are ignored. */
-  public void checkStubCode(HeldCard card, String caller, String code)
+  public void checkStubCode(CustodialCard card, String caller, String code)
       throws SiteRefusal, LedgerException {
     String expected = CardCode.of(keys, card.serial()).stubCode();
     guess(GuessLimit.STUB_CODE, card, caller, CardCode.isSame(expected, code.replace(" ", "")));
   }
 
   /** Only guesses since the PIN was last set count. Setting it needs proof, unlike blocking. */
-  private void guess(GuessLimit limit, HeldCard card, String caller, boolean isRight)
+  private void guess(GuessLimit limit, CustodialCard card, String caller, boolean isRight)
       throws SiteRefusal, LedgerException {
     SiteAction change = actions.last(card.subject(), SiteAction.SET_CARD_PIN);
     limit.check(actions, card.subject(), change == null ? "blank" : change.key(), caller, isRight);
@@ -230,6 +235,6 @@ public final class CardRegistry {
   /** Records that money is about to leave a card other than at a till. */
   public void record(String key, String caller, String action, String serial, long units)
       throws LedgerException {
-    actions.record(key, caller, action, HeldCard.SUBJECT_PREFIX + serial, units, "");
+    actions.record(key, caller, action, CustodialCard.SUBJECT_PREFIX + serial, units, "");
   }
 }

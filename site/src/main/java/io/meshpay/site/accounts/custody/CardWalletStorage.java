@@ -27,13 +27,13 @@ import tools.jackson.databind.node.ObjectNode;
  * closed. A crash in between leaves a pending order that a copy of the wallet seems to have
  * finished, and the {@link WalletSynchronizer} fetches the outcome from the authorities.
  */
-final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
+final class CardWalletStorage implements WalletStorage, CustodialAccount.Bookkeeper {
   /** What all cards' wallets share. */
   record Table(
       TransactionRunner ledger,
       GroupCommit commits,
       ActionLog actions,
-      HeldAccounts.SigningGuard guard) {
+      CustodialAccounts.SigningGuard guard) {
     /** Returns the serials of the cards that have an order to finish. */
     List<String> unfinished() throws LedgerException {
       return ledger.query(
@@ -89,7 +89,7 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
     SiteState site = table.actions().state();
     siteRestores = site.restores();
     isRestoreConfirmed = !site.isRestoreUnconfirmed();
-    fields = HeldJson.MAPPER.readTree(document);
+    fields = CustodyJson.MAPPER.readTree(document);
     savedFields = fields;
     savedRestores = restores;
   }
@@ -97,7 +97,7 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
   /** Returns the JSON of a new wallet without its private key, which the caller supplies. */
   private static String keyless(PublicKey account) {
     ObjectNode json =
-        HeldJson.object()
+        CustodyJson.object()
             .put("format", "meshpay-wallet")
             .put("version", 1)
             .put("address", Address.format(account))
@@ -191,7 +191,7 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
     return "the wallet of card " + serial + " in the ledger's table card_wallet";
   }
 
-  /** {@link HeldAccounts} has locked the account. */
+  /** {@link CustodialAccounts} has locked the account. */
   @Override
   public void lock() {}
 
@@ -216,7 +216,7 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
   @Override
   public void replaceWithNext() {
     document = nextDocument;
-    fields = HeldJson.MAPPER.readTree(document);
+    fields = CustodyJson.MAPPER.readTree(document);
   }
 
   @Override

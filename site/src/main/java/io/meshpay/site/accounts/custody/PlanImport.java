@@ -1,8 +1,8 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.site.accounts.custody.HeldStall.Status;
-import io.meshpay.site.accounts.custody.HeldStall.Terminal;
+import io.meshpay.site.accounts.custody.CustodialStall.Status;
+import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Records what has changed in the plan since it was last imported. Each step compares with the
  * current state, so an interrupted import is completed by the next one.
  */
-record PlanImport(SitePlan plan, HeldKeys keys, ActionLog actions) {
+record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
   private static final String CALLER = "site.toml";
 
   /** At four bytes each, this leaves room for a number in a name of 64 bytes. */
@@ -21,9 +21,9 @@ record PlanImport(SitePlan plan, HeldKeys keys, ActionLog actions) {
 
   void run() throws LedgerException {
     Set<String> ids = plan.stalls().stream().map(PlannedStall::id).collect(Collectors.toSet());
-    for (HeldStall each : actions.state().stalls()) {
+    for (CustodialStall each : actions.state().stalls()) {
       if (each.status() == Status.OPEN
-          && HeldStall.addedNumber(each.id()) == 0
+          && CustodialStall.addedNumber(each.id()) == 0
           && !ids.contains(each.id())) {
         actions.change(CALLER, SiteAction.REMOVE_STALL, each.with(Status.REMOVED), "");
       }
@@ -36,15 +36,17 @@ record PlanImport(SitePlan plan, HeldKeys keys, ActionLog actions) {
     renameNamesakes();
   }
 
-  private HeldStall importSettings(PlannedStall planned) throws LedgerException {
-    HeldStall known = actions.state().find(planned.id());
+  private CustodialStall importSettings(PlannedStall planned) throws LedgerException {
+    CustodialStall known = actions.state().find(planned.id());
     if (known == null) {
-      HeldStall added = HeldStall.create(keys, planned.id(), Status.OPEN, planned.settings());
+      CustodialStall added =
+          CustodialStall.create(keys, planned.id(), Status.OPEN, planned.settings());
       actions.change(CALLER, SiteAction.ADD_STALL, added, "");
       return added;
     }
     boolean hasReturned = known.status() == Status.REMOVED;
-    HeldStall next = (hasReturned ? known.with(Status.OPEN) : known).withPlan(planned.settings());
+    CustodialStall next =
+        (hasReturned ? known.with(Status.OPEN) : known).withPlan(planned.settings());
     if (!next.equals(known)) {
       actions.change(
           CALLER,
@@ -55,9 +57,9 @@ record PlanImport(SitePlan plan, HeldKeys keys, ActionLog actions) {
     return next;
   }
 
-  private void importTerminals(HeldStall imported, List<PlannedTerminal> planned)
+  private void importTerminals(CustodialStall imported, List<PlannedTerminal> planned)
       throws LedgerException {
-    HeldStall stall = imported;
+    CustodialStall stall = imported;
     for (Terminal each : imported.terminals()) {
       if (each.inPlan()
           && !each.revoked()
@@ -91,16 +93,16 @@ record PlanImport(SitePlan plan, HeldKeys keys, ActionLog actions) {
    * its sticker is printed. Refusing to start would also stop the cash desk.
    */
   private void renameNamesakes() throws LedgerException {
-    for (HeldStall each : actions.state().stalls()) {
+    for (CustodialStall each : actions.state().stalls()) {
       boolean hasPlannedName =
-          HeldStall.addedNumber(each.id()) == 0 && each.name().equals(each.planned().name());
+          CustodialStall.addedNumber(each.id()) == 0 && each.name().equals(each.planned().name());
       if (each.status() != Status.OPEN || hasPlannedName) {
         continue;
       }
       String name = each.name();
       int kept = Math.min(KEPT_CODE_POINTS_MAX, name.codePointCount(0, name.length()));
       String stem = name.substring(0, name.offsetByCodePoints(0, kept));
-      HeldStall renamed = each;
+      CustodialStall renamed = each;
       for (int number = 2; actions.state().namesake(renamed) != null; number++) {
         renamed = each.with(each.settings().withName(stem + " (" + number + ")"));
       }

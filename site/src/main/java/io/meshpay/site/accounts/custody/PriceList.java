@@ -88,9 +88,9 @@ record PriceList(int revision, List<Product> products, List<Product> planned) {
   }
 
   ObjectNode toJson() {
-    return HeldJson.object()
+    return CustodyJson.object()
         .put("revision", revision)
-        .set("products", HeldJson.MAPPER.valueToTree(products));
+        .set("products", CustodyJson.MAPPER.valueToTree(products));
   }
 
   /** Returns the list as a till receives it. The signed bytes are in docs/spec/encoding.md. */

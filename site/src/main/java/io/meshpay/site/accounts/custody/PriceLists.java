@@ -30,7 +30,7 @@ final class PriceLists {
     final Set<Product> listed = new HashSet<>();
 
     void add(SiteAction action) {
-      PriceList list = HeldJson.MAPPER.readValue(action.details(), Revision.class).list();
+      PriceList list = CustodyJson.MAPPER.readValue(action.details(), Revision.class).list();
       listed.addAll(list.products());
       current = list.revision() > current.revision() ? list : current;
     }
@@ -133,7 +133,7 @@ final class PriceLists {
   private void record(String caller, String stallId, PriceList known, PriceList next)
       throws LedgerException {
     Changes changes = new Changes(onlyIn(known, next), onlyIn(next, known));
-    String details = HeldJson.MAPPER.writeValueAsString(new Revision(next, changes));
+    String details = CustodyJson.MAPPER.writeValueAsString(new Revision(next, changes));
     actions.record(key(stallId, next.revision()), caller, ACTION, stallId, 0, details);
   }
 
@@ -143,7 +143,7 @@ final class PriceLists {
 
   /** Returns the products that an entry of the log has {@code removed} and {@code added}. */
   static String changesIn(SiteAction action) {
-    return HeldJson.MAPPER.readTree(action.details()).path("changes").toString();
+    return CustodyJson.MAPPER.readTree(action.details()).path("changes").toString();
   }
 
   private static String key(String stallId, int revision) {

@@ -14,7 +14,7 @@ record RefundLimit(BusinessDays days, ActionLog actions) {
   /** No business day is longer, even with a clock change. */
   private static final long DAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(2);
 
-  long remainingUnits(HeldStall stall) throws LedgerException {
+  long remainingUnits(CustodialStall stall) throws LedgerException {
     long nowMillis = actions.nowMillis();
     LocalDate today = days.dayOf(nowMillis);
     long remaining = stall.settings().refundLimitUnits();
@@ -37,7 +37,7 @@ record RefundLimit(BusinessDays days, ActionLog actions) {
    * @param amount formats an amount for the message
    */
   void requireAffordable(
-      HeldStall stall, HeldAccount account, long units, LongFunction<String> amount)
+      CustodialStall stall, CustodialAccount account, long units, LongFunction<String> amount)
       throws SiteRefusal, LedgerException {
     long remaining = remainingUnits(stall);
     if (units > remaining) {

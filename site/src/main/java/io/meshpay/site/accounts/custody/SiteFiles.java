@@ -15,7 +15,8 @@ import java.nio.file.Path;
  * @param wallets the directory of the held accounts' wallets
  * @param logCopy the second copy of the action log
  */
-public record SiteFiles(SitePlan plan, HeldKeys keys, Path secretFile, Path wallets, Path logCopy) {
+public record SiteFiles(
+    SitePlan plan, CustodialKeys keys, Path secretFile, Path wallets, Path logCopy) {
   /**
    * Reads the files that a configuration names.
    *
@@ -25,7 +26,7 @@ public record SiteFiles(SitePlan plan, HeldKeys keys, Path secretFile, Path wall
   public static SiteFiles read(GatewayConfig.Site site, Path gatewayWallet)
       throws OperatorException {
     SitePlan plan = readPlan(site.plan());
-    HeldKeys keys = readSecret(site.secretFile());
+    CustodialKeys keys = readSecret(site.secretFile());
     if (!keys.fingerprint().equals(plan.secretFingerprint())) {
       throw unusableSecret(site.secretFile(), "it is not the one that " + site.plan() + " is for");
     }
@@ -49,9 +50,9 @@ public record SiteFiles(SitePlan plan, HeldKeys keys, Path secretFile, Path wall
     }
   }
 
-  private static HeldKeys readSecret(Path file) throws OperatorException {
+  private static CustodialKeys readSecret(Path file) throws OperatorException {
     try {
-      HeldKeys keys = HeldKeys.read(file);
+      CustodialKeys keys = CustodialKeys.read(file);
       if (FilePermissions.isOpenToOthers(file)) {
         throw OperatorException.configuration(
             "other users can read the site secret and spend the stalls' money; run: chmod 600 "

@@ -24,7 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param event the event's name
  * @param token the symbol of the site's currency
  * @param organiserIban empty if stalls can only be paid in cash
- * @param secretFingerprint the {@linkplain HeldKeys#fingerprint fingerprint} of the site secret
+ * @param secretFingerprint the {@linkplain CustodialKeys#fingerprint fingerprint} of the site
+ *     secret
  * @param balanceCapUnits the most that a visitor's account is topped up to; 0 for no cap
  */
 public record SitePlan(
@@ -57,12 +58,12 @@ public record SitePlan(
           ID.matcher(id).matches(),
           "invalid stall id: expected 1 to 40 lower-case letters, digits and hyphens");
       require(
-          HeldStall.addedNumber(id) == 0,
+          CustodialStall.addedNumber(id) == 0,
           "the stall id " + id + " is reserved for the console; choose another");
       require(products.size() <= PRODUCTS_MAX, "a stall has at most " + PRODUCTS_MAX + " products");
       require(
-          terminals.size() <= HeldStall.TERMINALS_MAX,
-          "a stall has at most " + HeldStall.TERMINALS_MAX + " tills");
+          terminals.size() <= CustodialStall.TERMINALS_MAX,
+          "a stall has at most " + CustodialStall.TERMINALS_MAX + " tills");
       products = copy(products);
       terminals = copy(terminals);
       require(
@@ -91,8 +92,8 @@ public record SitePlan(
   /**
    * A till of the plan.
    *
-   * @param loginHash the {@linkplain HeldKeys#loginHash hash} of its login code, which identifies
-   *     it
+   * @param loginHash the {@linkplain CustodialKeys#loginHash hash} of its login code, which
+   *     identifies it
    */
   public record PlannedTerminal(String name, String loginHash, String pin) {
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
@@ -155,21 +156,21 @@ public record SitePlan(
   /** Like {@link #read}, for the result of {@link #toJson}. */
   public static SitePlan parse(String json) {
     try {
-      JsonNode tree = HeldJson.MAPPER.readTree(json);
+      JsonNode tree = CustodyJson.MAPPER.readTree(json);
       JsonNode version = tree.path("version");
       require(version.isInt() && version.intValue() > 0, "it has no version");
       require(
           version.intValue() == VERSION, "it was written by a newer version; upgrade MeshPay here");
-      return HeldJson.MAPPER.treeToValue(tree, SitePlan.class);
+      return CustodyJson.MAPPER.treeToValue(tree, SitePlan.class);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException(HeldJson.reason(e), e);
+      throw new IllegalArgumentException(CustodyJson.reason(e), e);
     }
   }
 
   /** Returns the contents of the file. Equal plans give equal text. */
   public String toJson() {
-    ObjectNode fields = HeldJson.MAPPER.valueToTree(this);
-    return HeldJson.object().put("version", VERSION).setAll(fields).toPrettyString() + "\n";
+    ObjectNode fields = CustodyJson.MAPPER.valueToTree(this);
+    return CustodyJson.object().put("version", VERSION).setAll(fields).toPrettyString() + "\n";
   }
 
   public BusinessDays businessDays() {

@@ -1,7 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.custody.HeldStall.Terminal;
+import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param stalls every stall that the site has ever had, oldest first
  * @param isRestoreUnconfirmed whether changes may have been lost in a restore, and no organiser has
  *     checked the tills and payees since
- * @param lastAddedNumber the highest {@linkplain HeldStall#addedId number} that a stall may have
+ * @param lastAddedNumber the highest {@linkplain CustodialStall#addedId number} that a stall may
+ *     have
  * @param restores how often the ledger has been restored, or found to be rolled back
  */
 public record SiteState(
-    List<HeldStall> stalls,
+    List<CustodialStall> stalls,
     boolean hasSalesEnded,
     boolean isRestoreUnconfirmed,
     int lastAddedNumber,
@@ -32,7 +33,7 @@ public record SiteState(
   static final SiteState EMPTY = new SiteState(List.of(), false, false, 0, 0);
 
   /** A terminal together with its stall. */
-  public record Till(HeldStall stall, Terminal terminal) {
+  public record Till(CustodialStall stall, Terminal terminal) {
     /** Returns its name in the action log. */
     public String caller() {
       return stall.name() + ", " + terminal.name();
@@ -43,16 +44,17 @@ public record SiteState(
     if (actions.isEmpty()) {
       return this;
     }
-    Map<String, HeldStall> byId = new LinkedHashMap<>();
+    Map<String, CustodialStall> byId = new LinkedHashMap<>();
     stalls.forEach(each -> byId.put(each.id(), each));
     boolean ended = hasSalesEnded;
     boolean unconfirmed = isRestoreUnconfirmed;
     int lastNumber = lastAddedNumber;
     int restored = restores;
     for (SiteAction each : actions) {
-      if (!each.stallJson().isEmpty() && !each.stallId().startsWith(HeldCard.SUBJECT_PREFIX)) {
-        byId.put(each.stallId(), HeldJson.MAPPER.readValue(each.stallJson(), HeldStall.class));
-        lastNumber = Math.max(lastNumber, HeldStall.addedNumber(each.stallId()));
+      if (!each.stallJson().isEmpty() && !each.stallId().startsWith(CustodialCard.SUBJECT_PREFIX)) {
+        byId.put(
+            each.stallId(), CustodyJson.MAPPER.readValue(each.stallJson(), CustodialStall.class));
+        lastNumber = Math.max(lastNumber, CustodialStall.addedNumber(each.stallId()));
       }
       switch (each.action()) {
         case SiteAction.END_SALES -> ended = true;
@@ -81,13 +83,13 @@ public record SiteState(
   }
 
   /** Returns the stall with this id, or null. */
-  public @Nullable HeldStall find(String stallId) {
+  public @Nullable CustodialStall find(String stallId) {
     return stalls.stream().filter(each -> each.id().equals(stallId)).findFirst().orElse(null);
   }
 
   /** Returns the stall with this id, or refuses with {@code UNKNOWN_STALL}. */
-  public HeldStall stall(String stallId) throws SiteRefusal {
-    HeldStall stall = find(stallId);
+  public CustodialStall stall(String stallId) throws SiteRefusal {
+    CustodialStall stall = find(stallId);
     if (stall == null) {
       throw new SiteRefusal("UNKNOWN_STALL", "this site has no stall with that id");
     }
@@ -95,9 +97,10 @@ public record SiteState(
   }
 
   /** Returns another open stall that payers could not tell from this one, or null. */
-  @Nullable HeldStall namesake(HeldStall stall) {
+  @Nullable CustodialStall namesake(CustodialStall stall) {
     return stalls.stream()
-        .filter(each -> each.status() == HeldStall.Status.OPEN && !each.id().equals(stall.id()))
+        .filter(
+            each -> each.status() == CustodialStall.Status.OPEN && !each.id().equals(stall.id()))
         .filter(each -> each.name().equalsIgnoreCase(stall.name()))
         .findFirst()
         .orElse(null);

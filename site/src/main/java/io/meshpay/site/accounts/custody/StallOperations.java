@@ -6,8 +6,8 @@ import io.meshpay.gateway.site.SiteOperation;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
-import io.meshpay.site.accounts.custody.HeldStall.Status;
-import io.meshpay.site.accounts.custody.HeldStall.Terminal;
+import io.meshpay.site.accounts.custody.CustodialStall.Status;
+import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import io.meshpay.site.accounts.custody.SiteState.Till;
 import java.util.Locale;
 import java.util.Objects;
@@ -29,11 +29,11 @@ final class StallOperations {
     ObjectNode apply(SiteRequest request, SiteState state) throws SiteRefusal, LedgerException;
   }
 
-  private final HeldSite site;
+  private final Custody site;
   private final ActionLog actions;
   private final PriceLists prices;
 
-  StallOperations(HeldSite site) {
+  StallOperations(Custody site) {
     this.site = site;
     actions = site.actions();
     prices = new PriceLists(actions);
@@ -68,14 +68,14 @@ final class StallOperations {
   private ObjectNode stalls() throws LedgerException {
     SiteState state = site.state();
     ObjectNode json =
-        HeldJson.object()
+        CustodyJson.object()
             .put("event", site.plan().event())
             .put("token", site.plan().token())
             .put("timeZone", site.plan().timeZone().getId())
             .put("salesEnded", state.hasSalesEnded())
             .put("restoreUnconfirmed", state.isRestoreUnconfirmed());
     ArrayNode stalls = json.putArray("stalls");
-    for (HeldStall each : state.stalls()) {
+    for (CustodialStall each : state.stalls()) {
       stalls.add(toJson(each));
     }
     return json;
@@ -85,7 +85,7 @@ final class StallOperations {
     long endId =
         request.has("before") ? request.number("before", 0, Long.MAX_VALUE) : Long.MAX_VALUE;
     long limit = request.has("limit") ? request.number("limit", 1, ACTIONS_MAX) : ACTIONS_DEFAULT;
-    ObjectNode json = HeldJson.object();
+    ObjectNode json = CustodyJson.object();
     ArrayNode list = json.putArray("actions");
     for (SiteAction each : actions.before(endId, (int) limit)) {
       ObjectNode entry =
@@ -106,8 +106,10 @@ final class StallOperations {
 
   /** Returns the name of the stall, or the serial of the card, that an action concerns. */
   private String subject(SiteAction action) {
-    HeldStall stall = site.state().find(action.stallId());
-    return stall != null ? stall.name() : action.stallId().replace(HeldCard.SUBJECT_PREFIX, "");
+    CustodialStall stall = site.state().find(action.stallId());
+    return stall != null
+        ? stall.name()
+        : action.stallId().replace(CustodialCard.SUBJECT_PREFIX, "");
   }
 
   private static String details(SiteAction action) {
@@ -135,8 +137,8 @@ final class StallOperations {
     if (state.stalls().size() >= StallName.STALLS_MAX) {
       throw new SiteRefusal("TOO_MANY", "a site has at most " + StallName.STALLS_MAX + " stalls");
     }
-    String id = HeldStall.addedId(state.lastAddedNumber() + 1);
-    HeldStall stall = HeldStall.create(site.keys(), id, Status.OPEN, settings);
+    String id = CustodialStall.addedId(state.lastAddedNumber() + 1);
+    CustodialStall stall = CustodialStall.create(site.keys(), id, Status.OPEN, settings);
     requireOwnName(stall, state);
     Terminal first = terminal(key, nextTerminalName(stall));
     actions.change(key, request.caller(), SiteAction.ADD_STALL, stall.with(first), "");
@@ -145,8 +147,8 @@ final class StallOperations {
 
   private ObjectNode editStall(SiteRequest request, SiteState state)
       throws SiteRefusal, LedgerException {
-    HeldStall known = state.stall(request.text("stallId"));
-    HeldStall stall = known.with(edited(known.settings(), request));
+    CustodialStall known = state.stall(request.text("stallId"));
+    CustodialStall stall = known.with(edited(known.settings(), request));
     if (known.status() == Status.RECOVERED) {
       stall = stall.with(Status.OPEN);
     }
@@ -157,7 +159,7 @@ final class StallOperations {
 
   private ObjectNode revokeStall(SiteRequest request, SiteState state)
       throws SiteRefusal, LedgerException {
-    HeldStall known = state.stall(request.text("stallId"));
+    CustodialStall known = state.stall(request.text("stallId"));
     if (known.status() == Status.RECOVERED) {
       throw new SiteRefusal(
           "STALL_CLOSED", "enter this stall's fee and payee first, so that it can be paid out");
@@ -191,7 +193,7 @@ final class StallOperations {
   private ObjectNode addTerminal(SiteRequest request, SiteState state)
       throws SiteRefusal, LedgerException {
     String key = request.key();
-    HeldStall stall = state.stall(request.text("stallId"));
+    CustodialStall stall = state.stall(request.text("stallId"));
     SiteAction earlier = actions.find(key);
     if (earlier != null) {
       requireSame(
@@ -202,12 +204,12 @@ final class StallOperations {
       throw new SiteRefusal("STALL_CLOSED", "this stall is not open, so it can get no till");
     }
     if (stall.terminals().stream().filter(each -> !each.revoked()).count()
-            >= HeldStall.TERMINALS_MAX
+            >= CustodialStall.TERMINALS_MAX
         || stall.terminals().size() >= LOGINS_MAX) {
       throw new SiteRefusal(
           "TOO_MANY",
           "a stall has at most %d tills at a time, and %d in all"
-              .formatted(HeldStall.TERMINALS_MAX, LOGINS_MAX));
+              .formatted(CustodialStall.TERMINALS_MAX, LOGINS_MAX));
     }
     String name =
         request.has("name")
@@ -225,7 +227,7 @@ final class StallOperations {
     if (till == null) {
       throw new SiteRefusal("UNKNOWN_TERMINAL", "this site has no till with that id");
     }
-    HeldStall stall = till.stall().with(till.terminal().revoke());
+    CustodialStall stall = till.stall().with(till.terminal().revoke());
     return change(request, SiteAction.REVOKE_TERMINAL, till.stall(), stall, till.terminal().name());
   }
 
@@ -239,18 +241,22 @@ final class StallOperations {
       actions.record(
           request.caller(), isEnding ? SiteAction.END_SALES : SiteAction.RESUME_SALES, "", "");
     }
-    return HeldJson.object().put("salesEnded", isEnding);
+    return CustodyJson.object().put("salesEnded", isEnding);
   }
 
   private ObjectNode confirmRestore(SiteRequest request, SiteState state) throws LedgerException {
     if (state.isRestoreUnconfirmed()) {
       actions.record(request.caller(), SiteAction.CONFIRM_RESTORE, "", "");
     }
-    return HeldJson.object().put("restoreUnconfirmed", false);
+    return CustodyJson.object().put("restoreUnconfirmed", false);
   }
 
   private ObjectNode change(
-      SiteRequest request, String action, HeldStall before, HeldStall after, String details)
+      SiteRequest request,
+      String action,
+      CustodialStall before,
+      CustodialStall after,
+      String details)
       throws LedgerException {
     if (!after.equals(before)) {
       actions.change(request.caller(), action, after, details);
@@ -271,7 +277,7 @@ final class StallOperations {
             : known.refundLimitUnits());
   }
 
-  private static void requireOwnName(HeldStall stall, SiteState state) throws SiteRefusal {
+  private static void requireOwnName(CustodialStall stall, SiteState state) throws SiteRefusal {
     if (stall.status() == Status.OPEN && state.namesake(stall) != null) {
       throw new SiteRefusal(
           "NAME_TAKEN",
@@ -285,21 +291,21 @@ final class StallOperations {
     }
   }
 
-  private static String nextTerminalName(HeldStall stall) {
+  private static String nextTerminalName(CustodialStall stall) {
     return "Till " + (stall.terminals().size() + 1);
   }
 
   private Terminal terminal(String key, String name) {
-    String hash = HeldKeys.loginHash(site.keys().login(key));
+    String hash = CustodialKeys.loginHash(site.keys().login(key));
     return new Terminal(name, hash, site.keys().pinHash(hash, site.keys().pin(key)), false, false);
   }
 
   /** Returns the login that the request with this key has created. */
   private ObjectNode newLogin(String key) {
     String login = site.keys().login(key);
-    String hash = HeldKeys.loginHash(login);
+    String hash = CustodialKeys.loginHash(login);
     Till till = Objects.requireNonNull(site.state().till(each -> each.loginHash().equals(hash)));
-    return HeldJson.object()
+    return CustodyJson.object()
         .put("stallId", till.stall().id())
         .put("terminalId", till.terminal().id())
         .put("terminalName", till.terminal().name())
@@ -307,8 +313,8 @@ final class StallOperations {
         .put("pin", site.keys().pin(key));
   }
 
-  private ObjectNode toJson(HeldStall stall) throws LedgerException {
-    ObjectNode json = HeldJson.MAPPER.valueToTree(stall.settings());
+  private ObjectNode toJson(CustodialStall stall) throws LedgerException {
+    ObjectNode json = CustodyJson.MAPPER.valueToTree(stall.settings());
     json.put("id", stall.id())
         .put("address", stall.address())
         .put("status", stall.status().name().toLowerCase(Locale.ROOT))

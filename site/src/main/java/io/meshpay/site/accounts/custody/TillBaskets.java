@@ -25,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
  * sale id, so a repeat is recognized on the mesh even after a restore.
  */
 final class TillBaskets {
-  private final HeldSite site;
+  private final Custody site;
   private final TillLogins logins;
   private final BasketIndex baskets;
   private final Committee committee;
   private final PriceLists prices;
 
-  TillBaskets(HeldSite site, TillLogins logins, BasketIndex baskets, Committee committee) {
+  TillBaskets(Custody site, TillLogins logins, BasketIndex baskets, Committee committee) {
     this.site = site;
     this.logins = logins;
     this.baskets = baskets;
@@ -50,7 +50,7 @@ final class TillBaskets {
       throw new IllegalArgumentException("the basket's total must be greater than zero");
     }
     record(till, basket.saleId(), basket);
-    return HeldJson.object();
+    return CustodyJson.object();
   }
 
   private void record(Till till, UUID orderId, ReportedBasket basket)
@@ -65,7 +65,7 @@ final class TillBaskets {
     return site.accounts().withStall(stallId, account -> payOut(account, orderId, request));
   }
 
-  private ObjectNode payOut(HeldAccount account, UUID orderId, SiteRequest request)
+  private ObjectNode payOut(CustodialAccount account, UUID orderId, SiteRequest request)
       throws SiteRefusal, LedgerException, IOException {
     // The till may have been revoked, or the limit lowered, while the request waited.
     Till till = logins.authenticate(request.caller());
@@ -88,7 +88,7 @@ final class TillBaskets {
     return response(till, earlier, /* isRepeat= */ true);
   }
 
-  private Order pay(HeldAccount account, Till till, UUID orderId, SiteRequest request)
+  private Order pay(CustodialAccount account, Till till, UUID orderId, SiteRequest request)
       throws SiteRefusal, LedgerException, IOException {
     ReportedBasket basket = ReportedBasket.of(request);
     long units = -basket.totalUnits();
@@ -129,7 +129,7 @@ final class TillBaskets {
   }
 
   private ObjectNode response(Till till, Order payout, boolean isRepeat) throws LedgerException {
-    return HeldJson.object()
+    return CustodyJson.object()
         .put("units", Long.toString(payout.amount()))
         .put("address", Address.format(((TransferOrder) payout).recipient()))
         .put("paymentOrderId", payout.orderId().toString())

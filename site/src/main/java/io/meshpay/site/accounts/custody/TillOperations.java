@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The operations {@code till/login} and {@code till/stall-names}, which need no quorum. */
 final class TillOperations {
-  private final HeldSite site;
+  private final Custody site;
   private final TillLogins logins;
   private final Committee committee;
   private final Signer gateway;
@@ -26,7 +26,7 @@ final class TillOperations {
   /**
    * @param committee of any epoch, because names, prices and read keys are signed for the genesis
    */
-  TillOperations(HeldSite site, TillLogins logins, Committee committee, Signer gateway) {
+  TillOperations(Custody site, TillLogins logins, Committee committee, Signer gateway) {
     this.site = site;
     this.logins = logins;
     this.committee = committee;
@@ -36,8 +36,8 @@ final class TillOperations {
 
   ObjectNode login(SiteRequest request) throws SiteRefusal, LedgerException {
     Till till = logins.authenticate(request.caller());
-    HeldStall stall = till.stall();
-    ObjectNode json = HeldJson.object();
+    CustodialStall stall = till.stall();
+    ObjectNode json = CustodyJson.object();
     json.putObject("terminal").put("id", till.terminal().id()).put("name", till.terminal().name());
     json.putObject("stall").put("id", stall.id()).setAll(signedName(stall));
     json.set("priceList", prices.current(stall.id()).sign(committee, gateway, stall.account()));
@@ -49,11 +49,11 @@ final class TillOperations {
 
   ObjectNode stallNames() {
     SiteState state = site.state();
-    ObjectNode json = HeldJson.object();
+    ObjectNode json = CustodyJson.object();
     ArrayNode open = json.putArray("stalls");
     ArrayNode withdrawn = json.putArray("withdrawn");
-    for (HeldStall each : state.stalls()) {
-      if (each.status() == HeldStall.Status.OPEN) {
+    for (CustodialStall each : state.stalls()) {
+      if (each.status() == CustodialStall.Status.OPEN) {
         open.add(signedName(each));
       } else {
         withdrawn.add(each.address());
@@ -62,7 +62,7 @@ final class TillOperations {
     return json.put("salesEnded", state.hasSalesEnded());
   }
 
-  private ObjectNode signedName(HeldStall stall) {
+  private ObjectNode signedName(CustodialStall stall) {
     return Objects.requireNonNull(
         signedNames.compute(
             stall.id(),

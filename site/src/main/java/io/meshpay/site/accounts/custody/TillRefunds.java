@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param token the id of the site's currency
  */
 record TillRefunds(
-    TillLogins logins, RefundLimit limit, HeldAccounts accounts, ClientCalls calls, int token)
+    TillLogins logins, RefundLimit limit, CustodialAccounts accounts, ClientCalls calls, int token)
     implements SiteOperation {
   /** The most pages of a payer's history that are searched at one authority. */
   private static final int PAGES_MAX = 8;
@@ -68,12 +68,12 @@ record TillRefunds(
 
   @Override
   public ObjectNode call(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    HeldStall stall = logins.authenticate(request.caller()).stall();
+    CustodialStall stall = logins.authenticate(request.caller()).stall();
     Wanted wanted = Wanted.of(request);
     return accounts.withStall(stall.id(), account -> refund(account, request.caller(), wanted));
   }
 
-  private ObjectNode refund(HeldAccount account, String login, Wanted wanted)
+  private ObjectNode refund(CustodialAccount account, String login, Wanted wanted)
       throws SiteRefusal, LedgerException, IOException {
     Certificate payment = findPayment(wanted, account.address());
     // The till may have been revoked, or the limit lowered, while the request waited.
@@ -90,13 +90,14 @@ record TillRefunds(
           "refund %d of this payment was for %s; use the next number for another refund"
               .formatted(wanted.number(), amount(earlier.amount())));
     }
-    return HeldJson.object()
+    return CustodyJson.object()
         .put("units", Long.toString(wanted.units()))
         .put("repeated", earlier != null)
         .put("refundRemainingUnits", Long.toString(limit.remainingUnits(till.stall())));
   }
 
-  private void requireAffordable(HeldAccount account, HeldStall stall, Order payment, long units)
+  private void requireAffordable(
+      CustodialAccount account, CustodialStall stall, Order payment, long units)
       throws SiteRefusal, LedgerException {
     long unrefunded = payment.amount();
     for (Order each : account.sent()) {

@@ -12,7 +12,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.site.accounts.custody.HeldSite;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.StallSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -42,12 +42,12 @@ final class BankFiles {
   static final int UNPAID_MAX = 100_000;
   static final int LISTED_MAX = 100;
 
-  private final HeldSite site;
+  private final Custody site;
   private final WithdrawalRepository withdrawals;
   private final BankOrderRepository orders;
   private final LongSupplier clockMillis;
 
-  BankFiles(HeldSite site, PrimaryLedger ledger, LongSupplier clockMillis) {
+  BankFiles(Custody site, PrimaryLedger ledger, LongSupplier clockMillis) {
     this.site = site;
     this.clockMillis = clockMillis;
     withdrawals = ledger.withdrawals();

@@ -5,8 +5,8 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteAction;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * action log before the cash is handed out. The log has a copy outside the ledger, and so outlives
  * a restore.
  */
-record CashPayouts(HeldSite site, WithdrawalRepository withdrawals) {
+record CashPayouts(Custody site, WithdrawalRepository withdrawals) {
   /** {@code CashFlow} counts the payouts with such a reference as cash from the safe. */
   private static final String PREFIX = "safe:";
 
@@ -48,7 +48,7 @@ record CashPayouts(HeldSite site, WithdrawalRepository withdrawals) {
    *
    * @return the ledger's entry afterwards
    */
-  BookedWithdrawal pay(HeldStall stall, PayoutPeriod period, String key, String caller)
+  BookedWithdrawal pay(CustodialStall stall, PayoutPeriod period, String key, String caller)
       throws SiteRefusal, LedgerException {
     BookedWithdrawal payout = period.withdrawal();
     if (payout == null) {
@@ -79,7 +79,7 @@ record CashPayouts(HeldSite site, WithdrawalRepository withdrawals) {
 
   /** Marks the payouts as paid that the action log shows and a restored ledger has forgotten. */
   void recover() throws LedgerException {
-    for (HeldStall stall : site.stalls()) {
+    for (CustodialStall stall : site.stalls()) {
       for (BookedWithdrawal each : withdrawals.ofAccount(stall.address(), 0, PERIODS_MAX)) {
         SiteAction paid = each.isUnpaid() ? site.actions().find(actionKey(stall.id(), each)) : null;
         if (paid != null) {

@@ -11,10 +11,10 @@ import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldAccounts.SigningGuard;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.sales.ProductSales;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The console's operations for payouts, as described in {@code docs/reference/site-api.md}. */
 public final class PayoutOperations {
-  private final HeldSite site;
+  private final Custody site;
   private final SalesSubsystem sales;
   private final PrimaryLedger ledger;
   private final RollbackMarker marker;
@@ -42,14 +42,14 @@ public final class PayoutOperations {
   /** What is done for each of several stalls. */
   @FunctionalInterface
   private interface StallWork {
-    void run(HeldStall stall) throws SiteRefusal, LedgerException, IOException;
+    void run(CustodialStall stall) throws SiteRefusal, LedgerException, IOException;
   }
 
   /**
    * @param guard fails unless the ledger is known to be complete
    */
   public PayoutOperations(
-      HeldSite site,
+      Custody site,
       SalesSubsystem sales,
       PrimaryLedger ledger,
       RollbackMarker marker,
@@ -101,7 +101,7 @@ public final class PayoutOperations {
 
   private ObjectNode settle(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     String key = request.key();
-    List<HeldStall> chosen =
+    List<CustodialStall> chosen =
         request.has("stall") ? List.of(site.state().stall(request.text("stall"))) : site.stalls();
     requireTrustedLedger();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -120,7 +120,7 @@ public final class PayoutOperations {
 
   private ObjectNode payCash(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     String key = request.key();
-    HeldStall stall = site.state().stall(request.text("stall"));
+    CustodialStall stall = site.state().stall(request.text("stall"));
     long number = request.number("period", 1, Integer.MAX_VALUE);
     requireTrustedLedger();
     PayoutPeriod period = settler.statement(stall.id()).settledPeriod(number);
@@ -198,11 +198,11 @@ public final class PayoutOperations {
    *
    * @throws IOException without a quorum, for which every stall would wait in turn
    */
-  private ArrayNode forEach(List<HeldStall> stalls, StallWork work)
+  private ArrayNode forEach(List<CustodialStall> stalls, StallWork work)
       throws SiteRefusal, LedgerException, IOException {
     ArrayNode failed = JsonNodeFactory.instance.arrayNode();
     requireQuorum();
-    for (HeldStall stall : stalls) {
+    for (CustodialStall stall : stalls) {
       try {
         work.run(stall);
       } catch (SiteRefusal | IOException e) {
@@ -216,7 +216,7 @@ public final class PayoutOperations {
   }
 
   private void requireQuorum() throws SiteRefusal, LedgerException, IOException {
-    var _ = site.accounts().withFees(HeldAccount::balanceUnits);
+    var _ = site.accounts().withFees(CustodialAccount::balanceUnits);
   }
 
   private ObjectNode heading() {
@@ -232,7 +232,7 @@ public final class PayoutOperations {
     return json;
   }
 
-  private static ObjectNode add(ArrayNode list, HeldStall stall) {
+  private static ObjectNode add(ArrayNode list, CustodialStall stall) {
     return list.addObject().put("stall", stall.id()).put("name", stall.name());
   }
 

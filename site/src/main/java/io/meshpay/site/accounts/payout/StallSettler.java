@@ -3,9 +3,9 @@ package io.meshpay.site.accounts.payout;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteAction;
 import java.io.IOException;
 import java.util.Optional;
@@ -15,14 +15,14 @@ import java.util.Optional;
  * own. Each attempt locks the account, reads its {@link StallStatement}, and pays what that still
  * shows as due, so attempts can be interrupted, repeated and concurrent.
  */
-record StallSettler(HeldSite site, WithdrawalRepository withdrawals) {
+record StallSettler(Custody site, WithdrawalRepository withdrawals) {
 
   /** Reads a stall's statement. This needs a quorum. */
   StallStatement statement(String stallId) throws SiteRefusal, LedgerException, IOException {
     return site.accounts().withStall(stallId, account -> read(stallId, account));
   }
 
-  private StallStatement read(String stallId, HeldAccount account)
+  private StallStatement read(String stallId, CustodialAccount account)
       throws SiteRefusal, LedgerException, IOException {
     return StallStatement.read(
         site.state().stall(stallId), account, site.feeAccount(), withdrawals);
@@ -41,7 +41,7 @@ record StallSettler(HeldSite site, WithdrawalRepository withdrawals) {
   }
 
   private Optional<PayoutPeriod> settle(
-      String stallId, HeldAccount account, String actionKey, String caller)
+      String stallId, CustodialAccount account, String actionKey, String caller)
       throws SiteRefusal, LedgerException, IOException {
     StallStatement before = read(stallId, account);
     PayoutPeriod period = before.next();
@@ -54,8 +54,8 @@ record StallSettler(HeldSite site, WithdrawalRepository withdrawals) {
     if (before.balanceUnits() == 0) {
       return Optional.empty();
     }
-    HeldStall stall = before.stall();
-    if (stall.status() == HeldStall.Status.RECOVERED) {
+    CustodialStall stall = before.stall();
+    if (stall.status() == CustodialStall.Status.RECOVERED) {
       throw new SiteRefusal(
           "STALL_RECOVERED",
           "a restore found this stall without its fee and payee; enter them in the console first");

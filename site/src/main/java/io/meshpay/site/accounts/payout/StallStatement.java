@@ -7,8 +7,8 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.StallSettings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,10 +31,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param next the open period, with the fee and payout that it would have if it ended now
  */
 record StallStatement(
-    HeldStall stall, List<PayoutPeriod> settled, PayoutPeriod next, long balanceUnits) {
+    CustodialStall stall, List<PayoutPeriod> settled, PayoutPeriod next, long balanceUnits) {
 
   static StallStatement read(
-      HeldStall stall, HeldAccount account, PublicKey feeAccount, WithdrawalRepository withdrawals)
+      CustodialStall stall,
+      CustodialAccount account,
+      PublicKey feeAccount,
+      WithdrawalRepository withdrawals)
       throws IOException, LedgerException {
     List<PayoutPeriod> settled = new ArrayList<>();
     long refundUnits = 0;

@@ -7,8 +7,8 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
-import io.meshpay.site.accounts.custody.HeldSite;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -20,10 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
  * Thread-safe.
  */
 final class WithdrawalHolds {
-  private final HeldSite site;
+  private final Custody site;
   private final WithdrawalRepository withdrawals;
 
-  WithdrawalHolds(HeldSite site, WithdrawalRepository withdrawals) {
+  WithdrawalHolds(Custody site, WithdrawalRepository withdrawals) {
     this.site = site;
     this.withdrawals = withdrawals;
   }
@@ -53,7 +53,7 @@ final class WithdrawalHolds {
       if (held.state() != State.HELD) {
         throw notHeld(held);
       }
-      HeldStall stall = stallOf(held);
+      CustodialStall stall = stallOf(held);
       site.actions()
           .record(
               actionKey,
@@ -100,13 +100,13 @@ final class WithdrawalHolds {
   }
 
   private boolean isCash(BookedWithdrawal booked) {
-    HeldStall stall = stallOf(booked);
+    CustodialStall stall = stallOf(booked);
     return stall == null
         ? booked.withdrawal().recipient().startsWith(BankFiles.DESK_PREFIX)
         : stall.settings().paysCash() && booked.reference().isEmpty();
   }
 
-  private @Nullable HeldStall stallOf(BookedWithdrawal booked) {
+  private @Nullable CustodialStall stallOf(BookedWithdrawal booked) {
     return site.stalls().stream()
         .filter(each -> each.address().equals(booked.withdrawal().account()))
         .findFirst()
@@ -114,7 +114,7 @@ final class WithdrawalHolds {
   }
 
   private ObjectNode toJson(BookedWithdrawal booked) {
-    HeldStall stall = stallOf(booked);
+    CustodialStall stall = stallOf(booked);
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()

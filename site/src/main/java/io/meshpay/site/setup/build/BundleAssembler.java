@@ -11,7 +11,7 @@ import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.mesh.transport.TransportChoice;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
@@ -146,7 +146,7 @@ final class BundleAssembler {
         site.event().businessDayStart(),
         site.organiser().name(),
         site.organiser().iban(),
-        HeldKeys.parse(key(KeyDirectory.SITE_SECRET)).fingerprint(),
+        CustodialKeys.parse(key(KeyDirectory.SITE_SECRET)).fingerprint(),
         site.stalls().stream().map(this::planned).toList(),
         site.cards(),
         site.event().balanceCapUnits());
@@ -157,7 +157,8 @@ final class BundleAssembler {
     for (int number = 1; number <= stall.tills(); number++) {
       Credential login = logins.till(stall.id(), number);
       tills.add(
-          new PlannedTerminal("Till " + number, HeldKeys.loginHash(login.code()), login.pin()));
+          new PlannedTerminal(
+              "Till " + number, CustodialKeys.loginHash(login.code()), login.pin()));
     }
     return new PlannedStall(stall.id(), stall.settings(), stall.products(), tills);
   }

@@ -5,7 +5,7 @@ import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.plan.SiteFile;
@@ -21,7 +21,7 @@ import java.util.Objects;
  *
  * @param url the origin that phones open
  */
-public record CardIssuer(String event, String url, HeldKeys keys) {
+public record CardIssuer(String event, String url, CustodialKeys keys) {
   /** Reads it from an organiser's directory. */
   public static CardIssuer ofOrganiser(Path directory) throws CommandFailure, IOException {
     KeyEraser.requireKeysNotErased(directory);
@@ -33,7 +33,7 @@ public record CardIssuer(String event, String url, HeldKeys keys) {
     SiteLayout layout = new SiteLayout(site, keys.record().updatedFor(site, List.of()));
     String secret = Objects.requireNonNull(keys.readKeys().get(KeyDirectory.SITE_SECRET));
     return new CardIssuer(
-        site.event().name(), layout.url(layout.gateway()), HeldKeys.parse(secret));
+        site.event().name(), layout.url(layout.gateway()), CustodialKeys.parse(secret));
   }
 
   /** Reads it from the unpacked bundle of the gateway's machine. */

@@ -13,7 +13,7 @@ import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.health.SiteServices;
 import io.meshpay.site.setup.build.SiteLayout.Port;
 import io.meshpay.site.setup.bundle.MachineManifest;
@@ -91,7 +91,7 @@ final class KeyDirectory {
     files.put(GATEWAY_IDENTITY, tls.pem());
     files.put(GATEWAY_CERTIFICATE, tls.certificatePem());
     files.put(MESH_KEY, MeshKeys.generate().toText());
-    files.put(SITE_SECRET, HeldKeys.generateSecret());
+    files.put(SITE_SECRET, CustodialKeys.generateSecret());
     files.put(SITE_ID, randomLine(ID_BYTES));
     files.put(MachineManifest.MESH_PASSWORD_FILE, randomLine(ID_BYTES));
     for (String name :

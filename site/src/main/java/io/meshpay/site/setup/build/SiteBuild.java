@@ -2,7 +2,7 @@ package io.meshpay.site.setup.build;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
@@ -121,7 +121,8 @@ public final class SiteBuild {
         Files.deleteIfExists(bundleFile(name));
       }
     }
-    HeldKeys held = HeldKeys.parse(Objects.requireNonNull(secrets.get(KeyDirectory.SITE_SECRET)));
+    CustodialKeys held =
+        CustodialKeys.parse(Objects.requireNonNull(secrets.get(KeyDirectory.SITE_SECRET)));
     List<Path> printouts = new ArrayList<>();
     for (Map.Entry<String, String> page : printPack(layout, held, logins).files().entrySet()) {
       Path file = directory.resolve(PRINT).resolve(page.getKey());
@@ -135,7 +136,7 @@ public final class SiteBuild {
     return new Result(layout.site(), bundles, removed, printouts);
   }
 
-  private static PrintPack printPack(SiteLayout layout, HeldKeys held, Logins logins) {
+  private static PrintPack printPack(SiteLayout layout, CustodialKeys held, Logins logins) {
     SiteFile site = layout.site();
     List<LoginCard> cards = new ArrayList<>();
     for (String name : site.organiser().logins()) {

@@ -7,7 +7,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.Spelling;
-import io.meshpay.site.accounts.custody.HeldStall;
+import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
 import io.meshpay.site.accounts.custody.StallSettings;
@@ -73,7 +73,7 @@ final class StallReader {
             fields.required("feePercent", Values::basisPoints, 0),
             fields.optional("payee", Values.name(PAYEE_BYTES_MAX), name),
             fields.optional("iban", Values::iban, ""),
-            fields.optional("tills", Values.whole(0, HeldStall.TERMINALS_MAX), 1),
+            fields.optional("tills", Values.whole(0, CustodialStall.TERMINALS_MAX), 1),
             fields.optional(
                 "refundLimit", Values.amountOrZero(token), token.parseAmount(REFUND_LIMIT_DEFAULT)),
             new ArrayList<>());

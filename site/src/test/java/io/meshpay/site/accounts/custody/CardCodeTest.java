@@ -1,6 +1,6 @@
 package io.meshpay.site.accounts.custody;
 
-import static io.meshpay.site.accounts.custody.HeldKeysTest.KEYS;
+import static io.meshpay.site.accounts.custody.CustodialKeysTest.KEYS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -28,7 +28,7 @@ final class CardCodeTest {
 
   @Test
   void aMisreadIsToldFromTheCardOfAnotherSite() throws SiteRefusal {
-    HeldKeys other = HeldKeys.parse(HeldKeys.generateSecret());
+    CustodialKeys other = CustodialKeys.parse(CustodialKeys.generateSecret());
     Random random = Seed.random();
     for (int round = 0; round < 1_000 * Seed.ROUNDS; round++) {
       String serial = Long.toString(random.nextLong(100_000_000_000L, 1_000_000_000_000L));

@@ -1,6 +1,6 @@
 package io.meshpay.site.accounts.custody;
 
-import static io.meshpay.site.accounts.custody.HeldKeysTest.KEYS;
+import static io.meshpay.site.accounts.custody.CustodialKeysTest.KEYS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
@@ -38,8 +38,8 @@ final class CardRegistryTest {
   }
 
   private static SiteAction block(int number) {
-    HeldCard card = new HeldCard(serial(number), true, "", "", "");
-    String json = HeldJson.MAPPER.writeValueAsString(card);
+    CustodialCard card = new CustodialCard(serial(number), true, "", "", "");
+    String json = CustodyJson.MAPPER.writeValueAsString(card);
     return new SiteAction(
         number,
         ActionLog.randomKey(),

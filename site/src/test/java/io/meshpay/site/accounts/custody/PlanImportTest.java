@@ -1,6 +1,6 @@
 package io.meshpay.site.accounts.custody;
 
-import static io.meshpay.site.accounts.custody.HeldKeysTest.KEYS;
+import static io.meshpay.site.accounts.custody.CustodialKeysTest.KEYS;
 import static io.meshpay.site.accounts.custody.SitePlanTest.COFFEE;
 import static io.meshpay.site.accounts.custody.SitePlanTest.plan;
 import static io.meshpay.site.accounts.custody.SitePlanTest.stall;
@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.mesh.FreePorts;
-import io.meshpay.site.accounts.custody.HeldStall.Status;
-import io.meshpay.site.accounts.custody.HeldStall.Terminal;
+import io.meshpay.site.accounts.custody.CustodialStall.Status;
+import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
 import io.meshpay.testing.PostgresProcess;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ final class PlanImportTest {
     return log.before(Long.MAX_VALUE, 100);
   }
 
-  private static HeldStall coffee(ActionLog log) throws Exception {
+  private static CustodialStall coffee(ActionLog log) throws Exception {
     return log.state().stall("coffee");
   }
 
@@ -92,7 +92,7 @@ final class PlanImportTest {
   @Test
   void aStallThatLeavesThePlanIsKeptAndReopensUnlessRevoked() throws Exception {
     PlannedStall planned = stall("coffee", COFFEE, "till");
-    HeldStall before = coffee(start(planned));
+    CustodialStall before = coffee(start(planned));
     assertEquals(before.with(Status.REMOVED), coffee(start()));
     ActionLog log = start(planned);
     assertEquals(before, coffee(log));
@@ -104,11 +104,14 @@ final class PlanImportTest {
 
   @Test
   void aNameFromTheConsoleYieldsToThePlan() throws Exception {
-    HeldStall added = HeldStall.create(KEYS, "added-1", Status.OPEN, StallSettings.named("COFFEE"));
+    CustodialStall added =
+        CustodialStall.create(KEYS, "added-1", Status.OPEN, StallSettings.named("COFFEE"));
     start().change("organiser-1", SiteAction.ADD_STALL, added, "");
     assertEquals(
         List.of("COFFEE (2)", "Coffee"),
-        start(stall("coffee", COFFEE)).state().stalls().stream().map(HeldStall::name).toList());
+        start(stall("coffee", COFFEE)).state().stalls().stream()
+            .map(CustodialStall::name)
+            .toList());
   }
 
   @Test

@@ -124,7 +124,7 @@ final class PriceListsTest {
 
   private static ReportedBasket basket(String json) {
     return ReportedBasket.of(
-        new SiteRequest("", HeldJson.MAPPER.readValue(json, ObjectNode.class)));
+        new SiteRequest("", CustodyJson.MAPPER.readValue(json, ObjectNode.class)));
   }
 
   @Test

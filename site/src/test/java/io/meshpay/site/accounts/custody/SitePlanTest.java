@@ -42,7 +42,7 @@ final class SitePlanTest {
         settings,
         List.of(new Product("Espresso", 250)),
         Stream.of(logins)
-            .map(each -> new PlannedTerminal(each, HeldKeys.loginHash(each), "123456"))
+            .map(each -> new PlannedTerminal(each, CustodialKeys.loginHash(each), "123456"))
             .toList());
   }
 

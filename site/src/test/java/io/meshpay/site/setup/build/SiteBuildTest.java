@@ -14,7 +14,7 @@ import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.file.FilePermissions;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.setup.build.SiteBuild.Change;
 import io.meshpay.site.setup.bundle.Bundle;
@@ -154,11 +154,11 @@ final class SiteBuildTest {
     Logins.Credential till = Logins.read(directory).till("tea", 1);
     SitePlan.PlannedTerminal planned =
         SitePlan.read(held.plan()).stalls().getFirst().terminals().getFirst();
-    assertEquals(HeldKeys.loginHash(till.code()), planned.loginHash());
+    assertEquals(CustodialKeys.loginHash(till.code()), planned.loginHash());
     String cards = Files.readString(directory.resolve("print/logins.html"));
     assertTrue(cards.contains("https://pay.example.org/till#login=" + till.code()));
     assertTrue(cards.contains(planned.pin()));
-    String address = Address.format(HeldKeys.read(held.secretFile()).stallAccount("tea"));
+    String address = Address.format(CustodialKeys.read(held.secretFile()).stallAccount("tea"));
     assertTrue(Files.readString(directory.resolve("print/stickers.html")).contains(address));
   }
 
@@ -259,7 +259,7 @@ final class SiteBuildTest {
       assertRefused("wait for it", build::run);
     }
     Path secret = directory.resolve("keys/site.secret");
-    Files.writeString(secret, HeldKeys.generateSecret());
+    Files.writeString(secret, CustodialKeys.generateSecret());
     assertRefused("site.secret is damaged", build::run);
     Files.delete(secret);
     assertRefused("site.secret is missing", build::run);

@@ -18,22 +18,22 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** The site whose accounts a gateway holds: its plan, stalls, action log and accounts. */
-public final class HeldSite implements AutoCloseable {
+public final class Custody implements AutoCloseable {
   private final SiteFiles files;
   private final Token token;
   private final PublicKey feeAccount;
   private final ClientCalls calls;
   private final ActionLog actions;
-  private final HeldAccounts accounts;
-  private final HeldRecovery recovery;
+  private final CustodialAccounts accounts;
+  private final CustodyRecovery recovery;
   private final BasketIndex baskets;
 
-  private HeldSite(
+  private Custody(
       SiteFiles files,
       Token token,
       ClientCalls calls,
       ActionLog actions,
-      HeldAccounts accounts,
+      CustodialAccounts accounts,
       TransactionRunner ledger) {
     this.files = files;
     this.token = token;
@@ -42,7 +42,7 @@ public final class HeldSite implements AutoCloseable {
     this.accounts = accounts;
     feeAccount = files.keys().feeAccount();
     baskets = new BasketIndex(ledger);
-    recovery = new HeldRecovery(files.keys(), actions, accounts);
+    recovery = new CustodyRecovery(files.keys(), actions, accounts);
   }
 
   /**
@@ -52,12 +52,12 @@ public final class HeldSite implements AutoCloseable {
    * @param gateway this gateway's account
    * @throws OperatorException if the site belongs to another gateway, ledger or committee
    */
-  public static HeldSite open(
+  public static Custody open(
       SiteFiles files,
       TransactionRunner ledger,
       ClientCalls calls,
       PublicKey gateway,
-      HeldAccounts.SigningGuard guard,
+      CustodialAccounts.SigningGuard guard,
       LongSupplier clockMillis)
       throws OperatorException, LedgerException, IOException {
     SitePlan plan = files.plan();
@@ -79,9 +79,10 @@ public final class HeldSite implements AutoCloseable {
               + " gateway used before, from a backup");
     }
     new PlanImport(plan, files.keys(), actions).run();
-    HeldAccounts accounts =
-        new HeldAccounts(files.wallets(), files.keys(), calls, token.id(), ledger, actions, guard);
-    return new HeldSite(files, token, calls, actions, accounts, ledger);
+    CustodialAccounts accounts =
+        new CustodialAccounts(
+            files.wallets(), files.keys(), calls, token.id(), ledger, actions, guard);
+    return new Custody(files, token, calls, actions, accounts, ledger);
   }
 
   /** The committee file decides who signs, so that gateways agree even without a shared ledger. */
@@ -140,7 +141,7 @@ public final class HeldSite implements AutoCloseable {
   }
 
   /** Returns every stall that the site has ever had, oldest first. */
-  public List<HeldStall> stalls() {
+  public List<CustodialStall> stalls() {
     return state().stalls();
   }
 
@@ -165,7 +166,7 @@ public final class HeldSite implements AutoCloseable {
     return actions;
   }
 
-  public HeldAccounts accounts() {
+  public CustodialAccounts accounts() {
     return accounts;
   }
 
@@ -178,7 +179,7 @@ public final class HeldSite implements AutoCloseable {
     return new TillLogins(keys(), actions).authenticate(login);
   }
 
-  public HeldKeys keys() {
+  public CustodialKeys keys() {
     return files.keys();
   }
 

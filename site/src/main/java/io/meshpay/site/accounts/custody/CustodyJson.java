@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** The JSON form of this package's records: no field is optional, and a long is a string. */
-final class HeldJson {
+final class CustodyJson {
   static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(new SimpleModule().addSerializer(long.class, ToStringSerializer.instance))
@@ -19,7 +19,7 @@ final class HeldJson {
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .build();
 
-  private HeldJson() {}
+  private CustodyJson() {}
 
   static ObjectNode object() {
     return MAPPER.createObjectNode();

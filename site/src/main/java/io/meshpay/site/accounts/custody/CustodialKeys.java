@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Derives everything secret about a site's held accounts from the site secret, as HMAC-SHA256 (RFC
  * 2104) of a purpose and a name. Changing a purpose or a name loses the money in those accounts.
  */
-public final class HeldKeys {
+public final class CustodialKeys {
   /** The name of the account that collects the stalls' fees. */
   static final String FEES = "fees";
 
@@ -48,7 +48,7 @@ public final class HeldKeys {
 
   private final SecretKeySpec secret;
 
-  private HeldKeys(byte[] secret) {
+  private CustodialKeys(byte[] secret) {
     this.secret = new SecretKeySpec(secret, HMAC);
   }
 
@@ -64,16 +64,16 @@ public final class HeldKeys {
    *
    * @throws IllegalArgumentException if the text is not a site secret
    */
-  public static HeldKeys parse(String text) {
+  public static CustodialKeys parse(String text) {
     String line = text.strip();
     if (!FORMAT.matcher(line).matches()) {
       throw new IllegalArgumentException("it is damaged, or was written by a newer version");
     }
-    return new HeldKeys(HEX.parseHex(line.substring(HEADER.length())));
+    return new CustodialKeys(HEX.parseHex(line.substring(HEADER.length())));
   }
 
   /** Like {@link #parse}, for a file. */
-  public static HeldKeys read(Path file) throws IOException {
+  public static CustodialKeys read(Path file) throws IOException {
     return parse(
         Files.size(file) > FILE_BYTES_MAX
             ? ""
@@ -111,7 +111,7 @@ public final class HeldKeys {
   public ObjectNode signedName(Committee committee, Signer gateway, String stallId, String name) {
     PublicKey account = stallAccount(stallId);
     String normalized = StallName.normalize(name, "stall name");
-    return HeldJson.object()
+    return CustodyJson.object()
         .put("address", Address.format(account))
         .put("name", normalized)
         .put("gateway", committee.issuers().indexOf(gateway.publicKey()))

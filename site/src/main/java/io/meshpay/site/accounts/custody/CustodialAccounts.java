@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  * is open only while it is used: a file for a stall, and a row of the ledger for a card. All share
  * one client. Thread-safe.
  */
-public final class HeldAccounts {
+public final class CustodialAccounts {
   /** How long a request waits for an account that another one is using. */
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   /** What is done with an account. No other order of that account is signed meanwhile. */
   @FunctionalInterface
   public interface Work<T> {
-    T run(HeldAccount account) throws SiteRefusal, LedgerException, IOException;
+    T run(CustodialAccount account) throws SiteRefusal, LedgerException, IOException;
   }
 
   /** What is done about a sale, given the serials of the cards that have signed an order for it. */
@@ -57,7 +57,7 @@ public final class HeldAccounts {
   private record Intent(String orderId, String caller) {}
 
   private final Path directory;
-  private final HeldKeys keys;
+  private final CustodialKeys keys;
   private final ClientCalls calls;
   private final int token;
   private final TransactionRunner ledger;
@@ -68,9 +68,9 @@ public final class HeldAccounts {
   /** The names of the accounts and sales in use. Guarded by itself. */
   private final Set<String> busy = new HashSet<>();
 
-  HeldAccounts(
+  CustodialAccounts(
       Path directory,
-      HeldKeys keys,
+      CustodialKeys keys,
       ClientCalls calls,
       int token,
       TransactionRunner ledger,
@@ -92,18 +92,18 @@ public final class HeldAccounts {
    */
   public <T> T withStall(String stallId, Work<T> work)
       throws SiteRefusal, LedgerException, IOException {
-    return with(HeldKeys.STALL_PREFIX + actions.state().stall(stallId).id(), work);
+    return with(CustodialKeys.STALL_PREFIX + actions.state().stall(stallId).id(), work);
   }
 
   /** Like {@link #withStall}, for the account that collects the fees. */
   public <T> T withFees(Work<T> work) throws SiteRefusal, LedgerException, IOException {
-    return with(HeldKeys.FEES, work);
+    return with(CustodialKeys.FEES, work);
   }
 
   /** Like {@link #withStall}, for the card with this {@linkplain CardCode#serial serial}. */
   public <T> T withCard(String serial, Work<T> work)
       throws SiteRefusal, LedgerException, IOException {
-    return with(HeldKeys.CARD_PREFIX + serial, work);
+    return with(CustodialKeys.CARD_PREFIX + serial, work);
   }
 
   /**
@@ -114,7 +114,7 @@ public final class HeldAccounts {
    */
   public boolean isProvablyUnsigned(String serial, String requestId, @Nullable Long number)
       throws LedgerException, IOException {
-    String name = HeldKeys.CARD_PREFIX + serial;
+    String name = CustodialKeys.CARD_PREFIX + serial;
     acquire(name);
     try {
       CardWalletStorage card = cardWallets.load(serial, keys.key(name).publicKey());
@@ -163,7 +163,7 @@ public final class HeldAccounts {
   List<String> unfinished() throws LedgerException {
     return Stream.concat(
             ledger.query("SELECT account FROM held_intent", row -> row.getString(1)).stream(),
-            cardWallets.unfinished().stream().map(serial -> HeldKeys.CARD_PREFIX + serial))
+            cardWallets.unfinished().stream().map(serial -> CustodialKeys.CARD_PREFIX + serial))
         .toList();
   }
 
@@ -179,9 +179,9 @@ public final class HeldAccounts {
     acquire(name);
     try {
       SigningKey key = keys.key(name);
-      if (name.startsWith(HeldKeys.CARD_PREFIX)) {
+      if (name.startsWith(CustodialKeys.CARD_PREFIX)) {
         CardWalletStorage card =
-            cardWallets.load(name.substring(HeldKeys.CARD_PREFIX.length()), key.publicKey());
+            cardWallets.load(name.substring(CustodialKeys.CARD_PREFIX.length()), key.publicKey());
         return run(name, key, Wallet.open(card), card, card.mayHaveLostOrder(), work);
       }
       AccountBookkeeper bookkeeper = new AccountBookkeeper(name, intent(name));
@@ -198,15 +198,15 @@ public final class HeldAccounts {
       String name,
       SigningKey key,
       Wallet wallet,
-      HeldAccount.Bookkeeper bookkeeper,
+      CustodialAccount.Bookkeeper bookkeeper,
       boolean mayHaveLostOrder,
       Work<T> work)
       throws SiteRefusal, LedgerException, IOException, WalletException {
     try (wallet) {
       WalletSynchronizer synchronizer =
           new WalletSynchronizer(wallet, key, calls, actions::nowMillis, mayHaveLostOrder);
-      HeldAccount account =
-          new HeldAccount(name, keys, key, wallet, calls, token, synchronizer, bookkeeper);
+      CustodialAccount account =
+          new CustodialAccount(name, keys, key, wallet, calls, token, synchronizer, bookkeeper);
       account.synchronize();
       return work.run(account);
     }
@@ -269,7 +269,7 @@ public final class HeldAccounts {
     }
   }
 
-  private final class AccountBookkeeper implements HeldAccount.Bookkeeper {
+  private final class AccountBookkeeper implements CustodialAccount.Bookkeeper {
     private final String name;
     private @Nullable Intent intent;
 
@@ -311,7 +311,7 @@ public final class HeldAccounts {
      * that was lost counts against today's limit, because its order has only the payer's time.
      */
     private void recordNew(List<Order> refunds) throws LedgerException {
-      String stallId = name.substring(HeldKeys.STALL_PREFIX.length());
+      String stallId = name.substring(CustodialKeys.STALL_PREFIX.length());
       Set<String> recorded = new HashSet<>();
       actions
           .of(stallId, SiteAction.REFUND, Long.MIN_VALUE, Long.MAX_VALUE)

@@ -14,11 +14,11 @@ import io.meshpay.testing.TestCommittee;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-final class HeldKeysTest {
+final class CustodialKeysTest {
   private static final String SECRET =
       "meshpay-site-secret:1:000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f\n";
 
-  static final HeldKeys KEYS = HeldKeys.parse(SECRET);
+  static final CustodialKeys KEYS = CustodialKeys.parse(SECRET);
 
   /** Existing sites lose their money if this changes. The seeds are from Python's hmac module. */
   @Test
@@ -50,10 +50,10 @@ final class HeldKeysTest {
   void refusesATruncatedOrNewerSecret() {
     for (int length = 0; length < SECRET.strip().length(); length++) {
       String truncated = SECRET.substring(0, length);
-      assertThrows(IllegalArgumentException.class, () -> HeldKeys.parse(truncated));
+      assertThrows(IllegalArgumentException.class, () -> CustodialKeys.parse(truncated));
     }
     assertThrows(
-        IllegalArgumentException.class, () -> HeldKeys.parse(SECRET.replace(":1:", ":2:")));
+        IllegalArgumentException.class, () -> CustodialKeys.parse(SECRET.replace(":1:", ":2:")));
   }
 
   private static PublicKey ofSeed(String hex) {

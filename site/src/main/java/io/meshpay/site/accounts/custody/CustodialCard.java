@@ -9,13 +9,13 @@ package io.meshpay.site.accounts.custody;
  *     only if that card names this one as its successor
  * @param successor the serial of the card that has replaced it, or empty
  */
-public record HeldCard(
+public record CustodialCard(
     String serial, boolean blocked, String pinHash, String predecessor, String successor) {
   /** What precedes a serial in the action log, where other entries have a stall's id. */
   static final String SUBJECT_PREFIX = "card:";
 
-  static HeldCard blank(String serial) {
-    return new HeldCard(serial, false, "", "", "");
+  static CustodialCard blank(String serial) {
+    return new CustodialCard(serial, false, "", "", "");
   }
 
   public boolean isBlank() {

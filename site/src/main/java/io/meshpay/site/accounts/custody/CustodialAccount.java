@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A held account that one thread has opened through {@link HeldAccounts}.
+ * A held account that one thread has opened through {@link CustodialAccounts}.
  *
  * <p>Each payment is made exactly once, whatever is lost on this machine. Its order id is derived
  * from its request id. Before anything is signed, the wallet finishes its last order and obtains a
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link SiteRefusal} means that the payment has not been made. After any other exception its
  * outcome is unknown, and the caller repeats it.
  */
-public final class HeldAccount {
+public final class CustodialAccount {
   private static final long WITHDRAWAL_VALID_MICROS = TimeUnit.DAYS.toMicros(7);
 
   /** Results that say only that the wallet was behind the committee when it tried. */
@@ -71,7 +71,7 @@ public final class HeldAccount {
   }
 
   private final String name;
-  private final HeldKeys keys;
+  private final CustodialKeys keys;
   private final Signer key;
   private final Wallet wallet;
   private final ClientCalls calls;
@@ -89,9 +89,9 @@ public final class HeldAccount {
   /** False from the start of a payment until its outcome is known. */
   private boolean isInSync;
 
-  HeldAccount(
+  CustodialAccount(
       String name,
-      HeldKeys keys,
+      CustodialKeys keys,
       Signer key,
       Wallet wallet,
       ClientCalls calls,
@@ -233,7 +233,7 @@ public final class HeldAccount {
         }
       }
     } catch (WalletException e) {
-      throw HeldAccounts.unusable(e);
+      throw CustodialAccounts.unusable(e);
     }
     if (calls.findReceipt(address(), order.sequenceNumber()) instanceof ReceiptLookup.Found found) {
       return found.receipt().outcome() == Outcome.SETTLED;
@@ -255,7 +255,7 @@ public final class HeldAccount {
       Order earlier = find(orderId);
       return earlier != null ? earlier : pay(orderId, caller, signing);
     } catch (WalletException e) {
-      throw HeldAccounts.unusable(e);
+      throw CustodialAccounts.unusable(e);
     }
   }
 

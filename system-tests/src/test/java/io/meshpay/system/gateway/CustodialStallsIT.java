@@ -32,8 +32,8 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.HeldAccount;
-import io.meshpay.site.accounts.custody.HeldKeys;
+import io.meshpay.site.accounts.custody.CustodialAccount;
+import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.system.cluster.CommitteeFixture;
 import io.meshpay.system.cluster.EmbeddedAuthorities;
 import io.meshpay.testing.Await;
@@ -63,7 +63,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests held stall accounts against real authorities. Each test has its own site secret. */
 @Execution(ExecutionMode.SAME_THREAD)
-final class HeldStallsIT {
+final class CustodialStallsIT {
   private static final int USD = 1;
   private static final String RETURN = "/till/return";
 
@@ -75,8 +75,8 @@ final class HeldStallsIT {
   private static MeshPay visitor;
 
   @TempDir private Path folder;
-  private final String secret = HeldKeys.generateSecret();
-  private final HeldKeys keys = HeldKeys.parse(secret);
+  private final String secret = CustodialKeys.generateSecret();
+  private final CustodialKeys keys = CustodialKeys.parse(secret);
   private final PublicKey stall = keys.stallAccount(STALL);
   private final AtomicLong clockMillis = new AtomicLong(System.currentTimeMillis());
 
@@ -117,7 +117,7 @@ final class HeldStallsIT {
 
       clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
       site.refund(refund(large, 601, 1));
-      List<Order> sent = site.site.accounts().withStall(STALL, HeldAccount::sent);
+      List<Order> sent = site.site.accounts().withStall(STALL, CustodialAccount::sent);
       assertTrue(RefundId.isRefund(sent.get(0), small) && RefundId.isRefund(sent.get(1), large));
       assertEquals(List.of("Coffee, Till 1", "Coffee, Till 1"), site.callersOf("refund"));
 
@@ -329,7 +329,7 @@ final class HeldStallsIT {
     try (HeldSiteFixture site = open("restored")) {
       site.site.restore();
       Await.until(() -> balance(stall) == 800);
-      assertEquals(List.of(lost), site.site.accounts().withStall(STALL, HeldAccount::sent));
+      assertEquals(List.of(lost), site.site.accounts().withStall(STALL, CustodialAccount::sent));
     }
   }
 
@@ -375,7 +375,7 @@ final class HeldStallsIT {
       assertTrue(listed.path("restoreUnconfirmed").asBoolean());
       assertEquals("recovered", listed.at("/stalls/1/status").asString());
       String found = listed.at("/stalls/1/id").asString();
-      assertEquals(300, site.site.accounts().withStall(found, HeldAccount::balanceUnits));
+      assertEquals(300, site.site.accounts().withStall(found, CustodialAccount::balanceUnits));
       assertNotEquals(unsold, addStall(site, "Cake").path("stallId").asString());
       JsonNode edited = site.console("edit-stall", Map.of("stallId", found, "name", "Tea"));
       assertEquals("open", edited.path("status").asString());
@@ -450,7 +450,7 @@ final class HeldStallsIT {
         assertEquals(List.of(100L, 200L), List.of(balance(stall), balance(keys.feeAccount())));
       }
 
-      Files.writeString(secretFile, HeldKeys.generateSecret());
+      Files.writeString(secretFile, CustodialKeys.generateSecret());
       String refusal = operator.attempt(List.of("run")).path("message").asString();
       assertTrue(refusal.startsWith("cannot use the site secret"), refusal);
       Files.write(
@@ -474,7 +474,7 @@ final class HeldStallsIT {
 
   private List<Order> payOut(String directory) throws Exception {
     try (HeldSiteFixture site = open(directory)) {
-      site.site.accounts().withStall(STALL, HeldAccount::sent);
+      site.site.accounts().withStall(STALL, CustodialAccount::sent);
       site.console("confirm-restore", Map.of());
       return site.site
           .accounts()
@@ -511,7 +511,7 @@ final class HeldStallsIT {
   /** Signs the stall's first order with the key in the wallet of a site directory. */
   private TransferOrder signAsStall(String directory, long units) throws Exception {
     try (HeldSiteFixture site = open(directory)) {
-      site.site.accounts().withStall(STALL, HeldAccount::sent);
+      site.site.accounts().withStall(STALL, CustodialAccount::sent);
     }
     return TransferOrder.sign(
         keyOf(folder.resolve(directory).resolve("held/stall-coffee.wallet")),

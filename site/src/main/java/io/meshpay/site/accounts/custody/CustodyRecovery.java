@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Finishes the orders of held accounts that a kill or a time-out has interrupted, and finds the
  * stalls that a restore has lost. A running gateway does both on one background thread.
  */
-final class HeldRecovery implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(HeldRecovery.class);
+final class CustodyRecovery implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CustodyRecovery.class);
   private static final long POLL_SECONDS = 5;
   private static final int POLLS_PER_SEARCH = 12;
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
@@ -25,13 +25,13 @@ final class HeldRecovery implements AutoCloseable {
   private static final int START_LOOKAHEAD = 2 * SiteState.NUMBERS_SKIPPED;
   private static final int RESTORE_LOOKAHEAD = 8 * SiteState.NUMBERS_SKIPPED;
 
-  private final HeldKeys keys;
+  private final CustodialKeys keys;
   private final ActionLog actions;
-  private final HeldAccounts accounts;
+  private final CustodialAccounts accounts;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = Thread.ofPlatform().daemon().name("held").unstarted(this::run);
 
-  HeldRecovery(HeldKeys keys, ActionLog actions, HeldAccounts accounts) {
+  CustodyRecovery(CustodialKeys keys, ActionLog actions, CustodialAccounts accounts) {
     this.keys = keys;
     this.actions = actions;
     this.accounts = accounts;
@@ -44,9 +44,9 @@ final class HeldRecovery implements AutoCloseable {
 
   /** Records a restore, and has every account checked for lost orders. */
   private void markRestored() throws LedgerException {
-    accounts.suspect(HeldKeys.FEES);
-    for (HeldStall each : actions.state().stalls()) {
-      accounts.suspect(HeldKeys.STALL_PREFIX + each.id());
+    accounts.suspect(CustodialKeys.FEES);
+    for (CustodialStall each : actions.state().stalls()) {
+      accounts.suspect(CustodialKeys.STALL_PREFIX + each.id());
     }
     actions.record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
   }
@@ -60,7 +60,7 @@ final class HeldRecovery implements AutoCloseable {
     for (int number = 1;
         number <= actions.state().lastAddedNumber() + lookahead && closed.getCount() > 0;
         number++) {
-      String id = HeldStall.addedId(number);
+      String id = CustodialStall.addedId(number);
       if (actions.state().find(id) == null && isInUse(id)) {
         adopt(id, number);
       }
@@ -81,12 +81,12 @@ final class HeldRecovery implements AutoCloseable {
       if (number > state.lastAddedNumber()) {
         markRestored();
       }
-      accounts.suspect(HeldKeys.STALL_PREFIX + id);
+      accounts.suspect(CustodialKeys.STALL_PREFIX + id);
       StallSettings unknown = StallSettings.named("Recovered stall " + number);
       actions.change(
           SiteAction.GATEWAY,
           SiteAction.RECOVER_STALL,
-          HeldStall.create(keys, id, HeldStall.Status.RECOVERED, unknown),
+          CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown),
           "");
     }
   }
@@ -119,7 +119,7 @@ final class HeldRecovery implements AutoCloseable {
     for (String name : accounts.unfinished()) {
       try {
         if (closed.getCount() > 0) {
-          var _ = accounts.with(name, HeldAccount::address);
+          var _ = accounts.with(name, CustodialAccount::address);
         }
       } catch (SiteRefusal | IOException | RuntimeException e) {
         warn(name, e);

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *     from an edit in the console; for a stall outside the plan, its first settings
  * @param terminals including the revoked ones
  */
-public record HeldStall(
+public record CustodialStall(
     String id,
     String address,
     Status status,
@@ -57,12 +57,13 @@ public record HeldStall(
     }
   }
 
-  public HeldStall {
+  public CustodialStall {
     terminals = List.copyOf(terminals);
   }
 
-  static HeldStall create(HeldKeys keys, String id, Status status, StallSettings settings) {
-    return new HeldStall(
+  static CustodialStall create(
+      CustodialKeys keys, String id, Status status, StallSettings settings) {
+    return new CustodialStall(
         id, Address.format(keys.stallAccount(id)), status, settings, settings, List.of());
   }
 
@@ -85,25 +86,25 @@ public record HeldStall(
     return settings.name();
   }
 
-  HeldStall with(Status other) {
-    return new HeldStall(id, address, other, settings, planned, terminals);
+  CustodialStall with(Status other) {
+    return new CustodialStall(id, address, other, settings, planned, terminals);
   }
 
-  HeldStall with(StallSettings other) {
-    return new HeldStall(id, address, status, other, planned, terminals);
+  CustodialStall with(StallSettings other) {
+    return new CustodialStall(id, address, status, other, planned, terminals);
   }
 
   /** Replaces the terminal that has the same login, or adds it. */
-  HeldStall with(Terminal terminal) {
+  CustodialStall with(Terminal terminal) {
     List<Terminal> all = new ArrayList<>(terminals);
     all.replaceAll(each -> each.loginHash().equals(terminal.loginHash()) ? terminal : each);
     if (!all.contains(terminal)) {
       all.add(terminal);
     }
-    return new HeldStall(id, address, status, settings, planned, all);
+    return new CustodialStall(id, address, status, settings, planned, all);
   }
 
-  HeldStall withPlan(StallSettings next) {
-    return new HeldStall(id, address, status, settings.merge(planned, next), next, terminals);
+  CustodialStall withPlan(StallSettings next) {
+    return new CustodialStall(id, address, status, settings.merge(planned, next), next, terminals);
   }
 }
