@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the Node.js steps of the Maven build. Without Node.js it says what is left out and succeeds, so that the Java parts still build.
-# Usage: build.sh pages OUTPUT_DIRECTORY | check | browser-tests
+# Usage: build.sh pages OUTPUT_DIRECTORY | test | lint | browser-tests story|all|long
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -15,14 +15,22 @@ if [ ! node_modules/.package-lock.json -nt package-lock.json ]; then
   npm ci --loglevel error
 fi
 
-case $1 in
-  pages) npm run --silent build -- --outDir "$2" --logLevel warn ;;
-  check) npm run --silent lint && npm run --silent test ;;
-  browser-tests)
-    if command -v chromium >/dev/null; then
-      npm run --silent test:browser
-    else
-      echo '[WARNING] Chromium was not found, so the browser tests are skipped.'
-    fi
+playwright() {
+  if command -v chromium >/dev/null; then
+    (cd ../system-tests && node_modules/.bin/playwright test "$@")
+  else
+    echo '[WARNING] Chromium was not found, so the browser tests are skipped.'
+  fi
+}
+
+case $* in
+  pages\ *) npm run --silent build -- --outDir "$2" --logLevel warn ;;
+  test | lint) npm run --silent "$1" ;;
+  'browser-tests story') playwright --project https --grep @story ;;
+  'browser-tests all') playwright --project https ;;
+  'browser-tests long') playwright --project demo ;;
+  *)
+    echo "browser/build.sh: unknown arguments \"$*\": expected pages DIRECTORY, test, lint, or browser-tests with story, all or long" >&2
+    exit 2
     ;;
 esac

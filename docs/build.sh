@@ -34,7 +34,7 @@ case $* in
     install_packages ../browser
     tsc
     eslint --max-warnings 0 .vitepress
-    prettier --config ../browser/.prettierrc --check --log-level warn .vitepress
+    prettier --config ../browser/.prettierrc.json --check --log-level warn .vitepress
     ;;
   *) fail "unknown argument \"$*\": expected none, or check" ;;
 esac

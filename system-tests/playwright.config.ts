@@ -1,12 +1,12 @@
 import { execSync } from 'node:child_process';
 import { defineConfig } from '@playwright/test';
-import type { SiteOptions } from './e2e/site.js';
+import type { SiteOptions } from './browser/site.js';
 
 // The headless shell is the same engine without a browser's windows, which cost much CPU time.
 const CHROMIUM = execSync('command -v chromium-headless-shell || command -v chromium');
 
 export default defineConfig<object, SiteOptions>({
-  testDir: 'e2e',
+  testDir: 'browser',
   outputDir: 'target/browser-tests',
   // Each worker has a site of six JVMs, which some tests stop.
   workers: 2,

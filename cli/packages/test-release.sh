@@ -37,7 +37,7 @@ mvn -B -q --strict-checksums -f "$work/pom.xml" -Dmaven.repo.local="$work/reposi
   org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath -Dmdep.outputFile="$work/class-path"
 
 # The examples of both clients pay on a site that runs from the archive.
-(cd browser && npm ci --loglevel error &&
+(cd browser && npm ci --loglevel error && cd ../system-tests &&
   MESHPAY_RELEASE=$release MESHPAY_LAUNCHER=$work/meshpay/meshpay MESHPAY_CLIENT_CLASS_PATH=$(<"$work/class-path") \
     MESHPAY_JAVA=$work/meshpay/runtime/bin/java npx playwright test --project https --workers 1 client.spec --grep 'with the packed')
 

@@ -17,5 +17,5 @@ export MESHPAY_RELEASED_HOME
 # A launcher builds its checkout if necessary, which would exceed the test's timeouts.
 "$MESHPAY_RELEASED_HOME/meshpay" --version
 "${MESHPAY_LAUNCHER:-./meshpay}" --version
-cd web
-npx playwright test -c e2e/scripts.config.ts upgrade "$@"
+cd system-tests
+npx playwright test -c browser/scripts.config.ts upgrade "$@"

@@ -51,7 +51,7 @@ for (const file of anchors.keys()) {
 }
 
 // Files in released/ are the recorded output of earlier versions.
-for (const file of files.filter((each) => !/(resources|e2e|test)\/released\//.test(each))) {
+for (const file of files.filter((each) => !/(resources|browser|test)\/released\//.test(each))) {
   if (statSync(`${ROOT}/${file}`).size > SOURCE_BYTES_MAX) continue;
   read(file)
     .split('\n')

@@ -14,10 +14,15 @@ import {
   toHex,
   Wallet,
 } from '../../browser/client/src/index.js';
-import { balanceOf, type Environment, having, SCENARIOS } from '../../browser/client/test/wallet/scenarios.js';
+import {
+  balanceOf,
+  type Environment,
+  having,
+  SCENARIOS,
+} from '../../browser/client/test/wallet/scenarios.js';
 import { test as base, expect, meshpay } from './site.js';
 
-const WEB = fileURLToPath(new URL('..', import.meta.url));
+const BROWSER = fileURLToPath(new URL('../../browser', import.meta.url));
 const run = promisify(execFile);
 
 /** The directory that cli/packages/release.sh wrote, if its clients are to be tested. */
@@ -27,16 +32,16 @@ const RELEASE = process.env.MESHPAY_RELEASE;
 async function installFromCheckout(project: string): Promise<void> {
   const installed = join(project, 'node_modules/@meshpay/client');
   mkdirSync(installed, { recursive: true });
-  // An outer npm exports ignore-scripts from web/.npmrc, which would skip the package's own build.
+  // An outer npm exports ignore-scripts from browser/.npmrc, which would skip the package's own build.
   const pack = ['pack', '--silent', '--ignore-scripts=false', '--pack-destination', project];
-  const archive = (await run('npm', pack, { cwd: join(WEB, 'client') })).stdout.trim();
+  const archive = (await run('npm', pack, { cwd: join(BROWSER, 'client') })).stdout.trim();
   await run('tar', ['-xzf', join(project, archive), '-C', installed, '--strip-components=1']);
   // Only the declared dependencies are installed, from the build's copies.
   const manifest = readFileSync(join(installed, 'package.json'), 'utf8');
   const { dependencies } = JSON.parse(manifest) as { dependencies: Record<string, string> };
   for (const name of [...Object.keys(dependencies), 'ws']) {
     mkdirSync(join(project, 'node_modules', name, '..'), { recursive: true });
-    symlinkSync(join(WEB, 'node_modules', name), join(project, 'node_modules', name));
+    symlinkSync(join(BROWSER, 'node_modules', name), join(project, 'node_modules', name));
   }
 }
 
@@ -85,7 +90,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
       SEED: toHex(key.seed),
     };
     const runExample = async (page: string, ...args: string[]): Promise<string> => {
-      const example = /```js\n(.*?)```/s.exec(readFileSync(join(WEB, page), 'utf8'))?.[1] ?? '';
+      const example = /```js\n(.*?)```/s.exec(readFileSync(join(BROWSER, page), 'utf8'))?.[1] ?? '';
       expect(example.split('\n').filter(Boolean).length).toBeLessThanOrEqual(10);
       const script = example.replace('wss://pay.example.org/relay', site.relayUrl);
       writeFileSync(join(project, 'pay.mjs'), script);
@@ -113,7 +118,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
       await site.fund(address, '20.00');
       const { MESHPAY_JAVA = 'java', MESHPAY_CLIENT_CLASS_PATH = '' } = process.env;
       const source = join(
-        WEB,
+        BROWSER,
         '../client/src/test/java/io/meshpay/client/example/PayingProgram.java',
       );
       const payment = [wallet, site.committeeFile, payee.address, '12.50 USD'];

@@ -1,7 +1,12 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { formatAddress, parseLink, SigningKey, type Wallet } from '../../browser/client/src/index.js';
+import {
+  formatAddress,
+  parseLink,
+  SigningKey,
+  type Wallet,
+} from '../../browser/client/src/index.js';
 import { type Site, expect, expectAccessible } from './site.js';
 import { type Customers, test } from './till-page.js';
 import { button, expectScreen } from './wallet-page.js';

@@ -1,5 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Account, MemoryStore, ReadKey, SigningKey, formatLink } from '../../browser/client/src/index.js';
+import {
+  Account,
+  MemoryStore,
+  ReadKey,
+  SigningKey,
+  formatLink,
+} from '../../browser/client/src/index.js';
 import { writeCameraFile } from './fake-camera.js';
 import { type Site, expect, expectAccessible } from './site.js';
 import { charge, heading, test } from './till-page.js';

@@ -1,7 +1,7 @@
-// Runs the scripts that are not part of the test suite:
-//   npx playwright test -c e2e/scripts.config.ts benchmark
-//   npx playwright test -c e2e/scripts.config.ts console-scale
-//   npx playwright test -c e2e/scripts.config.ts screenshots console-picture
+// Runs the scripts that are not part of the test suite. In system-tests/:
+//   npx playwright test -c browser/scripts.config.ts benchmark
+//   npx playwright test -c browser/scripts.config.ts console-scale
+//   npx playwright test -c browser/scripts.config.ts screenshots console-picture
 // cli/packages/test-upgrade.sh runs upgrade.ts.
 import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.js';

@@ -1,7 +1,12 @@
 // The pages in a hurried hand: second taps, the back gesture, new tabs, small and rotated screens.
 import { randomUUID } from 'node:crypto';
 import type { Locator, Page } from '@playwright/test';
-import { type SigningKey, formatLink, randomOrderId, signTransfer } from '../../browser/client/src/index.js';
+import {
+  type SigningKey,
+  formatLink,
+  randomOrderId,
+  signTransfer,
+} from '../../browser/client/src/index.js';
 import { seedToWords } from '../../browser/client/src/protocol/recovery.js';
 import { writeCameraFile } from './fake-camera.js';
 import { expectFits } from './layout.js';
