@@ -66,7 +66,7 @@
     <build.folder>target</build.folder>
 
     <!-- The latest release, which is the baseline for API compatibility checks. -->
-    <released.version>7f9eca79</released.version>
+    <released.version>47f45ad7</released.version>
 
     <agrona.version>2.6.0</agrona.version>
     <sbe.version>1.38.1</sbe.version>
