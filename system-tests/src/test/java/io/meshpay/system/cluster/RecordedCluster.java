@@ -19,6 +19,7 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.system.released.ReleasedArchive;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -27,7 +28,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,14 +38,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs the cluster that release 7f9eca79 wrote, in the test's JVM. It is the only member of its
- * committee, so each of its votes decides a payment. {@code cluster.md} beside the data describes
- * it. Machines and accounts are numbered from 1.
+ * Runs the cluster that a release wrote, in the test's JVM. It is the only member of its committee,
+ * so each of its votes decides a payment. {@code cluster.md} beside the data describes it. Machines
+ * and accounts are numbered from 1.
  */
 final class RecordedCluster {
   /** The lock for the machines' ports, which are fixed because the Raft logs contain them. */
@@ -60,20 +58,12 @@ final class RecordedCluster {
   private final Map<Integer, Authority> running = new TreeMap<>();
 
   RecordedCluster(Path folder) throws IOException {
+    this("7f9eca79", folder);
+  }
+
+  RecordedCluster(String version, Path folder) throws IOException {
     this.folder = folder;
-    try (ZipInputStream zip =
-        new ZipInputStream(
-            Objects.requireNonNull(
-                getClass().getResourceAsStream("/released/7f9eca79/cluster.zip")))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path file = folder.resolve(entry.getName());
-        Files.createDirectories(entry.isDirectory() ? file : file.resolveSibling(""));
-        if (!entry.isDirectory()) {
-          Files.copy(zip, file);
-          Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        }
-      }
-    }
+    ReleasedArchive.unpack(version, "cluster.zip", folder);
     committee = CommitteeFile.read(home(1).resolve("committee.json"));
   }
 

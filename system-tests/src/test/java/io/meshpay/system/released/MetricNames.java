@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Extracts the names, types and labels of a Prometheus page as compatibility {@link Facts}. */
-final class MetricNames {
+public final class MetricNames {
   private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (meshpay_\\S+) (\\S+)$");
   private static final Pattern SERIES = Pattern.compile("(?m)^(meshpay_\\w+)\\{([^}]*)}");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
@@ -14,7 +14,8 @@ final class MetricNames {
 
   private MetricNames() {}
 
-  static void add(String text, Facts metrics) {
+  /** Adds the metrics of a page to the facts. */
+  public static void add(String text, Facts metrics) {
     Matcher type = TYPE.matcher(text);
     while (type.find()) {
       metrics.add(type.group(1), type.group(2));

@@ -15,10 +15,8 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.system.cluster.LauncherEnvironment;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,8 +26,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,17 +55,7 @@ final class ReleasedCommittee {
    * @param version the commit that wrote it
    */
   static ReleasedCommittee unpack(String version, Path into) throws IOException, OperatorException {
-    String name = "/released/" + version + "/committee.zip";
-    InputStream packed = Objects.requireNonNull(ReleasedCommittee.class.getResourceAsStream(name));
-    try (ZipInputStream zip = new ZipInputStream(packed)) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path file = into.resolve(entry.getName());
-        Files.createDirectories(file.resolveSibling("."));
-        Files.copy(zip, file);
-        // Keys and passphrases are refused if others can read them.
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-      }
-    }
+    ReleasedArchive.unpack(version, "committee.zip", into);
     ReleasedCommittee committee = new ReleasedCommittee(into.resolve("net"));
     committee.moveToFreePorts();
     return committee;

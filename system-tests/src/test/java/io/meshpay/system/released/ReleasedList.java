@@ -24,7 +24,13 @@ public enum ReleasedList {
   SETTINGS,
 
   /** The JSON, routes and metrics of the web node, the cash desk and committee changes. */
-  SITE;
+  SITE,
+
+  /** The JSON of the console, cards and {@code site} commands during an event. */
+  EVENT,
+
+  /** The JSON, status pages and metrics of a cluster. */
+  CLUSTER;
 
   private static final Path VERSIONS =
       Path.of(System.getProperty("meshpay.root", ".."))

@@ -27,35 +27,45 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests that this build runs the site that release 7f9eca79 wrote, and keeps the machine-readable
- * output of the web node, the cash desk and committee changes. The README next to the data lists
- * the expected values.
+ * Tests that this build runs the sites that releases wrote, and keeps the machine-readable output
+ * of the web node, the cash desk and committee changes. The README next to the data lists the
+ * expected values, which are the same for each release.
  */
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = {"7f9eca79", "47f45ad7"})
 final class ReleasedSiteTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path RECORDED =
-      Path.of(
-          System.getProperty("meshpay.root", ".."),
-          "system-tests/src/test/resources/released/7f9eca79");
+      Path.of(System.getProperty("meshpay.root", ".."), "system-tests/src/test/resources/released");
 
   @TempDir private Path folder;
   private final Facts facts = new Facts();
+  private final String version;
   private ReleasedCommittee committee;
+
+  ReleasedSiteTest(String version) {
+    this.version = version;
+  }
 
   @BeforeEach
   void unpack() throws Exception {
-    committee = ReleasedCommittee.unpack("7f9eca79", folder);
+    committee = ReleasedCommittee.unpack(version, folder);
   }
 
   @Test
   void everyWebAndGatewaySettingIsStillAccepted() throws Exception {
-    assertEquals("https://pay.example.org", WebConfig.read(RECORDED.resolve("web.toml")).origin());
-    assertEquals("gateway", GatewayConfig.read(RECORDED.resolve("gateway.toml")).books().user());
+    assertEquals(
+        "https://pay.example.org",
+        WebConfig.read(RECORDED.resolve(version + "/web.toml")).origin());
+    assertEquals(
+        "gateway", GatewayConfig.read(RECORDED.resolve(version + "/gateway.toml")).books().user());
   }
 
   @Test

@@ -1,0 +1,286 @@
+package io.meshpay.system.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.site.setup.bundle.Bundle;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.install.LinuxHost;
+import io.meshpay.site.setup.install.SiteRestore;
+import io.meshpay.testing.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Tests that this build continues the event that release 47f45ad7 left under way, from its data and
+ * from its backup. The README next to the data describes it, and its {@code facts.json} has the
+ * expected values.
+ */
+final class ReleasedEventIT {
+  private static final String ORGANISER = "organiser/olga";
+  private static final String CASHIER = "cashier/anna";
+  private static final String TILL = "till/tea/1";
+  private static final String BACKUP = "backups/meshpay-backups-6a44df75/backup-00000001.zip";
+
+  /** The fields that depend on the time of the request. */
+  private static final Set<String> CLOCK_FIELDS =
+      Set.of("ageMillis", "quorumAgeMillis", "atMillis");
+
+  /** A transfer of a pain.001 file: its end-to-end id, its amount and the payee's IBAN. */
+  private static final Pattern TRANSFER =
+      Pattern.compile("(?s)<EndToEndId>(.*?)<.*?<InstdAmt[^>]*>(.*?)<.*?<IBAN>(.*?)<");
+
+  @TempDir private Path folder;
+  private final Facts outputs = new Facts();
+  private JsonNode recorded;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    ReleasedArchive.unpack("47f45ad7", "site.zip", folder);
+    recorded = JsonMapper.shared().readTree(folder.resolve("facts.json"));
+  }
+
+  @Test
+  void theEventContinues() throws Exception {
+    try (ReleasedEvent event = new ReleasedEvent(folder)) {
+      event.startAuthorities();
+      event.startDesk(folder.resolve("desk"));
+      assertFigures(event);
+      assertRequestsAreRepeats(event);
+      assertFigures(event);
+      run("site report", "--dir", file("desk"));
+      run("site card", card("c", "serial"), "--dir", file("desk"));
+
+      assertEquals("paid", call(event, "till/card-pay", TILL, sale("b")).path("status").asString());
+      assertCard(event, "b", "active", "3400");
+    }
+    for (int i = 1; i <= 4; i++) {
+      String home = file("m%d/authority-%d".formatted(i, i));
+      CommandRun.runJson(
+          0, "audit", "verify", "--data", home + "/data", "--committee", home + "/committee.json");
+    }
+    ReleasedList.EVENT.check("", outputs);
+  }
+
+  @Test
+  void itsBackupReplacesTheDesksMachine() throws Exception {
+    // "site restore" verifies a backup before it asks whether this machine is a replacement.
+    Path root = Files.createDirectory(folder.resolve("root"));
+    LinuxHost host =
+        new LinuxHost(
+            root, root, root, System.getProperty("user.name"), _ -> new LinuxHost.Exit(0, ""));
+    SiteRestore restore = new SiteRestore(host, _ -> {});
+    assertEquals(
+        "NOT_THE_GATEWAY",
+        assertThrows(
+                CommandFailure.class, () -> restore.run(folder.resolve("backups"), null, false))
+            .code());
+
+    // Its further steps need root and systemd, so the test takes them itself.
+    Path spare = folder.resolve("spare");
+    ReleasedArchive.unpack(Files.newInputStream(folder.resolve(BACKUP)), spare);
+    try (ReleasedEvent event = new ReleasedEvent(folder)) {
+      event.startAuthorities();
+      String config = file("spare/gateway-1/gateway.toml");
+      CommandRun.runJson(
+          0, "gateway", "restore", "--config", config, "--from", file("spare/ledger"));
+      event.startDesk(spare);
+      call(event, "console/confirm-restore", ORGANISER, Map.of());
+      assertRequestsAreRepeats(event);
+      assertBalances(event);
+
+      // A restore pauses the unpaid withdrawals, because the bank may have paid them since.
+      JsonNode money = awaitBalanced(event);
+      assertEquals("WITHDRAWALS_ON_HOLD", money.at("/reasons/0/code").asString());
+      assertEquals("5000", money.at("/reasons/0/units").asString());
+      for (String part :
+          List.of("/money/owed", "/money/held", "/drawers", "/final-report/sections")) {
+        assertAsRecorded(event, part);
+      }
+    }
+  }
+
+  @Test
+  void itsBundlesOpenAndARebuildKeepsKeysAndLogins() throws Exception {
+    List<String> machines = List.of("desk", "m1", "m2", "m3", "m4");
+    List<Bundle> released = new ArrayList<>();
+    for (String machine : machines) {
+      released.add(Bundle.read(folder.resolve("bundles/" + machine + ".zip")));
+      released.getLast().unpack(folder.resolve("fresh-" + machine));
+      assertEquals(machine, MachineManifest.read(folder.resolve("fresh-" + machine)).name());
+    }
+    JsonNode logins = JsonMapper.shared().readTree(folder.resolve("keys/logins.json"));
+
+    CommandRun.runJson(0, "site", "build", "--dir", folder.toString());
+    assertEquals(
+        List.of(),
+        differences(logins, JsonMapper.shared().readTree(folder.resolve("keys/logins.json"))));
+    for (Bundle before : released) {
+      Bundle after = Bundle.read(folder.resolve("bundles/" + before.manifest().name() + ".zip"));
+      assertEquals(before.manifest().site().id(), after.manifest().site().id());
+      for (MachineManifest.Entry entry : before.manifest().files()) {
+        if (entry.policy() == MachineManifest.Policy.ONCE) {
+          assertTrue(after.manifest().files().contains(entry), entry.path());
+        }
+      }
+    }
+  }
+
+  private void assertRequestsAreRepeats(ReleasedEvent event) throws Exception {
+    for (JsonNode request : recorded.required("requests")) {
+      String operation = request.path("path").asString();
+      String usual =
+          switch (operation.substring(0, operation.indexOf('/'))) {
+            case "console" -> ORGANISER;
+            case "desk" -> CASHIER;
+            default -> TILL;
+          };
+      JsonNode login = request.path("login");
+      JsonNode response =
+          call(event, operation, login.isNull() ? usual : login.asString(), request.path("body"));
+      // Only the drawer's figures show that a cash movement was a repeat.
+      if (!operation.equals("console/move-cash")) {
+        String field = operation.startsWith("till/") ? "repeated" : "repeat";
+        assertTrue(response.path(field).asBoolean(false), operation + ": " + response);
+      }
+    }
+  }
+
+  /** Waits for the gateway, which compares its ledger with the authorities in the background. */
+  private static JsonNode awaitBalanced(ReleasedEvent event) throws Exception {
+    List<JsonNode> money = new ArrayList<>();
+    Await.until(
+        () ->
+            money.add(event.post(200, "console/money", ORGANISER, Map.of()))
+                && money.getLast().path("status").asString().equals("balanced"),
+        () -> money.getLast().toString());
+    return money.getLast();
+  }
+
+  /**
+   * Compares a response of the console with the recorded one.
+   *
+   * @param part a JSON pointer into {@code facts.json}, which starts with the operation's name
+   */
+  private void assertAsRecorded(ReleasedEvent event, String part) throws Exception {
+    String operation = part.split("/")[1];
+    JsonNode response = call(event, "console/" + operation, ORGANISER, Map.of());
+    JsonNode actual = response.at(part.substring(1 + operation.length()));
+    assertEquals(List.of(), differences(recorded.requiredAt(part), actual), part);
+  }
+
+  private void assertBalances(ReleasedEvent event) throws Exception {
+    assertEquals(
+        "CARD_BLOCKED", event.post(409, "till/card-pay", TILL, sale("c")).path("code").asString());
+    assertCard(event, "a", "active", "0");
+    assertCard(event, "b", "active", "3500");
+    assertCard(event, "c", "blocked", "3000");
+    JsonNode wallet =
+        CommandRun.runJson(
+            0,
+            "wallet",
+            "balance",
+            "--wallet",
+            file("visitor.wallet"),
+            "--committee",
+            file("keys/committee.json"));
+    assertEquals("18.00", wallet.at("/balances/0/amount").asString());
+  }
+
+  private void assertFigures(ReleasedEvent event) throws Exception {
+    var _ = awaitBalanced(event);
+    for (String part : List.of("/money", "/drawers", "/final-report")) {
+      assertAsRecorded(event, part);
+    }
+    assertBalances(event);
+
+    Map<String, String> order = Map.of("order", recorded.required("bankOrder").asString());
+    String bankFile =
+        call(event, "console/bank-file", ORGANISER, order).at("/file/text").asString();
+    List<List<String>> transfers =
+        TRANSFER
+            .matcher(bankFile)
+            .results()
+            .map(each -> List.of(each.group(1), each.group(2), each.group(3)))
+            .toList();
+    assertEquals(recorded.required("transfers"), JsonMapper.shared().valueToTree(transfers));
+  }
+
+  private void assertCard(ReleasedEvent event, String name, String state, String units)
+      throws Exception {
+    Map<String, String> proof = Map.of("card", card(name, "code"), "stubCode", card(name, "stub"));
+    JsonNode card = call(event, "desk/card", CASHIER, proof);
+    assertEquals(card(name, "serial"), card.path("serial").asString());
+    assertEquals(card(name, "address"), card.path("address").asString());
+    assertEquals(state, card.path("state").asString(), name);
+    assertEquals(units, card.path("balanceUnits").asString(), name);
+  }
+
+  /** Returns the recorded values that are missing or different. Objects may have gained fields. */
+  private static List<String> differences(JsonNode expected, JsonNode actual) {
+    List<String> found = new ArrayList<>();
+    compare("", expected, actual, found);
+    return found;
+  }
+
+  private static void compare(String path, JsonNode expected, JsonNode actual, List<String> found) {
+    if (expected.isObject()) {
+      for (Map.Entry<String, JsonNode> field : expected.properties()) {
+        String name = field.getKey();
+        if (!CLOCK_FIELDS.contains(name)) {
+          compare(path + "/" + name, field.getValue(), actual.path(name), found);
+        }
+      }
+    } else if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {
+      for (int i = 0; i < expected.size(); i++) {
+        compare(path + "/" + i, expected.path(i), actual.path(i), found);
+      }
+    } else if (!expected.equals(actual)) {
+      found.add("%s was %s, and is %s".formatted(path, expected, actual));
+    }
+  }
+
+  /** Returns a new sale of 1.00 to a card. */
+  private Map<String, String> sale(String name) {
+    return Map.of(
+        "card", card(name, "code"), "orderId", UUID.randomUUID().toString(), "units", "100");
+  }
+
+  private String card(String name, String field) {
+    return recorded.requiredAt("/cards/" + name + "/" + field).asString();
+  }
+
+  /** Makes a request that must succeed, and records the fields of its response. */
+  private JsonNode call(ReleasedEvent event, String operation, String login, Object body)
+      throws Exception {
+    JsonNode response = event.post(200, operation, login, body);
+    JsonFields.add("POST /api/" + operation, response, outputs);
+    return response;
+  }
+
+  /** Runs a command that must succeed, and records the fields of its output. */
+  private void run(String command, String... options) {
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    words.addAll(List.of(options));
+    JsonFields.add(command, CommandRun.runJson(0, words.toArray(String[]::new)), outputs);
+  }
+
+  private String file(String name) {
+    return folder.resolve(name).toString();
+  }
+}
