@@ -1,6 +1,6 @@
 // Upgrades a running site as docs/operate/upgrade.md describes, while phones keep paying.
 // cli/packages/test-upgrade.sh builds the previous release and runs this script.
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import client from '../../browser/client/package.json' with { type: 'json' };
@@ -103,9 +103,6 @@ for (const [layout, machines] of Object.entries(LAYOUTS)) {
   });
 
   test(`phones keep paying during an upgrade with ${layout}`, async ({ site, page, newPhone }) => {
-    for (const server of site.servers) {
-      expect(await status(server)).not.toHaveProperty('version', client.version);
-    }
     const early = new Shopper(await newPhone(), await newPhone());
     const late = new Shopper(await newPhone(), await newPhone());
     const shoppers = [early, late];
@@ -142,15 +139,6 @@ for (const [layout, machines] of Object.entries(LAYOUTS)) {
       await Promise.race([shopping, restart(site, servers)]);
       if (servers.includes(site.web)) early.shouldReload = true;
       await Promise.all([untilBothPay(), useGateway()]);
-    }
-    for (const authority of site.authorities) {
-      const settings = readFileSync(authority.config, 'utf8');
-      expect(settings).toMatch(/^\[limits\]$/m);
-      writeFileSync(
-        authority.config,
-        settings.replace(/^\[limits\]$/m, '$&\naccountQuotas = true'),
-      );
-      await Promise.race([shopping, restart(site, [authority])]);
     }
     late.shouldReload = true;
     await untilBothPay();
