@@ -108,7 +108,7 @@ final class NetworkCheck {
           .forEach(each -> findings.warning("machine", each));
       checkEndpoints(mesh, network, checkPorts(mesh, network, lockHolder));
       if (findings.isRunning() && config.http().port() != 0) {
-        ContactProbe.check(mesh.vertx(), config.http().host(), config.http().port(), findings);
+        ContactProbe.check(config.http().host(), config.http().port(), findings);
       }
     } finally {
       close(network.close());

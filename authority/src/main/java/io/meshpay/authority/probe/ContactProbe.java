@@ -1,16 +1,9 @@
 package io.meshpay.authority.probe;
 
 import io.meshpay.authority.check.Findings;
-import io.meshpay.node.http.JsonTrees;
-import io.meshpay.node.run.VertxFutures;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import tools.jackson.databind.node.ObjectNode;
+import io.meshpay.node.http.StatusClient;
+import java.time.Duration;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks a running authority over HTTP whether it is connected to and in sync with the other members.
@@ -18,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ContactProbe {
   private static final String CHECK = "contact";
-  private static final long TIMEOUT_MILLIS = 5_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private ContactProbe() {}
 
@@ -27,23 +20,21 @@ public final class ContactProbe {
    *
    * @param host the address that its HTTP port is bound to
    */
-  public static void check(Vertx vertx, String host, int port, Findings findings)
-      throws InterruptedException {
-    HttpClient client = vertx.createHttpClient();
-    Future<ObjectNode> page =
-        client
-            .request(HttpMethod.GET, port, loopbackIfWildcard(host), "/ready")
-            .compose(request -> request.send().compose(HttpClientResponse::body))
-            .map(body -> JsonTrees.parse(body.toString()));
-    try {
-      VertxFutures.await(page, TIMEOUT_MILLIS);
-      report(page.result(), findings);
-    } catch (ExecutionException | TimeoutException e) {
-      findings.warning(
-          CHECK,
-          "the running authority does not respond on HTTP port %d; check its log".formatted(port));
-    } finally {
-      var _ = client.close();
+  public static void check(String host, int port, Findings findings) {
+    try (StatusClient client = new StatusClient(loopbackIfWildcard(host), port)) {
+      JsonNode page = client.poll("/ready", TIMEOUT).join().json();
+      String contact = page.path("contact").asString("");
+      if (page.isMissingNode()) {
+        findings.warning(
+            CHECK,
+            "the running authority does not respond on HTTP port %d; check its log"
+                .formatted(port));
+      } else if (contact.equals("CONNECTED")) {
+        findings.ok(CHECK, "the running authority is connected to all members");
+      } else if (!contact.isEmpty()) {
+        findings.warning(
+            CHECK, "the running authority is " + page.path("contactReason").asString(contact));
+      }
     }
   }
 
@@ -53,15 +44,5 @@ public final class ContactProbe {
       case "::" -> "::1";
       default -> host;
     };
-  }
-
-  private static void report(ObjectNode page, Findings findings) {
-    String contact = page.path("contact").asString();
-    if ("CONNECTED".equals(contact)) {
-      findings.ok(CHECK, "the running authority is connected to all members");
-    } else if (!contact.isEmpty()) {
-      findings.warning(
-          CHECK, "the running authority is " + page.path("contactReason").asString(contact));
-    }
   }
 }

@@ -10,14 +10,20 @@ import io.meshpay.command.Table;
 import io.meshpay.command.client.AuthorityHealthReport;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.node.http.StatusClient;
+import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +56,7 @@ final class CommitteeStatusCommand extends JsonCommand {
   static final String MEMBER_LAYOUT = "%-14s %-21s %s";
 
   private static final long FOLLOW_MILLIS = 2_000;
+  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(3);
 
   @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
@@ -63,21 +70,55 @@ final class CommitteeStatusCommand extends JsonCommand {
 
   private List<AuthorityHealthReport> survey(Committee committee)
       throws CommandFailure, IOException {
-    try (StatusPageClient client = new StatusPageClient(committee)) {
-      List<CompletableFuture<JsonNode>> pages = new ArrayList<>();
-      for (AuthorityMember member : committee.members()) {
-        pages.add(client.fetch(pages.size(), httpPort(member)));
-      }
-      Set<Integer> answering =
-          ReachabilityProbe.probe(committee, network.clientOptions(), network.flowSettings());
-      List<AuthorityHealthReport> members = new ArrayList<>();
-      for (int i = 0; i < pages.size(); i++) {
-        members.add(
-            new AuthorityHealthReport(
-                committee.members().get(i), answering.contains(i), pages.get(i).join()));
-      }
-      return members;
+    List<CompletableFuture<JsonNode>> pages = new ArrayList<>();
+    for (AuthorityMember member : committee.members()) {
+      pages.add(statusPage(committee, pages.size(), httpPort(member)));
     }
+    Set<Integer> answering =
+        ReachabilityProbe.probe(committee, network.clientOptions(), network.flowSettings());
+    List<AuthorityHealthReport> members = new ArrayList<>();
+    for (int i = 0; i < pages.size(); i++) {
+      members.add(
+          new AuthorityHealthReport(
+              committee.members().get(i), answering.contains(i), pages.get(i).join()));
+    }
+    return members;
+  }
+
+  /**
+   * Fetches an authority's status page. Completes with a missing node if no machine serves the page
+   * of this authority.
+   *
+   * @param httpPort the HTTP port at the authority's endpoint; a cluster's machines are also asked
+   *     at their client port + 1
+   */
+  static CompletableFuture<JsonNode> statusPage(Committee committee, int authority, int httpPort) {
+    AuthorityMember member = committee.members().get(authority);
+    Set<String> origins = new LinkedHashSet<>();
+    if (!member.endpoint().isAnywhere()) {
+      origins.add(origin(member.endpoint(), httpPort));
+    }
+    committee.machines(authority).forEach(each -> origins.add(origin(each, each.port() + 1)));
+    return StatusClient.pollAll(List.copyOf(origins), PAGE_TIMEOUT)
+        .thenApply(pages -> choose(pages, committee.id().toHex(), member.name()));
+  }
+
+  /** A machine that is starting or cut off says nothing about a cluster that votes without it. */
+  private static JsonNode choose(List<Page> pages, String committeeId, String name) {
+    return pages.stream()
+        .map(Page::json)
+        .filter(page -> page.path("committeeId").asString("").equals(committeeId))
+        .filter(page -> page.path("name").asString("").equals(name))
+        .max(Comparator.comparing(page -> page.path("state").asString("").equals("VOTING")))
+        .orElse(Page.NONE.json());
+  }
+
+  /**
+   * Builds text instead of an {@link Endpoint}, because port 65535 + 1 must only fail to connect.
+   */
+  private static String origin(Endpoint endpoint, int port) {
+    String text = endpoint.toString();
+    return "http://" + text.substring(0, text.lastIndexOf(':') + 1) + port;
   }
 
   private int httpPort(AuthorityMember member) {

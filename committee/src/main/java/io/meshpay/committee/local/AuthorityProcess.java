@@ -1,5 +1,6 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.node.http.StatusClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,7 +10,7 @@ public final class AuthorityProcess extends ServerProcess {
   private final LocalAuthority authority;
   private final Path logs;
   private final List<String> jvmOptions;
-  private final AuthorityHttpClient http;
+  private final StatusClient http;
 
   AuthorityProcess(LocalAuthority authority, Path logs, List<String> jvmOptions)
       throws IOException {
@@ -21,7 +22,7 @@ public final class AuthorityProcess extends ServerProcess {
     this.authority = authority;
     this.logs = logs;
     this.jvmOptions = jvmOptions;
-    http = new AuthorityHttpClient(authority.httpHost(), authority.httpPort());
+    http = new StatusClient(authority.httpHost(), authority.httpPort());
   }
 
   public LocalAuthority authority() {
@@ -34,7 +35,7 @@ public final class AuthorityProcess extends ServerProcess {
   }
 
   /** Returns the client for its HTTP endpoints. */
-  public AuthorityHttpClient http() {
+  public StatusClient http() {
     return http;
   }
 

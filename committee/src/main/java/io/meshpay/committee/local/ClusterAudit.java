@@ -1,6 +1,7 @@
 package io.meshpay.committee.local;
 
 import io.meshpay.command.ProgressReporter;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
@@ -135,7 +136,7 @@ public record ClusterAudit(
       }
       int i = members.size() - 1;
       AuthorityMember member = committee.members().get(i);
-      JsonNode status = process.http().status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
+      JsonNode status = process.http().status(StatusClient.UNDER_LOAD_TIMEOUT);
       Holdings held = read(committee, i, accounts, token, progress);
       findings.add(
           new AuthorityTotals(
@@ -213,7 +214,7 @@ public record ClusterAudit(
         digests.add(
             process
                 .http()
-                .status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT)
+                .status(StatusClient.UNDER_LOAD_TIMEOUT)
                 .path("stateDigest")
                 .asString(process.name()));
       }

@@ -1,5 +1,6 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
@@ -26,8 +27,7 @@ public final class WebNodeProcess extends ServerProcess {
    * @throws ClusterException if it exits or is not ready within a minute
    */
   public void awaitReady() throws ClusterException, InterruptedException {
-    try (AuthorityHttpClient http =
-        new AuthorityHttpClient(config.status().host(), config.status().port())) {
+    try (StatusClient http = new StatusClient(config.status().host(), config.status().port())) {
       await(http::isReady);
     }
   }

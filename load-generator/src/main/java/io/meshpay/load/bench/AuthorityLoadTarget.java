@@ -2,7 +2,6 @@ package io.meshpay.load.bench;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.AuthorityProcess;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
@@ -19,6 +18,7 @@ import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.target.AccountProgress;
 import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.SideTraffic;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -106,7 +106,7 @@ final class AuthorityLoadTarget implements LoadTarget {
     long signers = 0;
     for (AuthorityProcess process : target.processes()) {
       PrometheusScrape metrics =
-          PrometheusScrape.parse(process.http().metrics(AuthorityHttpClient.UNDER_LOAD_TIMEOUT));
+          PrometheusScrape.parse(process.http().metrics(StatusClient.UNDER_LOAD_TIMEOUT));
       signers += metrics.values().getOrDefault(SIGNERS_EXPECTED, 0.0).longValue();
     }
     return signers;

@@ -1,7 +1,6 @@
 package io.meshpay.load.bench;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.local.LogTail;
 import io.meshpay.committee.setup.CommitteeLayout;
@@ -9,6 +8,7 @@ import io.meshpay.load.compare.DuetComparison;
 import io.meshpay.load.machine.CpuAffinity;
 import io.meshpay.load.machine.PrometheusScrape;
 import io.meshpay.load.target.ThrowawayCommittee;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,8 +47,8 @@ final class DuetSide {
   private final Process process;
   private final List<DuetComparison.Sample> samples = new ArrayList<>();
   private volatile List<ProcessHandle> descendants = List.of();
-  private @Nullable AuthorityHttpClient generator;
-  private @Nullable AuthorityHttpClient authority;
+  private @Nullable StatusClient generator;
+  private @Nullable StatusClient authority;
 
   /** The side's totals at one moment. */
   record Reading(long nanos, double payments, long authorityNanos, long generatorNanos) {}
@@ -103,10 +103,10 @@ final class DuetSide {
     return authority != null;
   }
 
-  private static @Nullable AuthorityHttpClient client(Pattern port, Path file) throws IOException {
+  private static @Nullable StatusClient client(Pattern port, Path file) throws IOException {
     Matcher matcher = port.matcher(Files.readString(file));
     return matcher.find()
-        ? new AuthorityHttpClient(ThrowawayCommittee.HOST, Integer.parseInt(matcher.group(1)))
+        ? new StatusClient(ThrowawayCommittee.HOST, Integer.parseInt(matcher.group(1)))
         : null;
   }
 
@@ -161,13 +161,13 @@ final class DuetSide {
         .sum();
   }
 
-  private PrometheusScrape scrape(@Nullable AuthorityHttpClient http)
+  private PrometheusScrape scrape(@Nullable StatusClient http)
       throws CommandFailure, InterruptedException {
     if (http == null) {
       throw new IllegalStateException("the " + name + " is not measuring yet");
     }
     try {
-      return PrometheusScrape.parse(http.metrics(AuthorityHttpClient.UNDER_LOAD_TIMEOUT));
+      return PrometheusScrape.parse(http.metrics(StatusClient.UNDER_LOAD_TIMEOUT));
     } catch (IOException unreachable) {
       // A side explains its failure when it exits.
       throw failure(process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS) ? "ended" : "does not respond");
@@ -197,6 +197,6 @@ final class DuetSide {
     }
     // If the generator has crashed, its authority is no longer a descendant.
     descendants.forEach(ProcessHandle::destroyForcibly);
-    Stream.of(generator, authority).filter(Objects::nonNull).forEach(AuthorityHttpClient::close);
+    Stream.of(generator, authority).filter(Objects::nonNull).forEach(StatusClient::close);
   }
 }

@@ -1,6 +1,5 @@
 package io.meshpay.load.bench;
 
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.load.machine.HiccupMeter;
 import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.load.machine.ProcessorTime;
@@ -9,6 +8,7 @@ import io.meshpay.load.report.ClusterCost;
 import io.meshpay.load.report.LoadCost;
 import io.meshpay.load.report.PipelineStepTiming;
 import io.meshpay.load.report.ProcessCost;
+import io.meshpay.node.http.StatusClient;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -70,10 +70,10 @@ final class ResourceUsageMeter implements AutoCloseable {
 
   private static @Nullable PrometheusScrape metrics(TargetProcess process)
       throws IOException, InterruptedException {
-    AuthorityHttpClient http = process.http();
+    StatusClient http = process.http();
     return http == null
         ? null
-        : PrometheusScrape.parse(http.metrics(AuthorityHttpClient.UNDER_LOAD_TIMEOUT));
+        : PrometheusScrape.parse(http.metrics(StatusClient.UNDER_LOAD_TIMEOUT));
   }
 
   /** Returns the resources used since the start. */

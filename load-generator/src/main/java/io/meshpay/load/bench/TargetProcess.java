@@ -1,8 +1,8 @@
 package io.meshpay.load.bench;
 
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.AuthorityProcess;
 import io.meshpay.load.machine.ListeningProcess;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.committee.Committee;
 import java.net.URI;
 import java.util.ArrayList;
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param member the authority to which the process belongs
  */
 record TargetProcess(
-    String name, ProcessHandle handle, @Nullable AuthorityHttpClient http, String member) {
+    String name, ProcessHandle handle, @Nullable StatusClient http, String member) {
   static final String WEB_NODE = "web node";
 
-  TargetProcess(String name, ProcessHandle handle, @Nullable AuthorityHttpClient http) {
+  TargetProcess(String name, ProcessHandle handle, @Nullable StatusClient http) {
     this(name, handle, http, name);
   }
 

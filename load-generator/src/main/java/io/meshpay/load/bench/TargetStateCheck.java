@@ -1,9 +1,9 @@
 package io.meshpay.load.bench;
 
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusCursor;
 import io.meshpay.load.target.AccountProgress;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.AccountInfo;
@@ -76,9 +76,8 @@ public record TargetStateCheck(
     return new TargetStateCheck(executions, acknowledged, read.length, List.copyOf(differences));
   }
 
-  private static JsonNode status(AuthorityHttpClient http)
-      throws IOException, InterruptedException {
-    return http.status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
+  private static JsonNode status(StatusClient http) throws IOException, InterruptedException {
+    return http.status(StatusClient.UNDER_LOAD_TIMEOUT);
   }
 
   private static void compare(

@@ -1,18 +1,15 @@
 package io.meshpay.load.monitor;
 
 import io.meshpay.committee.local.LogTail;
+import io.meshpay.node.http.StatusClient;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -104,8 +101,8 @@ public final class PrometheusProcess implements AutoCloseable {
 
   private void awaitReady() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(READY_TIMEOUT_MILLIS);
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      while (!isReady(http)) {
+    try (StatusClient http = new StatusClient(root.toString())) {
+      while (!http.isReady("/-/ready")) {
         check(POLL_MILLIS);
         if (System.nanoTime() - deadline > 0) {
           throw new IOException("Prometheus is not ready after a minute; see its log, " + log);
@@ -124,16 +121,6 @@ public final class PrometheusProcess implements AutoCloseable {
       throw new IOException(
           "Prometheus ended with exit code %d:%n%s"
               .formatted(process.exitValue(), LogTail.of(log, TAIL_LINES)));
-    }
-  }
-
-  private boolean isReady(HttpClient http) throws InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(root.resolve("/-/ready")).timeout(Duration.ofSeconds(5)).build();
-    try {
-      return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
-    } catch (IOException notListening) {
-      return false;
     }
   }
 

@@ -1,4 +1,4 @@
-/** A node's HTTP endpoints for health probes, status and metrics. */
+/** A node's HTTP endpoints for health probes, status and metrics, and their client. */
 @NullMarked
 package io.meshpay.node.http;
 

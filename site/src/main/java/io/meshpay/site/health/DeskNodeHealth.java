@@ -1,6 +1,7 @@
 package io.meshpay.site.health;
 
 import io.meshpay.command.Output;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.site.health.SiteServices.Role;
@@ -41,7 +42,7 @@ public final class DeskNodeHealth implements AutoCloseable {
 
   private final WebConfig.Desk settings;
   private final Callable<Integer> topUpsMissing;
-  private final StatusFetcher fetcher = new StatusFetcher();
+  private final StatusClient gatewayPages;
   private CompletableFuture<ObjectNode> deskCheck =
       CompletableFuture.completedFuture(Output.object());
 
@@ -50,13 +51,14 @@ public final class DeskNodeHealth implements AutoCloseable {
    */
   public DeskNodeHealth(WebConfig.Desk settings, Callable<Integer> topUpsMissing) {
     this.settings = settings;
+    gatewayPages = new StatusClient(settings.gateway().toString());
     this.topUpsMissing = topUpsMissing;
   }
 
   /** Collects the gateway's status page, the state of the backups and that of the desk's ledger. */
   public CompletableFuture<ObjectNode> report() {
-    return fetcher
-        .fetch(settings.gateway(), WAIT)
+    return gatewayPages
+        .poll("/status", WAIT)
         .thenCombineAsync(
             checkDesk()
                 .copy()
@@ -125,7 +127,10 @@ public final class DeskNodeHealth implements AutoCloseable {
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
     return new SiteHealth(
-            fetcher.fetchAll(services(), ownPage), relay.committee(), answering, Instant.now())
+            SiteServices.statusPages(services(), ownPage),
+            relay.committee(),
+            answering,
+            Instant.now())
         .toJson();
   }
 
@@ -143,6 +148,6 @@ public final class DeskNodeHealth implements AutoCloseable {
 
   @Override
   public void close() {
-    fetcher.close();
+    gatewayPages.close();
   }
 }

@@ -2,12 +2,12 @@ package io.meshpay.site.health;
 
 import io.meshpay.command.Output;
 import io.meshpay.command.client.AuthorityHealthReport;
+import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.site.health.SiteProblem.Code;
 import io.meshpay.site.health.SiteServices.Role;
 import io.meshpay.site.health.SiteServices.Service;
-import io.meshpay.site.health.StatusFetcher.Page;
 import io.meshpay.web.status.CertificateStatus;
 import java.time.DateTimeException;
 import java.time.Duration;

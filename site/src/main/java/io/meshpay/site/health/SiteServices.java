@@ -1,6 +1,8 @@
 package io.meshpay.site.health;
 
 import io.meshpay.command.Output;
+import io.meshpay.node.http.StatusClient;
+import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.protocol.value.PublicKey;
@@ -10,12 +12,16 @@ import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,6 +36,9 @@ public record SiteServices(List<Service> services, @Nullable String testSeed) {
   public static final String FILE = "services.json";
   private static final int VERSION = 1;
   private static final int SERVICES_MAX = 1_000;
+
+  /** Longer than the desk's node waits for its gateway. */
+  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(4);
 
   /** What a service does. */
   public enum Role {
@@ -80,6 +89,30 @@ public record SiteServices(List<Service> services, @Nullable String testSeed) {
 
   private static SigningKey key(String seed) {
     return SigningKey.fromSeed(HexFormat.of().parseHex(seed));
+  }
+
+  /**
+   * Fetches the status page of each service, all at once. A gateway serves its page only on its own
+   * machine, so the desk's page includes it.
+   *
+   * @param ownPage the desk's page if this is its node; otherwise null
+   */
+  public static Map<Service, Page> statusPages(
+      List<Service> services, @Nullable CompletableFuture<? extends JsonNode> ownPage) {
+    List<Service> polled = new ArrayList<>(services);
+    polled.removeIf(
+        each -> each.role() == Role.GATEWAY || (each.role() == Role.DESK && ownPage != null));
+    List<String> origins = polled.stream().map(each -> each.status().toString()).toList();
+    List<Page> answers = StatusClient.pollAll(origins, PAGE_TIMEOUT).join();
+    Map<Service, Page> pages = new LinkedHashMap<>();
+    for (Service each : services) {
+      if (each.role() == Role.DESK && ownPage != null) {
+        pages.put(each, new Page(ownPage.join(), 0L));
+      } else {
+        pages.put(each, polled.contains(each) ? answers.get(polled.indexOf(each)) : Page.NONE);
+      }
+    }
+    return pages;
   }
 
   public static SiteServices read(Path file) throws IOException {

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.Output;
+import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.site.health.SiteServices.Role;
 import io.meshpay.site.health.SiteServices.Service;
-import io.meshpay.site.health.StatusFetcher.Page;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;

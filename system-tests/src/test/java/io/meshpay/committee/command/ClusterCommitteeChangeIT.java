@@ -21,7 +21,6 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.cluster.change.ClusterEpochs;
 import io.meshpay.cluster.config.ClusterLayout;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.local.LocalCluster;
@@ -32,6 +31,7 @@ import io.meshpay.core.change.net.ChangeNetwork;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.SignedLeaf;
@@ -449,8 +449,7 @@ final class ClusterCommitteeChangeIT {
         () -> {
           digests.clear();
           for (LocalAuthority member : members) {
-            try (AuthorityHttpClient http =
-                new AuthorityHttpClient(member.httpHost(), member.httpPort())) {
+            try (StatusClient http = new StatusClient(member.httpHost(), member.httpPort())) {
               digests.add(http.status().path("stateDigest").asString(""));
             }
           }

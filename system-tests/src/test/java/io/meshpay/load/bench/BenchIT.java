@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.AuthorityProcess;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.local.LocalCluster;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.system.cluster.CommitteeFixture;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -79,7 +79,7 @@ final class BenchIT {
 
   private static JsonNode status(AuthorityProcess authority)
       throws IOException, InterruptedException {
-    return authority.http().status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
+    return authority.http().status(StatusClient.UNDER_LOAD_TIMEOUT);
   }
 
   private static List<String> digests() throws IOException, InterruptedException {

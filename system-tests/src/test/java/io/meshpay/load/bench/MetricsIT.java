@@ -1,11 +1,10 @@
 package io.meshpay.load.bench;
 
-import static io.meshpay.committee.local.AuthorityHttpClient.UNDER_LOAD_TIMEOUT;
+import static io.meshpay.node.http.StatusClient.UNDER_LOAD_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.load.corpus.AccountDistribution;
 import io.meshpay.load.corpus.CorpusPlan;
@@ -18,6 +17,7 @@ import io.meshpay.load.metrics.ScrapeAssertions;
 import io.meshpay.load.report.LoadJson;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.RunMetadata;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.system.cluster.CommitteeFixture;
 import io.meshpay.system.cluster.LauncherEnvironment;
 import java.io.PrintWriter;
@@ -69,8 +69,7 @@ final class MetricsIT {
         new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
     try (MetricsServer server =
             MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
-        AuthorityHttpClient http =
-            new AuthorityHttpClient("127.0.0.1", server.address().getPort())) {
+        StatusClient http = new StatusClient("127.0.0.1", server.address().getPort())) {
       CompletableFuture<LoadResult> run =
           CompletableFuture.supplyAsync(
               () -> {
@@ -139,7 +138,7 @@ final class MetricsIT {
 
   /** Returns the first scrape that shows payments of the measurement phase. */
   private static PrometheusScrape awaitPayments(
-      AuthorityHttpClient http, CompletableFuture<LoadResult> run) throws Exception {
+      StatusClient http, CompletableFuture<LoadResult> run) throws Exception {
     while (!run.isDone()) {
       PrometheusScrape scraped = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
       if (ScrapeAssertions.value(scraped, "meshpay_load_payments_finished_total", DONE) > 0) {

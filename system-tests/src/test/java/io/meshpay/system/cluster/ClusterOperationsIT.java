@@ -7,10 +7,10 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.command.file.StagedDirectory;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.MetricTable;
@@ -127,8 +127,7 @@ final class ClusterOperationsIT {
   }
 
   private static void assertMetricsAreDocumented(LocalAuthority machine) throws Exception {
-    try (AuthorityHttpClient http =
-        new AuthorityHttpClient(machine.httpHost(), machine.httpPort())) {
+    try (StatusClient http = new StatusClient(machine.httpHost(), machine.httpPort())) {
       MetricTable.check("cluster", "meshpay_cluster_", http.metrics());
     }
   }

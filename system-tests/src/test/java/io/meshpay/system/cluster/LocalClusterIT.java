@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.Authority;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.AuthorityProcess;
 import io.meshpay.committee.local.ClusterException;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.local.LocalCluster;
+import io.meshpay.node.http.StatusClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -102,8 +102,7 @@ final class LocalClusterIT {
     Process authority =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
-      AuthorityHttpClient http =
-          new AuthorityHttpClient("127.0.0.1", committee.members().getFirst().httpPort());
+      StatusClient http = new StatusClient("127.0.0.1", committee.members().getFirst().httpPort());
       while (authority.isAlive() && !http.isReady()) {
         authority.waitFor(50, TimeUnit.MILLISECONDS);
       }

@@ -9,9 +9,9 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.MeshPayCommand;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -213,7 +213,7 @@ final class SiteCloseIT {
             .redirectErrorStream(true)
             .redirectOutput(data.resolve("by-hand.log").toFile())
             .start();
-    try (AuthorityHttpClient http = new AuthorityHttpClient(status.getHost(), status.getPort())) {
+    try (StatusClient http = new StatusClient(status.getHost(), status.getPort())) {
       EventSite.poll(() -> !stateOf(http).equals("STARTING"));
       assertEquals("RECOVERING", stateOf(http));
     } finally {
@@ -221,7 +221,7 @@ final class SiteCloseIT {
     }
   }
 
-  private static String stateOf(AuthorityHttpClient http) throws InterruptedException {
+  private static String stateOf(StatusClient http) throws InterruptedException {
     try {
       return http.status().path("state").asString();
     } catch (IOException notListening) {

@@ -4,12 +4,12 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.setup.ClusterCreator;
 import io.meshpay.cluster.setup.ClusterPlan;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.setup.AuthorityAddresses;
 import io.meshpay.committee.setup.CommitteeCreator;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.committee.setup.CommitteePlan;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.Token;
@@ -54,7 +54,7 @@ final class NamespaceCommittee implements AutoCloseable {
   private final NamespaceNetwork machines;
   private final List<Path> configs = new ArrayList<>();
   private final List<Process> processes = new ArrayList<>();
-  private final List<AuthorityHttpClient> http = new ArrayList<>();
+  private final List<StatusClient> http = new ArrayList<>();
 
   /**
    * Creates and starts the committee.
@@ -139,7 +139,7 @@ final class NamespaceCommittee implements AutoCloseable {
       convertFirst(List.of(1, authorities + 1, authorities + 2), shards);
     }
     for (int i = 1; i <= configs.size(); i++) {
-      http.add(new AuthorityHttpClient(NamespaceNetwork.monitoringAddress(i), HTTP_PORT));
+      http.add(new StatusClient(NamespaceNetwork.monitoringAddress(i), HTTP_PORT));
       processes.add(launch(i));
     }
     for (int i = 1; i <= size(); i++) {
@@ -306,6 +306,6 @@ final class NamespaceCommittee implements AutoCloseable {
     for (int authority = 1; authority <= size(); authority++) {
       kill(authority);
     }
-    http.forEach(AuthorityHttpClient::close);
+    http.forEach(StatusClient::close);
   }
 }

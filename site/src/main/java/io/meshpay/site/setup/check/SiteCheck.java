@@ -17,7 +17,6 @@ import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.health.SiteHealth;
 import io.meshpay.site.health.SiteProblem;
 import io.meshpay.site.health.SiteServices;
-import io.meshpay.site.health.StatusFetcher;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
@@ -176,10 +175,8 @@ public final class SiteCheck {
         answering.stream()
             .map(each -> committee.members().get(each).name())
             .collect(Collectors.toSet());
-    try (StatusFetcher fetcher = new StatusFetcher()) {
-      return new SiteHealth(
-          fetcher.fetchAll(site.services(), null), committee, names, Instant.now());
-    }
+    return new SiteHealth(
+        SiteServices.statusPages(site.services(), null), committee, names, Instant.now());
   }
 
   private void report(SiteHealth health) {

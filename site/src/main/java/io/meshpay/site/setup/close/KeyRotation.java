@@ -2,11 +2,11 @@ package io.meshpay.site.setup.close;
 
 import io.meshpay.command.CommandFactory;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.committee.local.AuthorityHttpClient;
 import io.meshpay.committee.local.ClusterException;
 import io.meshpay.committee.local.LocalChange;
 import io.meshpay.committee.setup.ChangeDirectory;
 import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -85,8 +85,7 @@ public record KeyRotation(
   private static JsonNode awaitStart(Service service, long deadlineNanos)
       throws CommandFailure, InterruptedException {
     URI address = URI.create(service.statusUrl());
-    try (AuthorityHttpClient http =
-        new AuthorityHttpClient(RefundHostSettings.LOOPBACK, address.getPort())) {
+    try (StatusClient http = new StatusClient(RefundHostSettings.LOOPBACK, address.getPort())) {
       while (System.nanoTime() - deadlineNanos < 0) {
         try {
           JsonNode status = http.status();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-final class StatusPageClientTest {
+final class MemberStatusPageTest {
   private static final String HOST = "127.0.0.1";
 
   private final List<HttpServer> servers = new ArrayList<>();
@@ -41,10 +41,9 @@ final class StatusPageClientTest {
     for (String state : states.split(" ", -1)) {
       machines.add(new Endpoint(HOST, serve(single, state) - 1));
     }
-    try (StatusPageClient client = new StatusPageClient(single.withMachines(0, machines))) {
-      int firstPort = machines.getFirst().port() + 1;
-      assertEquals(expected, client.fetch(0, firstPort).get().path("state").asString("none"));
-    }
+    int firstPort = machines.getFirst().port() + 1;
+    var page = CommitteeStatusCommand.statusPage(single.withMachines(0, machines), 0, firstPort);
+    assertEquals(expected, page.get().path("state").asString("none"));
   }
 
   /** Starts a machine's status page and returns its port. */
