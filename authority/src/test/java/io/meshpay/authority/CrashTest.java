@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
 import io.meshpay.node.http.JsonTrees;
+import io.meshpay.testing.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ final class CrashTest {
 
   private static final String FIRST_SEGMENT = "00000000000000000001.journal";
 
-  private final long seed = Long.getLong("meshpay.seed", new Random().nextLong());
+  private final long seed = Seed.printed();
 
   @TempDir Path temporary;
 

@@ -13,6 +13,7 @@ import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -55,8 +56,7 @@ final class DiskFaultTest {
       Pattern.compile("reusing the account map from the last clean stop");
   private static final Pattern FAILED = Pattern.compile("stops voting: its disk has failed");
 
-  private final long seed = Long.getLong("meshpay.seed", new Random().nextLong());
-  private final Random random = new Random(seed);
+  private final Random random = Seed.random();
   private final ExecutorService executor = Executors.newCachedThreadPool();
 
   @TempDir Path temporary;
@@ -67,7 +67,6 @@ final class DiskFaultTest {
 
   @BeforeEach
   void write() throws Exception {
-    System.out.println("DiskFaultTest: -Dmeshpay.seed=" + seed);
     disk = LoopDisk.make(temporary, MEBIBYTES);
     folder = new CrashFixture(disk.folder);
     disk.sync();

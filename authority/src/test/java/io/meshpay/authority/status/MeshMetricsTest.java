@@ -17,11 +17,11 @@ import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.testing.MetricTable;
+import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +70,7 @@ final class MeshMetricsTest {
         new MeshDiscovery(
             new NodeDirectory(committee, SignatureVerifiers.ready()),
             null,
-            new SplittableRandom(),
+            Seed.splittable(),
             null));
   }
 

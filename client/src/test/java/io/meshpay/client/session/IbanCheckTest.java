@@ -3,6 +3,7 @@ package io.meshpay.client.session;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.meshpay.testing.Seed;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,9 +49,7 @@ final class IbanCheckTest {
 
   @Test
   void everyWrongDigitIsFoundAndNoTextThrows() {
-    long seed = Long.getLong("meshpay.seed", System.nanoTime());
-    System.out.println("IbanCheckTest: -Dmeshpay.seed=" + seed);
-    Random random = new Random(seed);
+    Random random = Seed.random();
     String noise = "DENOgb0129 -.,\u00df\u0663\u00a0";
     for (int i = 0; i < 2_000; i++) {
       char[] iban = "DE02120300000000202051".toCharArray();

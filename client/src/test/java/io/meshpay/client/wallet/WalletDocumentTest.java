@@ -10,6 +10,7 @@ import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -70,7 +71,7 @@ final class WalletDocumentTest {
 
   @Test
   void mutatedThawIsParsedOrReportedAsDamage() {
-    long seed = System.nanoTime();
+    long seed = Seed.printed();
     SplittableRandom random = new SplittableRandom(seed);
     byte[] valid = withThaw().toBytes();
     int start = new String(valid, StandardCharsets.UTF_8).indexOf("\"thaw\"");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ final class ClusterFileTest {
 
   @Test
   void damagedFilesAreReadOrRefusedWithAMessage() throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Seed.printed();
     Random random = new Random(seed);
     Path file = ClusterLayout.identity(folder);
     MachineIdentity.replacement(CLUSTER.id(), "a", 1).write(file);

@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.Seed;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SingleWriterHistogramTest {
-  private static final long SEED = Long.getLong("meshpay.seed", 20261121);
+  private static final long SEED = Seed.printed();
 
   @Test
   void countsEveryValueInTheClassicBucketOfItsSize() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.Seed;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +77,7 @@ final class MeanDifferenceTest {
   /** About one in twenty equal pairs is significant, and nearly all clearly different pairs are. */
   @Test
   void falsePositiveRateMatchesSignificanceLevel() {
-    long seed = Long.getLong("meshpay.seed", 20261121L);
+    long seed = Seed.printed();
     Random random = new Random(seed);
     int chance = 0;
     int found = 0;

@@ -3,12 +3,13 @@ package io.meshpay.load.corpus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.meshpay.testing.Seed;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 final class AccountDistributionTest {
   private static final int PICKS = 1_000_000;
-  private static final long SEED = Long.getLong("meshpay.seed", 42);
+  private static final long SEED = Seed.printed();
 
   private static double[] shares(AccountDistribution model, int accounts) {
     AccountSampler picker = model.picker(accounts, new SplittableRandom(SEED));

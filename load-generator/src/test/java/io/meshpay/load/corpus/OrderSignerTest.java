@@ -2,6 +2,7 @@ package io.meshpay.load.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.Seed;
 import java.util.Random;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ final class OrderSignerTest {
 
   @Test
   void signaturesVerifyWithAnIndependentLibrary() {
-    long seed = new Random().nextLong();
+    long seed = Seed.printed();
     Random random = new Random(seed);
     TestAccountKeys accounts =
         TestAccountKeys.of(new SeededKeys(seed), ACCOUNTS, TestCorpus.SILENT);

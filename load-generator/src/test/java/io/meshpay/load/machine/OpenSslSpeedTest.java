@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +46,7 @@ final class OpenSslSpeedTest {
 
   @Test
   void damagedOutputYieldsEitherRateOrExplanation() {
-    long seed = System.nanoTime();
+    long seed = Seed.printed();
     Random random = new Random(seed);
     for (int i = 0; i < 5_000; i++) {
       StringBuilder text = new StringBuilder(OUTPUT);

@@ -22,13 +22,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares journals on failing disks with a reference model. A failing run prints its seed;
- * reproduce it with {@code -Dmeshpay.journal.seed=NUMBER}. {@code -Dmeshpay.journal.seeds=NUMBER}
- * overrides the default of 2,000 runs per test.
+ * reproduce it with {@code -Dmeshpay.seed=NUMBER}. {@code -Dmeshpay.journal.seeds=NUMBER} overrides
+ * the default of 2,000 runs per test.
  */
 @Tag("slow")
 class JournalCrashTest {
   private static final int SEEDS = Integer.getInteger("meshpay.journal.seeds", 2000) * Seed.ROUNDS;
-  private static final Long ONE_SEED = Long.getLong("meshpay.journal.seed");
   private static final RecordPool POOL = new RecordPool(new SplittableRandom(5));
 
   private interface Run {
@@ -36,13 +35,13 @@ class JournalCrashTest {
   }
 
   private static void forAllSeeds(Run run) {
-    SplittableRandom seeds = Seed.splittable();
+    long firstSeed = Seed.printed();
     for (int i = 0; i < SEEDS; i++) {
-      long seed = ONE_SEED != null ? ONE_SEED : seeds.nextLong();
+      long seed = firstSeed + i;
       try {
         run.run(new SplittableRandom(seed));
       } catch (IOException | RuntimeException | AssertionError e) {
-        throw new AssertionError("-Dmeshpay.journal.seed=" + seed, e);
+        throw new AssertionError("-Dmeshpay.seed=" + seed, e);
       }
     }
   }

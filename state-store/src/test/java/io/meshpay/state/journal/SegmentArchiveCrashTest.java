@@ -21,23 +21,22 @@ import org.junit.jupiter.api.Test;
 /**
  * Archives segments with a power loss at any step on either disk. Each segment must always be
  * complete in at least one directory. A failing run prints its seed; reproduce it with {@code
- * -Dmeshpay.journal.seed=NUMBER}.
+ * -Dmeshpay.seed=NUMBER}.
  */
 @Tag("slow")
 class SegmentArchiveCrashTest {
   private static final int SEEDS = Integer.getInteger("meshpay.archive.seeds", 1000) * Seed.ROUNDS;
-  private static final Long ONE_SEED = Long.getLong("meshpay.journal.seed");
   private static final int LIVES_MAX = 12;
 
   @Test
   void segmentAlwaysExistsInJournalOrArchive() {
-    SplittableRandom seeds = Seed.splittable();
+    long firstSeed = Seed.printed();
     for (int i = 0; i < SEEDS; i++) {
-      long seed = ONE_SEED != null ? ONE_SEED : seeds.nextLong();
+      long seed = firstSeed + i;
       try {
         run(new SplittableRandom(seed));
       } catch (IOException | RuntimeException | AssertionError e) {
-        throw new AssertionError("-Dmeshpay.journal.seed=" + seed, e);
+        throw new AssertionError("-Dmeshpay.seed=" + seed, e);
       }
     }
   }
