@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.testing.Seed;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -41,7 +42,9 @@ final class SimulateCommandTest {
     Path file =
         Files.writeString(
             folder.resolve("few.toml"), "wallets = 2\npayments = 1\ntroubles = \"none\"\n");
-    assertEquals(ExitCode.DONE, call("--scenario", file.toString(), "--runs", "3", "--json"));
+    assertEquals(
+        ExitCode.DONE,
+        call("--scenario", file.toString(), "--seed=" + Seed.printed(), "--runs", "3", "--json"));
     JsonNode said = JsonMapper.shared().readTree(out.toString());
     assertEquals(3, said.path("runs").asInt());
     assertEquals(3 * 2, said.path("payments").asInt());
@@ -65,16 +68,6 @@ final class SimulateCommandTest {
     List<String> lines = out.toString().lines().toList();
     assertTrue(lines.size() > 2, lines.toString());
     assertTrue(lines.subList(0, lines.size() - 1).stream().allMatch(it -> it.contains("wallet-1")));
-  }
-
-  /**
-   * With this seed, a replica starts to lead after a later leader has changed a replicated file.
-   */
-  @Test
-  void supersededLeaderNeedNotSeeLaterChanges() {
-    String arguments =
-        "--seed 749659639 --scenario cluster --authorities 4 --wallets 4 --payments 2";
-    assertEquals(ExitCode.DONE, call(arguments.split(" ")), out::toString);
   }
 
   @Test

@@ -293,14 +293,18 @@ public final class SimulatedWorld {
 
   /** Returns whether all operations are complete, and all authorities are running and in sync. */
   public boolean isQuiescent() {
+    return isIdle() && admitsCarriedWithdrawals();
+  }
+
+  /** Like {@link #isQuiescent}, but an authority may still consider itself partitioned. */
+  boolean isIdle() {
     return !isInFaultPhase()
         && wallets.stream().allMatch(wallet -> wallet.owner().hasFinished())
         && offlineDevices.stream().allMatch(OfflineDevice::hasFinished)
         && changes.areComplete()
         && epoch().isReady()
         && gateways.stream().allMatch(GatewayNode::isIdle)
-        && areInSync()
-        && admitsCarriedWithdrawals();
+        && areInSync();
   }
 
   /**
