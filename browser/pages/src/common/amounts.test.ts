@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { seedFor } from '../../../client/test/seed.js';
 import {
   formatMoney,
   formatTypedAmount,
@@ -9,7 +10,7 @@ import {
 
 const MAX = 2n ** 63n - 1n;
 const LOCALES = ['en', 'de', 'fr', 'es', 'uk', 'ar', 'ar-EG', 'ar-MA', 'fa'];
-const seed = BigInt(process.env.MESHPAY_SEED ?? Date.now());
+const seed = BigInt(seedFor('amounts'));
 
 /** A linear congruential generator with Knuth's MMIX constants. */
 function generator(): (bound: number) => number {
