@@ -14,7 +14,7 @@
   <description>Deterministic simulation of a whole committee in one process, reproducible from a seed.</description>
 
   <properties>
-    <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+    <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
   </properties>
 
   <dependencies>
@@ -115,4 +115,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The optimising compiler pays off only over the thousands of runs of the planted bugs and the full rounds. -->
+      <id>system</id>
+      <activation>
+        <property>
+          <name>meshpay.long</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that the simulator finds each injected bug within 10,000 runs. */
 @Tag("slow")
+@Tag("system")
 final class InjectedBugTest {
   private static final int RUNS_MAX = 10_000;
 

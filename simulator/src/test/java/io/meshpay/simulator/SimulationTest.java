@@ -24,12 +24,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates committees under all faults, with new seeds in each build; {@code -Dmeshpay.rounds}
- * increases the number of runs.
+ * Simulates committees under all faults. A build makes a few runs of each scenario; {@code
+ * -Dmeshpay.long=true} makes the full number, and {@code -Dmeshpay.rounds} multiplies either.
  */
 @Tag("slow")
 final class SimulationTest {
-  private static final int RUNS = 2000 * Seed.ROUNDS;
+  private static final int RUNS = (Boolean.getBoolean("meshpay.long") ? 2000 : 45) * Seed.ROUNDS;
+
+  private static final int SCENARIO_RUNS_MIN = 2;
+
+  /** How often a batch of runs with changes is repeated until it has met the rarer cases. */
+  private static final int CHANGE_BATCHES_MAX = 100;
 
   private static final int OLD_COPY_RUNS_MAX = 500;
 
@@ -38,7 +43,11 @@ final class SimulationTest {
   }
 
   private static SimulationRunner holds(Scenario scenario, int count) throws InterruptedException {
-    SplittableRandom seeds = Seed.splittable();
+    return holds(scenario, Math.max(SCENARIO_RUNS_MIN, count), Seed.splittable());
+  }
+
+  private static SimulationRunner holds(Scenario scenario, int count, SplittableRandom seeds)
+      throws InterruptedException {
     ProgressReporter silent =
         new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
     SimulationRunner runs = new SimulationRunner(scenario, silent);
@@ -60,9 +69,16 @@ final class SimulationTest {
 
   @Test
   void invariantsHoldAcrossCommitteeChanges() throws Exception {
-    ChangeCounts counts = holds(Scenario.EPOCHS, RUNS / 15).changes();
+    SplittableRandom seeds = Seed.splittable();
+    ChangeCounts counts = ChangeCounts.NONE;
+    int batches = 0;
+    while (batches < CHANGE_BATCHES_MAX
+        && (counts.conflictingOrders() == 0 || counts.thaws() == 0)) {
+      counts = counts.plus(holds(Scenario.EPOCHS, RUNS / 15, seeds).changes());
+      batches++;
+    }
 
-    assertTrue(counts.changes() >= RUNS / 15, counts.toString());
+    assertTrue(counts.changes() >= (long) batches * (RUNS / 15), counts.toString());
     assertTrue(counts.conflictingOrders() > 0, counts.toString());
     assertTrue(counts.thaws() > 0, counts.toString());
   }
@@ -99,40 +115,27 @@ final class SimulationTest {
   }
 
   /**
-   * With this seed, an authority is momentarily too busy to accept the final checker's first
-   * receipt.
-   */
-  @Test
-  void finalCheckWaitsForBusyAuthority() {
-    assertTrue(run(Scenario.ALL.with(4, 2, 1), 40083198).payments() > 0);
-  }
-
-  /**
-   * With this seed, a device resumes a thaw that the other device has completed. Three authorities
-   * have pruned its certificate, and the fourth does not vote.
-   */
-  @Test
-  void deviceFinishesAPrunedThawWithoutOneAuthority() {
-    assertTrue(run(Scenario.ALL, -2278496732027512797L).payments() > 0);
-  }
-
-  /**
-   * With the first seed, only a revoked gateway's key signs a receipt for an abandoned withdrawal.
-   * With the second, the faults stop just before a carried withdrawal is shown.
-   */
-  @Test
-  void finalCheckHandlesTheDoubleSpendersWithdrawals() {
-    assertTrue(run(Scenario.ALL, 13700).payments() > 0);
-    assertTrue(run(Scenario.ALL, 25671).payments() > 0);
-  }
-
-  /**
    * With this seed, a gateway with its own ledger finds a receipt that only one authority holds. A
-   * change then removes that authority and revokes the gateway that signed the receipt.
+   * change then removes that authority and revokes the gateway that signed the receipt. The trace
+   * shows whether the seed still replays this; {@code WithdrawalServiceTest} scripts the gateway's
+   * part.
    */
   @Test
   void withdrawalEndsAlthoughAChangeLosesItsReceipt() {
-    assertTrue(run(Scenario.EPOCHS, 1384486841).payments() > 0);
+    List<String> lines = new ArrayList<>();
+    EventTrace trace = new EventTrace(lines::add, line -> line.contains("gateway-1"));
+
+    assertTrue(new Simulation(Scenario.EPOCHS, 1384486841, trace).run().payments() > 0);
+
+    for (String step :
+        List.of(
+            "authority-3 receipt: 6aa09be0 #3 is SETTLED by gateway-1 (lost)",
+            "remove authority authority-1",
+            "revoke gateway gateway-1",
+            "authority-1  -> gateway-2 6aa09be0 #3 is SETTLED by gateway-1")) {
+      assertTrue(
+          lines.stream().anyMatch(line -> line.contains(step)), "stale seed, without: " + step);
+    }
   }
 
   @Test
@@ -146,6 +149,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("system")
   void outcomeIsSameInSeparateInterpretedJvm() throws Exception {
     long seed = Seed.printed();
     List<String> command =

@@ -160,6 +160,7 @@ final class CrowdSimulationTest {
   }
 
   @Test
+  @Tag("system")
   void denseCrowdNeedsLimitedForwardingToPay() throws IOException {
     long seed = Seed.printed();
 
