@@ -65,6 +65,15 @@
     <tests.jvm/>
     <build.folder>target</build.folder>
 
+    <!-- The first tier, mvn verify, leaves out the system tests and the static checks; the profiles "system" and "checks" add them. -->
+    <excludedGroups>system</excludedGroups>
+    <system.tests.groups>story</system.tests.groups>
+    <browser.tests>story</browser.tests>
+    <browser.skip>${skipTests}</browser.skip>
+    <checks.skip>true</checks.skip>
+    <japicmp.skip>${checks.skip}</japicmp.skip>
+    <maven.compiler.proc>none</maven.compiler.proc>
+
     <!-- The latest release, which is the baseline for API compatibility checks. -->
     <released.version>47f45ad7</released.version>
 
@@ -473,8 +482,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
           <configuration>
-            <!-- picocli's annotation processor writes this configuration for GraalVM, which MeshPay does not use. Without it, the
-                 profile "quick", with which releases are built, gives the same jars as the build that the tests run on. -->
+            <!-- picocli's annotation processor writes this configuration for GraalVM, which MeshPay does not use. Without it, a
+                 release has the same jars as the profile "checks", on which CI runs the tests. -->
             <excludes>
               <exclude>META-INF/native-image/**</exclude>
             </excludes>
@@ -530,7 +539,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
-            <!-- Forked: Error Prone needs the JDK 25 of the toolchain and its compiler's internals. -->
+            <!-- Forked, because Maven itself may run on an older JDK than the toolchain's. -->
             <fork>true</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -539,42 +548,8 @@
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- javac starts with an 8 MB heap and runs a full collection each time the heap grows. -->
               <arg>-J-Xms384m</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-path,-options,-this-escape,-restricted,-requires-automatic</arg>
-              <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -XepOpt:NullAway:AnnotatedPackages=io.meshpay -XepOpt:NullAway:UnannotatedSubPackages=io.meshpay.protocol.sbe -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.State,org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
             </compilerArgs>
             <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-              <path>
-                <groupId>info.picocli</groupId>
-                <artifactId>picocli-codegen</artifactId>
-                <version>${picocli.version}</version>
-              </path>
               <path>
                 <groupId>org.openjdk.jmh</groupId>
                 <artifactId>jmh-generator-annprocess</artifactId>
@@ -712,6 +687,8 @@
       <id>jmh</id>
       <properties>
         <skipTests>true</skipTests>
+        <build.folder>target/jmh</build.folder>
+        <maven.compiler.proc>full</maven.compiler.proc>
         <!-- A regular expression that selects the benchmarks. -->
         <jmh>.*</jmh>
         <!-- Modules that have benchmarks set it to false. -->
@@ -748,12 +725,44 @@
       </build>
     </profile>
     <profile>
-      <!-- Fast feedback: mvn -Pquick test. Skips Error Prone, NullAway and tests tagged "slow" (more than about a second).
-           It has its own build directory, so that a full build never reuses unchecked classes. -->
+      <!-- Fast feedback: mvn -Pquick test. Skips the tests tagged "slow" (more than about a second). -->
       <id>quick</id>
       <properties>
-        <build.folder>target/quick</build.folder>
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups>slow,system</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Also runs every system test: those tagged "system", the module system-tests and the browser tests. -->
+      <id>system</id>
+      <properties>
+        <excludedGroups/>
+        <system.tests.groups/>
+        <browser.tests>all</browser.tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest=NAME names runs whatever its tier. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <system.tests.groups/>
+        <browser.skip>true</browser.skip>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The static checks: javac's warnings, Error Prone, NullAway, the formatter, the released API, tsc, ESLint and Prettier.
+           It has its own build directory, so that it never reuses unchecked classes. -->
+      <id>checks</id>
+      <properties>
+        <build.folder>target/checked</build.folder>
+        <checks.skip>false</checks.skip>
+        <maven.compiler.proc>full</maven.compiler.proc>
       </properties>
       <build>
         <pluginManagement>
@@ -762,19 +771,44 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <proc>none</proc>
-                <compilerArgs combine.self="override">
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J-Xms384m</arg>
+                <compilerArgs combine.children="append">
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-path,-options,-this-escape,-restricted,-requires-automatic</arg>
+                  <arg>-Werror</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -XepOpt:NullAway:AnnotatedPackages=io.meshpay -XepOpt:NullAway:UnannotatedSubPackages=io.meshpay.protocol.sbe -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.State,org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
                 </compilerArgs>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <argLine>@${root.dir}/.mvn/meshpay.jvmargs -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                <annotationProcessorPaths combine.children="append">
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                  <path>
+                    <groupId>info.picocli</groupId>
+                    <artifactId>picocli-codegen</artifactId>
+                    <version>${picocli.version}</version>
+                  </path>
+                </annotationProcessorPaths>
               </configuration>
             </plugin>
           </plugins>
@@ -901,6 +935,7 @@
                   <goal>copy</goal>
                 </goals>
                 <configuration>
+                  <skip>${checks.skip}</skip>
                   <artifactItems>
                     <artifactItem>
                       <groupId>com.google.googlejavaformat</groupId>
@@ -921,13 +956,14 @@
             <inherited>false</inherited>
             <executions>
               <execution>
-                <!-- mvn -N verify -Dformat=fix rewrites what is not formatted. -->
+                <!-- mvn -N -Pchecks verify -Dformat=fix rewrites what is not formatted. -->
                 <id>check-format</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${checks.skip}</skip>
                   <executable>java</executable>
                   <arguments>
                     <argument>@${root.dir}/.mvn/formatter.jvmargs</argument>

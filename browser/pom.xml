@@ -13,10 +13,6 @@
   <artifactId>browser</artifactId>
   <description>The TypeScript client, and the browser pages as resources of the web node.</description>
 
-  <properties>
-    <typescript.checks.skip>${skipTests}</typescript.checks.skip>
-  </properties>
-
   <build>
     <plugins>
       <plugin>
@@ -51,16 +47,29 @@
             </configuration>
           </execution>
           <execution>
-            <!-- tsc, ESLint, Prettier and Vitest. The browser tests need the launcher, so system-tests runs them. -->
-            <id>check-typescript</id>
+            <!-- The browser tests need the launcher, so system-tests runs them. -->
+            <id>test-typescript</id>
+            <phase>test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${browser.skip}</skip>
+              <arguments>
+                <argument>test</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lint-typescript</id>
             <phase>verify</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${typescript.checks.skip}</skip>
+              <skip>${checks.skip}</skip>
               <arguments>
-                <argument>check</argument>
+                <argument>lint</argument>
               </arguments>
             </configuration>
           </execution>
@@ -68,19 +77,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- -Dit.test=NAME runs only the named integration tests, without the TypeScript checks. -->
-      <id>named-integration-tests</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <typescript.checks.skip>true</typescript.checks.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -15,7 +15,8 @@
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
-    <browser.tests.skip>${skipTests}</browser.tests.skip>
+    <groups>${system.tests.groups}</groups>
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
@@ -79,10 +80,11 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${browser.tests.skip}</skip>
+              <skip>${browser.skip}</skip>
               <executable>${root.dir}/browser/build.sh</executable>
               <arguments>
                 <argument>browser-tests</argument>
+                <argument>${browser.tests}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -90,19 +92,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- -Dit.test=NAME runs only the named integration tests, without the browser tests. -->
-      <id>named-integration-tests</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <browser.tests.skip>true</browser.tests.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -32,11 +32,11 @@ trap 'rm -rf "$work"' EXIT
 make_maven_repository() {
   local name=meshpay-$version-maven module file
   local group=target/$name/io/meshpay
-  mvn -B -Pquick,documented -Dmaven.test.skip=true -pl client -am package
+  mvn -B -Pdocumented -Dmaven.test.skip=true -pl client -am package
   install -D pom.xml "$group/meshpay/$version/meshpay-$version.pom"
   for module in protocol mesh-io client; do
     install -D $module/pom.xml "$group/$module/$version/$module-$version.pom"
-    cp $module/target/quick/$module-"$version"{,-sources,-javadoc}.jar "$group/$module/$version"
+    cp $module/target/$module-"$version"{,-sources,-javadoc}.jar "$group/$module/$version"
   done
   for file in "$group"/*/*/*; do
     sha1sum <"$file" | cut -d ' ' -f 1 >"$file.sha1"
@@ -51,11 +51,10 @@ build() (
   mkdir -p "$1/target/release"
   git archive "$commit" | tar --extract --directory "$1"
   cd "$1"
-  # The profile "quick" leaves out the linters, and gives the same jars.
-  mvn -B -Pquick,packages,sbom -Dmaven.test.skip=true package
+  mvn -B -Ppackages,sbom -Dmaven.test.skip=true package
   mv cli/target/packages/meshpay[-_]* target/release
   make_maven_repository
-  # web/.npmrc turns off scripts, but the package's own script compiles it.
+  # browser/.npmrc turns off scripts, but the package's own script compiles it.
   (cd browser/client && npm pack --silent --ignore-scripts=false --pack-destination ../../target/release)
   jq --from-file cli/packages/sbom.jq --rawfile runtime cli/target/packages/meshpay/runtime/release \
     --slurpfile pages browser/package-lock.json --rawfile manual target/manual/THIRD-PARTY.txt \
