@@ -279,7 +279,7 @@ final class AuthorityConfigTest {
   @Test
   void reportsLineOfInvalidToml() {
     assertMessage("name = \"a\"\nkey = = 2\n", "a.toml, line 2: not TOML");
-    assertMessage("name = \"a\"\nname = \"b\"\n", "a.toml, line ", "not TOML: Duplicate key");
+    assertMessage("name = \"a\"\nname = \"b\"\n", "a.toml, line 2: ", "not TOML: Duplicate key");
     assertMessage("mesh = 3\n" + SHORTEST.substring(0, SHORTEST.indexOf("[mesh]")), "mesh = 3");
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Suggests a correction for a line with a TOML syntax error. The parser reports only where it
  * stopped, and most errors are habits from other configuration formats.
  */
-public final class TomlSyntaxHints {
+final class TomlSyntaxHints {
   private static final Set<String> TRUE = Set.of("true", "yes", "on");
   private static final Set<String> FALSE = Set.of("false", "no", "off");
   private static final Pattern SETTING =
@@ -27,7 +27,7 @@ public final class TomlSyntaxHints {
   private TomlSyntaxHints() {}
 
   /** Returns a hint, or null if the line matches no common mistake. */
-  public static @Nullable String hintFor(String line) {
+  static @Nullable String hintFor(String line) {
     String text = line.strip();
     if (text.startsWith(";") || text.startsWith("//")) {
       return "a comment begins with #";

@@ -10,19 +10,17 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
- * A strict reader for a TOML table. {@link #rejectUnknownKeys()} rejects every key that was never
- * read, and every error names the source, the key and the value.
+ * The strictly typed settings of a table in a {@link TomlDocument}. {@link #rejectUnknownKeys()}
+ * rejects every key that was never read, and every error names the source, the key and the value.
  */
 public final class TomlTable {
-  private static final TomlMapper MAPPER = new TomlMapper();
   private static final String PATH = "(?s).+";
   private static final String PATH_FORM = "a path";
 
@@ -48,28 +46,14 @@ public final class TomlTable {
   }
 
   public static TomlTable parse(String toml, String source) throws OperatorException {
-    try {
-      return new TomlTable(source, "", MAPPER.readTree(SavedText.withoutMark(toml)));
-    } catch (JacksonException e) {
-      throw syntaxError(toml, source, e);
+    TomlDocument document = new TomlDocument(toml);
+    if (!document.errors().isEmpty()) {
+      TomlDocument.SyntaxError error = document.errors().getFirst();
+      String advice = Objects.requireNonNullElse(error.hint(), error.reason());
+      throw OperatorException.configuration(
+          "%s, line %d: not TOML: %s".formatted(source, error.line(), advice));
     }
-  }
-
-  private static OperatorException syntaxError(String toml, String source, JacksonException e) {
-    int number = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-    String reason = e.getOriginalMessage().lines().findFirst().orElse("cannot be parsed");
-    String advice =
-        reason.startsWith("Duplicate") || reason.startsWith("Table")
-            ? null
-            : toml.lines()
-                .skip(Math.max(0, number - 1))
-                .findFirst()
-                .map(TomlSyntaxHints::hintFor)
-                .orElse(null);
-    return OperatorException.configuration(
-        "%s%s: not TOML: %s"
-            .formatted(
-                source, number < 1 ? "" : ", line " + number, advice == null ? reason : advice));
+    return new TomlTable(source, "", document.root());
   }
 
   /** Returns a nested table, which is empty if the key is absent. */

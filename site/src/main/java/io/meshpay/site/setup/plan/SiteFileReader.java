@@ -1,6 +1,7 @@
 package io.meshpay.site.setup.plan;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.node.config.TomlDocument;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
@@ -30,6 +31,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
 
 /** Reads {@code site.toml} once, and collects every mistake in it. */
 final class SiteFileReader {
@@ -41,6 +44,8 @@ final class SiteFileReader {
   private static final int MINUTES_PER_DAY = 1_440;
   private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
   private static final String LOCALHOST = "localhost";
+  private static final String NUMBER_AS_SPOKEN =
+      "[^#]*=\\s*(\\p{Sc}|[\\d.]++(,\\d|\\s*+[%\\p{Sc}]| [A-Z]{3}\\b)).*";
   private static final String DOMAIN =
       "localhost|(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]*[a-z0-9]";
 
@@ -55,8 +60,12 @@ final class SiteFileReader {
   }
 
   SiteFile read() throws CommandFailure, IOException {
-    LocatedToml toml = LocatedToml.parse(text(), SiteFile.NAME);
-    Fields root = new Fields(toml.root(), "", toml::place, mistakes);
+    TomlDocument toml = new TomlDocument(text());
+    toml.errors()
+        .forEach(each -> mistakes.add(new Place(SiteFile.NAME, each.line()), advice(each)));
+    mistakes.requireNone();
+    Function<String, Place> places = path -> new Place(SiteFile.NAME, toml.line(path));
+    Fields root = new Fields(toml.root(), "", places, mistakes);
     if (root.optional("version", Values.whole(1, Integer.MAX_VALUE), VERSION) > VERSION) {
       root.reject("version", "the file is for a newer MeshPay; install that release");
       throw mistakes.failure();
@@ -77,10 +86,35 @@ final class SiteFileReader {
             cashiers(root, event.token()),
             stalls.read(root, !organiser.iban().isEmpty()),
             warnings,
-            toml::place);
+            places);
     root.finish();
     mistakes.requireNone();
     return site;
+  }
+
+  /** Explains a syntax error in the terms of {@code site.toml}. */
+  private static String advice(TomlDocument.SyntaxError error) {
+    String line = error.text();
+    String reason = error.reason();
+    if (error.isDuplicateKey()) {
+      return "this setting occurs twice; delete one, or start the next entry with its heading,"
+          + " such as [[stall]]";
+    }
+    if (reason.startsWith("Table") || reason.startsWith("Path into")) {
+      return "this heading conflicts with an earlier one; each machine, cashier and stall has"
+          + " double brackets, such as [[stall]], and other headings occur once";
+    }
+    if (line.matches(NUMBER_AS_SPOKEN)) {
+      return "write a number with a decimal point and without a unit, such as 2.50";
+    }
+    if (line.matches("[^\"#]*[\u2018-\u201F\u00AB\u00BB].*|[^\"#]*\"[^\"]*[\u201C\u201D][^\"]*")) {
+      return "replace the typographic quotes with straight ones (\"), and turn off smart quotes in"
+          + " your editor";
+    }
+    return Objects.requireNonNullElse(
+        error.hint(),
+        "not TOML (%s); check the quotes, commas and brackets here and just above"
+            .formatted(reason));
   }
 
   private String text() throws CommandFailure, IOException {

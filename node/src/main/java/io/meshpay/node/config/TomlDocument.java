@@ -1,25 +1,25 @@
-package io.meshpay.site.setup.plan;
+package io.meshpay.node.config;
 
-import io.meshpay.command.CommandFailure;
-import io.meshpay.node.config.TomlSyntaxHints;
-import io.meshpay.site.setup.plan.Mistakes.Place;
+import io.meshpay.protocol.text.SavedText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
- * A TOML document that knows the line of each setting. The parser keeps no positions, so a second
- * pass finds them. Paths look like {@code stall.2.products.0.price}.
+ * The reader of all TOML text: it yields the values, the line of each setting, and the syntax
+ * errors. The parser keeps no positions, so a second pass finds them. Paths look like {@code
+ * stall.2.products.0.price}.
  */
-final class LocatedToml {
+public final class TomlDocument {
   private static final TomlMapper MAPPER =
       TomlMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
   private static final int SYNTAX_ERRORS_MAX = 50;
@@ -29,45 +29,53 @@ final class LocatedToml {
           "(?s)\"\"\".*?\"\"\"|'''.*?'''|\"(?:[^\"\\\\\n]|\\\\.)*+\"|'[^'\n]*+'|#[^\n]*+");
   private static final Pattern HEADER = Pattern.compile("\\s*\\[(\\[?)\\s*([\\w.-]+)\\s*]]?\\s*");
   private static final Pattern KEY = Pattern.compile("\\s*([\\w.-]+)\\s*=.*");
-  private static final Pattern NUMBER_AS_SPOKEN =
-      Pattern.compile("[^#]*=\\s*(\\p{Sc}|[\\d.]++(,\\d|\\s*+[%\\p{Sc}]| [A-Z]{3}\\b)).*");
 
-  private final String file;
-  private final JsonNode root;
-  private final Map<String, Integer> lines = new HashMap<>();
+  /**
+   * A line that is not TOML.
+   *
+   * @param line counted from 1
+   * @param text the contents of that line
+   * @param reason the parser's message
+   */
+  public record SyntaxError(int line, String text, String reason) {
+    public boolean isDuplicateKey() {
+      return reason.startsWith("Duplicate");
+    }
 
-  private LocatedToml(String file, JsonNode root) {
-    this.file = file;
-    this.root = root;
+    /** Returns a correction, or null if the line matches no common mistake. */
+    public @Nullable String hint() {
+      return isDuplicateKey() || reason.startsWith("Table") ? null : TomlSyntaxHints.hintFor(text);
+    }
   }
+
+  private final List<SyntaxError> errors = new ArrayList<>();
+  private final Map<String, Integer> lines = new HashMap<>();
+  private JsonNode root = MissingNode.getInstance();
 
   /**
    * Parses a document. After a syntax error in a line that stands alone, it tries again without
-   * that line, to report the later errors too.
+   * that line, to find the later errors too.
    */
-  static LocatedToml parse(String text, String file) throws CommandFailure {
-    List<String> lines = new ArrayList<>(text.lines().toList());
-    Mistakes mistakes = new Mistakes();
-    for (int errors = 0; errors < SYNTAX_ERRORS_MAX; errors++) {
-      String toml = String.join("\n", lines) + "\n";
+  public TomlDocument(String text) {
+    List<String> remaining = new ArrayList<>(SavedText.withoutMark(text).lines().toList());
+    while (errors.size() < SYNTAX_ERRORS_MAX) {
+      String toml = String.join("\n", remaining) + "\n";
       try {
-        LocatedToml document = new LocatedToml(file, MAPPER.readTree(toml));
-        mistakes.requireNone();
-        document.locate(toml);
-        return document;
+        root = MAPPER.readTree(toml);
+        locate(toml);
+        return;
       } catch (JacksonException e) {
-        String reason = e.getOriginalMessage().lines().findFirst().orElse("");
+        String reason = e.getOriginalMessage().lines().findFirst().orElse("cannot be parsed");
         int reported = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-        int number = reason.startsWith("Duplicate") ? duplicate(lines, reported) : reported;
-        number = Math.clamp(number, 1, lines.size());
-        String line = lines.set(number - 1, "");
-        mistakes.add(new Place(file, number), advice(line, reason));
+        int number = reason.startsWith("Duplicate") ? duplicate(remaining, reported) : reported;
+        number = Math.clamp(number, 1, remaining.size());
+        String line = remaining.set(number - 1, "");
+        errors.add(new SyntaxError(number, line, reason));
         if (!line.contains("=") || count(line, '[') != count(line, ']')) {
-          break;
+          return;
         }
       }
     }
-    throw mistakes.failure();
   }
 
   /** The parser notices a repeated key only at the token after its value. */
@@ -86,28 +94,6 @@ final class LocatedToml {
         .takeWhile(line -> !line.strip().startsWith("["))
         .map(KEY::matcher)
         .anyMatch(each -> each.matches() && each.group(1).equals(key));
-  }
-
-  private static String advice(String line, String reason) {
-    if (reason.startsWith("Duplicate")) {
-      return "this setting occurs twice; delete one, or start the next entry with its heading,"
-          + " such as [[stall]]";
-    }
-    if (reason.startsWith("Table") || reason.startsWith("Path into")) {
-      return "this heading conflicts with an earlier one; each machine, cashier and stall has"
-          + " double brackets, such as [[stall]], and other headings occur once";
-    }
-    if (NUMBER_AS_SPOKEN.matcher(line).matches()) {
-      return "write a number with a decimal point and without a unit, such as 2.50";
-    }
-    if (line.matches("[^\"#]*[\u2018-\u201F\u00AB\u00BB].*|[^\"#]*\"[^\"]*[\u201C\u201D][^\"]*")) {
-      return "replace the typographic quotes with straight ones (\"), and turn off smart quotes in"
-          + " your editor";
-    }
-    return Objects.requireNonNullElse(
-        TomlSyntaxHints.hintFor(line),
-        "not TOML (%s); check the quotes, commas and brackets here and just above"
-            .formatted(reason));
   }
 
   private void locate(String toml) {
@@ -148,16 +134,24 @@ final class LocatedToml {
     return (int) text.chars().filter(each -> each == wanted).count();
   }
 
-  JsonNode root() {
+  /** Returns the syntax errors, in the order in which they were found. */
+  public List<SyntaxError> errors() {
+    return List.copyOf(errors);
+  }
+
+  /** Returns the values, which are complete only if there are no {@link #errors}. */
+  public JsonNode root() {
     return root;
   }
 
-  /** Returns the line of a setting or, if it is absent, of the table that should contain it. */
-  Place place(String path) {
-    Integer line = lines.get(path);
+  /**
+   * Returns the line of a setting or, if it is absent, of the table that should contain it; 0 if
+   * that is absent too.
+   */
+  public int line(String path) {
     int dot = path.lastIndexOf('.');
-    return line != null || dot < 0
-        ? new Place(file, line == null ? 0 : line)
-        : place(path.substring(0, dot));
+    return lines.containsKey(path) || dot < 0
+        ? lines.getOrDefault(path, 0)
+        : line(path.substring(0, dot));
   }
 }
