@@ -1,6 +1,7 @@
 import { Committee, equalBytes, InputError, verifyStalls, type Stalls } from '@meshpay/client';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { tryFetch } from './http.js';
 import { readPreference, writePreference } from './storage/preferences.js';
 
 /** What the web node publishes in /site.json and /stalls.json. */
@@ -146,16 +147,8 @@ function parseClosures(text = ''): Pick<Site, 'salesEnded' | 'closedStalls'> {
   }
 }
 
-async function fetchText(path: string): Promise<string | undefined> {
-  // AbortSignal.timeout() needs iOS 16.
-  const abort = new AbortController();
-  const timer = setTimeout(() => abort.abort(), FETCH_TIMEOUT_MILLIS);
-  try {
-    const response = await fetch(path, { cache: 'no-cache', signal: abort.signal });
-    return response.ok ? await response.text() : undefined;
-  } catch {
-    return undefined;
-  } finally {
-    clearTimeout(timer);
-  }
+function fetchText(path: string): Promise<string | undefined> {
+  return tryFetch(path, FETCH_TIMEOUT_MILLIS, { cache: 'no-cache' }, async (response) =>
+    response.ok ? response.text() : undefined,
+  );
 }

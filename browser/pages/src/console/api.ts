@@ -1,16 +1,15 @@
 // The client of the console API (docs/reference/site-api.md).
+import { post, type ApiReply } from '../common/http.js';
 import { Observable } from '../common/observable.js';
 import type { CommandName, Queries } from './responses.js';
 
 /** Longer than the node's longest timeout for the gateway. */
 const TIMEOUT_MILLIS = 60_000;
 
-export type Reply<T> = Readonly<
-  | { kind: 'ok'; value: T }
-  /** This request changed nothing. */
-  | { kind: 'refused'; code: string; message: string }
-  | { kind: 'unknown' }
->;
+/** This request changed nothing. */
+type Failure = Readonly<{ kind: 'refused'; code: string; message: string }>;
+
+export type Reply<T> = ApiReply<T, Failure>;
 
 /** Amounts become bigints. Times become numbers, whether they were sent as strings or not. */
 function revive(name: string, value: unknown): unknown {
@@ -21,9 +20,6 @@ function revive(name: string, value: unknown): unknown {
 
 export const fromJson = (text: string): unknown => JSON.parse(text, revive);
 
-export const toJson = (body: object): string =>
-  JSON.stringify(body, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
-
 export class ConsoleApi {
   /** Becomes true when the node rejects the login. */
   readonly isRevoked = new Observable(false);
@@ -33,38 +29,24 @@ export class ConsoleApi {
   constructor(private readonly loginCode: string) {}
 
   query<K extends keyof Queries>(operation: K, body: object = {}): Promise<Reply<Queries[K]>> {
-    return this.post(operation, body);
+    return this.call(operation, body);
   }
 
   async command<T>(operation: CommandName, body: object): Promise<Reply<T>> {
-    const reply = await this.post<T>(operation, body);
+    const reply = await this.call<T>(operation, body);
     this.commands.set(this.commands.value + 1);
     return reply;
   }
 
-  /** Never rejects: whatever is not a recognized response leaves the outcome unknown. */
-  private async post<T>(operation: string, body: object): Promise<Reply<T>> {
-    // AbortSignal.timeout needs iOS 16.
-    const abort = new AbortController();
-    const timer = setTimeout(() => abort.abort(), TIMEOUT_MILLIS);
-    try {
-      const response = await fetch(`/api/console/${operation}`, {
-        method: 'POST',
-        headers: { Authorization: `Bearer ${this.loginCode}`, 'Content-Type': 'application/json' },
-        body: toJson(body),
-        signal: abort.signal,
-      });
-      const json = fromJson(await response.text()) as Record<string, unknown>;
-      if (response.status === 200) return { kind: 'ok', value: json as T };
-      const { code, message } = json;
-      if (code === 'UNAUTHORIZED') this.isRevoked.set(true);
-      return [400, 409, 413].includes(response.status) && typeof code === 'string'
-        ? { kind: 'refused', code, message: String(message) }
-        : { kind: 'unknown' };
-    } catch {
-      return { kind: 'unknown' };
-    } finally {
-      clearTimeout(timer);
-    }
+  private call<T>(operation: string, body: object): Promise<Reply<T>> {
+    return post<T, Failure>(`/api/console/${operation}`, body, {
+      loginCode: this.loginCode,
+      timeoutMillis: TIMEOUT_MILLIS,
+      revive,
+      failure: (status, code, message) => {
+        if (code === 'UNAUTHORIZED') this.isRevoked.set(true);
+        return [400, 409, 413].includes(status) ? { kind: 'refused', code, message } : undefined;
+      },
+    });
   }
 }

@@ -1,8 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Notice, Spinner, useFormat, useVisible } from '../common/index.js';
+import { toJson } from '../common/http.js';
 import { useObservable } from '../common/observable.js';
-import { toJson, type ConsoleApi } from './api.js';
+import type { ConsoleApi } from './api.js';
 import type { Queries } from './responses.js';
 import { useText } from './text/frame.js';
 

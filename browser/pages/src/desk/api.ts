@@ -1,8 +1,7 @@
 // The client of the desk API (docs/reference/site-api.md). Amounts are in the token's smallest unit.
 import { randomBytes, toHex } from '@meshpay/client';
+import { post, type ApiReply } from '../common/http.js';
 
-/** Longer than the node's timeout for the gateway. */
-const TIMEOUT_MILLIS = 20_000;
 const KEY_BYTES = 16;
 
 /** A visitor's account. That of a card has a serial. */
@@ -174,13 +173,13 @@ const REFUSALS = [
 
 export type Refusal = (typeof REFUSALS)[number];
 
-export type Reply<T> = Readonly<
-  | { kind: 'ok'; value: T }
+type Failure = Readonly<
   | { kind: 'refused'; code: Refusal }
   /** This request was not processed, but an earlier one with the same key may have been. */
   | { kind: 'unauthorized' }
-  | { kind: 'unknown' }
 >;
+
+export type Reply<T> = ApiReply<T, Failure>;
 
 export const newKey = (): string => toHex(randomBytes(KEY_BYTES));
 
@@ -196,60 +195,43 @@ export class DeskApi {
   constructor(private readonly loginCode: string) {}
 
   login(): Promise<Reply<{ cashier: string; token: string }>> {
-    return this.post('login', {});
+    return this.call('login', {});
   }
 
   shift(): Promise<Reply<Shift>> {
-    return this.post('shift', {});
+    return this.call('shift', {});
   }
 
   visitor(address: string, secret = ''): Promise<Reply<Visitor>> {
-    return this.post('visitor', { address, secret });
+    return this.call('visitor', { address, secret });
   }
 
   topUps(address: string): Promise<Reply<{ topUps: readonly PastTopUp[] }>> {
-    return this.post('top-ups', { address });
+    return this.call('top-ups', { address });
   }
 
   /** Refuses a wrong PIN or stub code, and counts it as a guess. */
   card(holder: Holder): Promise<Reply<CardFacts>> {
-    return this.post('card', holder);
+    return this.call('card', holder);
   }
 
   async perform(operation: Operation): Promise<Reply<Completed>> {
     const path = isCardChange(operation) ? 'change-card' : PATHS[operation.kind];
     const holder = 'holder' in operation ? operation.holder : undefined;
     const body = { secret: '', ...holder, ...operation, holder: undefined };
-    const reply = await this.post<Completed>(path, body);
+    const reply = await this.call<Completed>(path, body);
     return reply.kind === 'ok' && reply.value.key !== operation.key ? { kind: 'unknown' } : reply;
   }
 
-  /** Never rejects: whatever is not a recognized response leaves the outcome unknown. */
-  private async post<T>(path: string, body: object): Promise<Reply<T>> {
-    // AbortSignal.timeout needs iOS 16.
-    const abort = new AbortController();
-    const timer = setTimeout(() => abort.abort(), TIMEOUT_MILLIS);
-    try {
-      const response = await fetch(`/api/desk/${path}`, {
-        method: 'POST',
-        headers: { Authorization: `Bearer ${this.loginCode}`, 'Content-Type': 'application/json' },
-        body: JSON.stringify(body, (_, value: unknown) =>
-          typeof value === 'bigint' ? String(value) : value,
-        ),
-        signal: abort.signal,
-      });
-      const json = JSON.parse(await response.text(), (name, value: unknown) =>
-        BIGINT_FIELD.test(name) ? BigInt(value as string) : value,
-      ) as { code?: unknown };
-      const { code } = json;
-      if (response.status === 200) return { kind: 'ok', value: json as T };
-      if (code === 'UNAUTHORIZED') return { kind: 'unauthorized' };
-      const refusal = REFUSALS.find((each) => each === code);
-      return refusal ? { kind: 'refused', code: refusal } : { kind: 'unknown' };
-    } catch {
-      return { kind: 'unknown' };
-    } finally {
-      clearTimeout(timer);
-    }
+  private call<T>(path: string, body: object): Promise<Reply<T>> {
+    return post<T, Failure>(`/api/desk/${path}`, body, {
+      loginCode: this.loginCode,
+      revive: (name, value) => (BIGINT_FIELD.test(name) ? BigInt(value as string) : value),
+      failure: (_, code) => {
+        if (code === 'UNAUTHORIZED') return { kind: 'unauthorized' };
+        const refusal = REFUSALS.find((each) => each === code);
+        return refusal && { kind: 'refused', code: refusal };
+      },
+    });
   }
 }

@@ -1,8 +1,6 @@
 // The client of the till API, which the web node forwards to the gateway.
+import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
-
-/** Longer than the node's timeouts for the gateway. */
-const TIMEOUT_MILLIS = 20_000;
 
 export interface LoginResponse {
   readonly terminal: { readonly name: string };
@@ -80,21 +78,21 @@ export interface ReturnResponse {
   readonly refundRemainingUnits: string;
 }
 
-export type Reply<T> = Readonly<
-  | { kind: 'ok'; value: T }
+type Failure = Readonly<
   | { kind: 'refused'; code: string; message: string }
   /** This request was not processed, but an earlier one may have been. */
   | { kind: 'unauthorized' }
-  | { kind: 'unknown' }
 >;
 
+export type Reply<T> = ApiReply<T, Failure>;
+
 export const requestLogin = (code: string): Promise<Reply<LoginResponse>> =>
-  post('login', code, {});
+  call('login', code, {});
 
 export const requestRefund = (
   code: string,
   refund: RefundRequest,
-): Promise<Reply<RefundResponse>> => post('refund', code, refund);
+): Promise<Reply<RefundResponse>> => call('refund', code, refund);
 
 export const requestCardPayment = (
   code: string,
@@ -105,48 +103,32 @@ export const requestCardPayment = (
     pin: string | undefined;
     attempt: string;
   },
-): Promise<Reply<CardPaid>> => post('card-pay', code, payment);
+): Promise<Reply<CardPaid>> => call('card-pay', code, payment);
 
 /** Finds out whether a card has paid the sale. After `none`, the gateway refuses the attempt. */
 export const requestCardSale = (
   code: string,
   sale: { orderId: string; serial: string | undefined; attempt: string },
-): Promise<Reply<CardPaid | { status: 'none' }>> => post('card-sale', code, sale);
+): Promise<Reply<CardPaid | { status: 'none' }>> => call('card-sale', code, sale);
 
 export const requestCard = (code: string, card: string): Promise<Reply<CardDetails>> =>
-  post('card', code, { card });
+  call('card', code, { card });
 
 export const reportBasket = (code: string, basket: BasketReport): Promise<Reply<unknown>> =>
-  post('basket', code, basket);
+  call('basket', code, basket);
 
 /** With only an `orderId`, it finds out whether that return was paid, and never starts one. */
 export const requestReturn = (
   code: string,
   request: { orderId: string } | (BasketReport & Recipient & { pin: string }),
-): Promise<Reply<ReturnResponse>> => post('return', code, request);
+): Promise<Reply<ReturnResponse>> => call('return', code, request);
 
-/** Never rejects: whatever is not a recognized response leaves the outcome unknown. */
-async function post<T>(operation: string, loginCode: string, body: object): Promise<Reply<T>> {
-  // AbortSignal.timeout needs iOS 16.
-  const abort = new AbortController();
-  const timer = setTimeout(() => abort.abort(), TIMEOUT_MILLIS);
-  try {
-    const response = await fetch(`/api/till/${operation}`, {
-      method: 'POST',
-      headers: { Authorization: `Bearer ${loginCode}`, 'Content-Type': 'application/json' },
-      body: JSON.stringify(body),
-      signal: abort.signal,
-    });
-    const json = (await response.json()) as { code?: unknown; message?: unknown };
-    const { code, message } = json;
-    if (response.status === 200) return { kind: 'ok', value: json as T };
-    if (code === 'UNAUTHORIZED') return { kind: 'unauthorized' };
-    return typeof code === 'string' && [400, 409].includes(response.status)
-      ? { kind: 'refused', code, message: String(message) }
-      : { kind: 'unknown' };
-  } catch {
-    return { kind: 'unknown' };
-  } finally {
-    clearTimeout(timer);
-  }
+function call<T>(operation: string, loginCode: string, body: object): Promise<Reply<T>> {
+  return post<T, Failure>(`/api/till/${operation}`, body, {
+    loginCode,
+    failure: (status, code, message) => {
+      if (code === 'UNAUTHORIZED') return { kind: 'unauthorized' };
+      return [400, 409].includes(status) ? { kind: 'refused', code, message } : undefined;
+    },
+  });
 }

@@ -52,7 +52,7 @@ class Counter {
       const answer = this.answers[operation];
       if (!answer) return Promise.reject(new Error('lost'));
       const status = 'code' in answer ? 409 : 200;
-      return Promise.resolve({ status, json: () => Promise.resolve(answer) });
+      return Promise.resolve(new Response(JSON.stringify(answer), { status }));
     });
   }
 
