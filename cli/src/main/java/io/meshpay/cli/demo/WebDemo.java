@@ -140,7 +140,8 @@ final class WebDemo {
                 desk.balanceCap(),
                 desk.largeTopUp(),
                 new WebConfig.Console(services, /* backupStatus= */ null)),
-            created.gateway());
+            created.gateway(),
+            /* isRefundsOnly= */ false);
     Files.writeString(file, demo.toToml());
     return demo.origin();
   }

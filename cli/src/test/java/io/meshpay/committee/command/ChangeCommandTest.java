@@ -10,6 +10,7 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.committee.setup.AuthorityPorts;
+import io.meshpay.committee.setup.AuthorityTuning;
 import io.meshpay.committee.setup.ChangeDirectory;
 import io.meshpay.committee.setup.CommitteeCreator;
 import io.meshpay.committee.setup.CommitteePlan;
@@ -48,7 +49,13 @@ final class ChangeCommandTest {
     List<AuthorityPorts> ports =
         Stream.of(0, 2, 4, 6).map(i -> new AuthorityPorts(free.get(i), free.get(i + 1))).toList();
     CommitteePlan plan =
-        new CommitteePlan("127.0.0.1", ports, List.of(new Token(1, "USD", 2)), 1, List.of(100L));
+        new CommitteePlan(
+            "127.0.0.1",
+            ports,
+            List.of(new Token(1, "USD", 2)),
+            1,
+            List.of(100L),
+            AuthorityTuning.DEFAULT);
     new CommitteeCreator(plan, ProgressReporter.onStderr()).create(folder.resolve("c"), null, null);
     committee = folder.resolve("c/committee.json");
     change = new ChangeDirectory(folder.resolve("change"));

@@ -264,7 +264,9 @@ public final class CommitteeCreator {
             WebConfig.Limits.DEFAULT,
             WebConfig.Reads.OWNER,
             // The API token can issue money, so only one web node gets it.
-            number == 1 ? writeDeskToken(files, folder) : null);
+            number == 1 ? writeDeskToken(files, folder) : null,
+            /* gateway= */ null,
+            /* isRefundsOnly= */ false);
     Files.writeString(files.webConfig(number), config.toToml());
   }
 

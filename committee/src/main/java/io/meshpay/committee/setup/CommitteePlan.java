@@ -131,14 +131,4 @@ public record CommitteePlan(
         firstGatewayHttpPort,
         ports);
   }
-
-  /** Creates a single-host plan with the default authority configuration. */
-  public CommitteePlan(
-      String host,
-      List<AuthorityPorts> ports,
-      List<Token> tokens,
-      int accounts,
-      List<Long> balances) {
-    this(host, ports, tokens, accounts, balances, AuthorityTuning.DEFAULT);
-  }
 }

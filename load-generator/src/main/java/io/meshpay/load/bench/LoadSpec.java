@@ -23,7 +23,9 @@ sealed interface LoadSpec {
    * Returns the maximum number of payments started in the given time; -1 if that depends on the
    * target's speed.
    */
-  long paymentsMax(double seconds);
+  default long paymentsMax(double seconds) {
+    return -1;
+  }
 
   LoadModel model();
 
@@ -41,8 +43,13 @@ sealed interface LoadSpec {
         .format(value);
   }
 
-  /** Returns the target rate at the given time since the start; NaN for a closed loop. */
-  double perSecondAt(double seconds);
+  /**
+   * Returns the target rate at the given time since the start; NaN for a closed loop, such as the
+   * warm-up of a ramp.
+   */
+  default double perSecondAt(double seconds) {
+    return Double.NaN;
+  }
 
   /** A closed loop: a constant number of payments in flight. */
   record Closed(int inFlight) implements LoadSpec {
@@ -54,16 +61,6 @@ sealed interface LoadSpec {
     @Override
     public String text() {
       return String.format(Locale.ROOT, "closed loop, %,d under way", inFlight);
-    }
-
-    @Override
-    public long paymentsMax(double seconds) {
-      return -1;
-    }
-
-    @Override
-    public double perSecondAt(double seconds) {
-      return Double.NaN;
     }
 
     @Override
@@ -178,17 +175,6 @@ sealed interface LoadSpec {
     @Override
     public String text() {
       return "ramp of open loops, steps of %s s".formatted(number(stepSeconds));
-    }
-
-    @Override
-    public long paymentsMax(double seconds) {
-      return -1;
-    }
-
-    /** Returns NaN, because the warm-up is a closed loop. */
-    @Override
-    public double perSecondAt(double seconds) {
-      return Double.NaN;
     }
 
     /** Returns the model of the warm-up. */

@@ -127,7 +127,8 @@ final class ResourceUsageMeter implements AutoCloseable {
           List.of(),
           steal,
           hiccups.observed(),
-          webNode);
+          webNode,
+          /* cluster= */ null);
     }
     PrometheusScrape from = PrometheusScrape.mean(before);
     PrometheusScrape to = PrometheusScrape.mean(after);

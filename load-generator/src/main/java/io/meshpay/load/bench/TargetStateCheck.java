@@ -43,10 +43,6 @@ public record TargetStateCheck(
   private static final int WINDOW = 128;
   private static final int DIFFERENCES_MAX = 10;
 
-  public boolean isConsistent() {
-    return differences.isEmpty();
-  }
-
   /**
    * Reads the authority's state and compares it with the expected state. No payments may be in
    * flight.

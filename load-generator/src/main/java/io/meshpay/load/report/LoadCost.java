@@ -32,18 +32,6 @@ public record LoadCost(
   static final String BATCHES = "meshpay_batches_total";
   static final String BATCHED_MESSAGES = "meshpay_batched_messages_total";
 
-  /** Creates the usage of a test without a cluster. */
-  public LoadCost(
-      ProcessCost generator,
-      SequencedMap<String, ProcessCost> authorities,
-      SequencedMap<String, Double> metrics,
-      List<PipelineStepTiming> steps,
-      double stealPercent,
-      Hiccups hiccups,
-      @Nullable ProcessCost webNode) {
-    this(generator, authorities, metrics, steps, stealPercent, hiccups, webNode, null);
-  }
-
   /** Returns the mean number of messages in a group commit; 0 if it is unknown. */
   double meanBatchMessages() {
     return metric(BATCHED_MESSAGES) / Math.max(1, metric(BATCHES));

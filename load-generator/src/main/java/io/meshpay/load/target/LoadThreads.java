@@ -36,25 +36,6 @@ public final class LoadThreads implements AutoCloseable {
   }
 
   /**
-   * Starts the threads and connects them.
-   *
-   * @param connections the total, at least one per thread
-   * @param sideConnections extra connections per thread, for side traffic
-   */
-  public static LoadThreads open(
-      LoadTransport transport,
-      InetSocketAddress target,
-      int threads,
-      int connections,
-      int sideConnections,
-      SampledSignatureVerifier samples,
-      LongSupplier nanoClock)
-      throws IOException, InterruptedException {
-    return open(
-        transport, List.of(target), threads, connections, sideConnections, samples, nanoClock);
-  }
-
-  /**
    * Starts the threads and connects them to an authority of a committee. If the committee lists its
    * machines, each payment goes to the leader of its shard, and each thread's share of the
    * connections is rounded up to a multiple of the machines.
@@ -82,7 +63,13 @@ public final class LoadThreads implements AutoCloseable {
     return opened;
   }
 
-  private static LoadThreads open(
+  /**
+   * Starts the threads and connects them.
+   *
+   * @param connections the total, at least one per thread
+   * @param sideConnections extra connections per thread, for side traffic
+   */
+  public static LoadThreads open(
       LoadTransport transport,
       List<InetSocketAddress> targets,
       int threads,

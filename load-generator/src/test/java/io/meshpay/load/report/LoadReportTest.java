@@ -89,6 +89,7 @@ final class LoadReportTest {
             List.of(),
             12.5,
             new Hiccups(3, 101.2),
+            null,
             null),
         new LinkedHashMap<>(),
         new LinkedHashMap<>(),

@@ -55,7 +55,13 @@ final class CorpusWorkloadTest {
         SampledSignatureVerifier samples = new SampledSignatureVerifier(made.committee(), 0);
         LoadThreads loops =
             LoadThreads.open(
-                LoadTransport.best(), stub.address(), threads, 4, 0, samples, System::nanoTime)) {
+                LoadTransport.best(),
+                List.of(stub.address()),
+                threads,
+                4,
+                0,
+                samples,
+                System::nanoTime)) {
       AccountProgress accountProgress = new AccountProgress(TestCorpus.ACCOUNTS, threads);
       LoadPhaseResult phase =
           loops.run(
@@ -158,7 +164,7 @@ final class CorpusWorkloadTest {
         SampledSignatureVerifier samples = new SampledSignatureVerifier(made.committee(), 0);
         LoadThreads loops =
             LoadThreads.open(
-                LoadTransport.NIO, stub.address(), 2, 2, 0, samples, System::nanoTime)) {
+                LoadTransport.NIO, List.of(stub.address()), 2, 2, 0, samples, System::nanoTime)) {
       AccountProgress accountProgress = new AccountProgress(TestCorpus.ACCOUNTS, 2);
       LoadModel model = new LoadModel.Open(LoadSchedule.constant(1_000), 100, 1_000);
       LoadPhaseResult phase =

@@ -75,7 +75,7 @@ final class GeneratorOverheadBenchmark {
       try (LoadThreads threads =
           LoadThreads.open(
               LoadTransport.valueOf(System.getProperty("transport", "IO_URING")),
-              address,
+              List.of(address),
               1,
               connections,
               0,

@@ -14,6 +14,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -88,7 +89,8 @@ final class KnownDelaysTest {
         Corpus corpus = Corpus.open(made.file(), made.committee());
         SampledSignatureVerifier samples = new SampledSignatureVerifier(made.committee(), 0);
         LoadThreads loops =
-            LoadThreads.open(LoadTransport.best(), stub.address(), 1, 4, 0, samples, this::clock)) {
+            LoadThreads.open(
+                LoadTransport.best(), List.of(stub.address()), 1, 4, 0, samples, this::clock)) {
       begin.set(UNKNOWN);
       LoadAggregator reading =
           loops

@@ -87,6 +87,7 @@ public final class SampleRun {
                 new PipelineStepTiming("reply", 21_000, 1_400, 1_200, 2_600)),
             0.4,
             new Hiccups(1, 38.4),
+            null,
             null),
         hostile,
         connections,

@@ -3,12 +3,18 @@ package io.meshpay.site.api;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.json.StrictJson;
+import java.io.IOException;
+import java.io.Reader;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * A JSON object whose required fields are all strings. Every method throws {@link
@@ -39,6 +45,23 @@ public final class JsonFields {
         json -> fields.readers(json, required),
         json -> fields.readers(json, optional));
     return fields;
+  }
+
+  /** Reads a file that consists of its format version and one list, which is named {@code list}. */
+  public static <T> List<T> readList(
+      Path file, int version, String list, Function<StrictJson, T> element) throws IOException {
+    List<T> elements = new ArrayList<>();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      StrictJson.read(
+          reader,
+          json ->
+              Map.of(
+                  "version",
+                  () -> requireVersion(json, version),
+                  list,
+                  () -> json.array(() -> elements.add(element.apply(json)))));
+    }
+    return elements;
   }
 
   /** Reads a file's format version and rejects any other than {@code supported}. */

@@ -5,14 +5,11 @@ import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.site.api.JsonFields;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -92,23 +89,16 @@ public final class NodeActionLog {
 
   /** Returns the entries, oldest first. */
   List<Entry> read() throws IOException {
-    List<Entry> entries = new ArrayList<>();
-    try (Reader reader = Files.newBufferedReader(file)) {
-      StrictJson.read(
-          reader,
-          json ->
-              Map.of(
-                  "version", () -> JsonFields.requireVersion(json, VERSION),
-                  "actions", () -> json.array(() -> entries.add(entry(json)))));
+    try {
+      return JsonFields.readList(file, VERSION, "actions", NodeActionLog::entry);
     } catch (NoSuchFileException _) {
-      // Nothing has been recorded yet.
+      return new ArrayList<>();
     } catch (IllegalArgumentException e) {
       throw new IOException(
           "%s is invalid: %s; restore it from a backup, or move it aside to start a new log"
               .formatted(file, e.getMessage()),
           e);
     }
-    return entries;
   }
 
   private static Entry entry(StrictJson json) {

@@ -5,8 +5,6 @@ import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.site.api.JsonFields;
 import io.meshpay.site.api.LoginIndex;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -39,13 +37,9 @@ public final class OrganiserFile {
 
   private static Map<String, String> namesByHash(Path file) throws IOException {
     Map<String, String> names = new HashMap<>();
-    try (Reader reader = Files.newBufferedReader(file)) {
-      StrictJson.read(
-          reader,
-          json ->
-              Map.of(
-                  "version", () -> JsonFields.requireVersion(json, VERSION),
-                  "organisers", () -> json.array(() -> readOrganiser(json, names))));
+    try {
+      JsonFields.readList(file, VERSION, "organisers", OrganiserFile::organiser)
+          .forEach(each -> names.put(each.codeHash(), each.name()));
     } catch (IllegalArgumentException e) {
       throw new IOException(
           "%s is invalid: %s; install this machine's bundle again".formatted(file, e.getMessage()),
@@ -54,9 +48,8 @@ public final class OrganiserFile {
     return names;
   }
 
-  private static void readOrganiser(StrictJson json, Map<String, String> names) {
+  private static Organiser organiser(StrictJson json) {
     JsonFields fields = JsonFields.read(json, "name", "codeSha256");
-    Organiser organiser = new Organiser(fields.text("name"), fields.text("codeSha256"));
-    names.put(organiser.codeHash(), organiser.name());
+    return new Organiser(fields.text("name"), fields.text("codeSha256"));
   }
 }

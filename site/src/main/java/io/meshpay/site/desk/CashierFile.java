@@ -10,11 +10,8 @@ import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.api.LoginIndex;
 import io.meshpay.site.desk.DeskRefusal.Code;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -163,14 +160,10 @@ final class CashierFile {
   }
 
   private Map<String, Cashier> read(Path source) throws IOException {
-    List<Cashier> cashiers = new ArrayList<>();
-    try (Reader reader = Files.newBufferedReader(source)) {
-      StrictJson.read(
-          reader,
-          json ->
-              Map.of(
-                  "version", () -> JsonFields.requireVersion(json, VERSION),
-                  "cashiers", () -> json.array(() -> cashiers.add(cashier(json)))));
+    Map<String, Cashier> byName = new LinkedHashMap<>();
+    try {
+      JsonFields.readList(source, VERSION, "cashiers", this::cashier)
+          .forEach(each -> byName.put(each.name(), each));
     } catch (NoSuchFileException _) {
       // No cashier has been added yet.
     } catch (IllegalArgumentException e) {
@@ -179,8 +172,6 @@ final class CashierFile {
               .formatted(source, e.getMessage()),
           e);
     }
-    Map<String, Cashier> byName = new LinkedHashMap<>();
-    cashiers.forEach(each -> byName.put(each.name(), each));
     return byName;
   }
 

@@ -8,7 +8,6 @@ import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.SalesIndex;
-import io.meshpay.gateway.ledger.StallTotals;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
@@ -100,21 +99,6 @@ public final class SalesSubsystem implements AutoCloseable {
         .console("money", _ -> own.money())
         .console("export", new CsvExport(site, ledger)::part)
         .console("balance", own::balance);
-  }
-
-  /**
-   * Brings a stall's index up to date.
-   *
-   * @return its totals if they explain exactly the balance that a quorum has signed; null while
-   *     payments are in flight or missing, and without a quorum
-   */
-  public @Nullable StallTotals catchUp(StallAccount stall) throws IOException, LedgerException {
-    try {
-      return follower(stall).round();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
   }
 
   /** Takes a new reading with every voucher, which may take some seconds. */

@@ -194,7 +194,8 @@ final class BundleAssembler {
             new WebConfig.Gateway(
                 gateway,
                 tillToken,
-                isLocal ? null : copyKey(directory, KeyDirectory.GATEWAY_CERTIFICATE, REPLACE)));
+                isLocal ? null : copyKey(directory, KeyDirectory.GATEWAY_CERTIFICATE, REPLACE)),
+            /* isRefundsOnly= */ false);
     add(directory, "web.toml", REPLACE, config.toToml());
   }
 
