@@ -8,7 +8,7 @@ export interface BalanceEntry {
   readonly token: number;
   /** Not reduced by the pending order; may be negative at a lagging authority. */
   readonly balance: bigint;
-  /** Held for certified withdrawals; not included in `balance`. */
+  /** Locked for certified withdrawals; not included in `balance`. */
   readonly locked: bigint;
 }
 

@@ -26,7 +26,7 @@ export interface TokenBalance {
   readonly balance: bigint;
   /** The balance minus the pending order, and never negative. */
   readonly spendable: bigint;
-  /** Held for an open withdrawal; not part of `balance`. */
+  /** Locked for an open withdrawal; not part of `balance`. */
   readonly locked: bigint;
 }
 

@@ -57,8 +57,8 @@ export async function planUnfreeze(context: Context): Promise<UnfreezePlan | Ref
     orders = all.filter((order) => order.kind === 'transfer');
     // Withdrawals that a committee change has carried over have no votes, and the thaw cancels them.
     const willing = authoritiesWith(conflicts, (each) => {
-      const held = distinct(each.orders.filter(isConflicting));
-      return held.length !== 1 || held[0]?.kind === 'transfer';
+      const conflicting = distinct(each.orders.filter(isConflicting));
+      return conflicting.length !== 1 || conflicting[0]?.kind === 'transfer';
     });
     if (orders.length < all.length && !context.isQuorum(willing)) {
       return refuse(view.isSplit ? 'notUnfreezable' : 'notFrozen');

@@ -39,7 +39,7 @@ export function MoneyTab(): VNode {
             <Tiles
               tiles={[
                 [t.owed, withSymbol(money.owed.totalUnits)],
-                [t.held, withSymbol(money.held.totalUnits)],
+                [t.funds, withSymbol(money.held.totalUnits)],
                 [
                   t.signed,
                   money.signedUnits === null ? '–' : withSymbol(money.signedUnits),
@@ -51,7 +51,7 @@ export function MoneyTab(): VNode {
             />
 
             <OwedPanel money={money} />
-            <HeldPanel money={money} />
+            <FundsPanel money={money} />
           </>
         )}
       </Loaded>
@@ -105,7 +105,7 @@ export function OwedPanel({
   );
 }
 
-function HeldPanel({ money: { held } }: { money: Money }): VNode {
+function FundsPanel({ money: { held: funds } }: { money: Money }): VNode {
   const t = useText();
   const names = useSource();
   const { amount } = useFigures();
@@ -114,12 +114,12 @@ function HeldPanel({ money: { held } }: { money: Money }): VNode {
       <Table
         columns={[t.place, t.in, t.out, t.balance]}
         rows={SOURCES.map((name) => {
-          const { inUnits, outUnits, netUnits } = held[name];
+          const { inUnits, outUnits, netUnits } = funds[name];
           return [names[name], ...[inUnits, outUnits, netUnits].map(amount)];
         })}
-        total={[t.total, undefined, undefined, amount(held.totalUnits)]}
+        total={[t.total, undefined, undefined, amount(funds.totalUnits)]}
       />
-      <p class="muted small">{t.heldHelp}</p>
+      <p class="muted small">{t.fundsHelp}</p>
     </Panel>
   );
 }

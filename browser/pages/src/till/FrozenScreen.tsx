@@ -8,7 +8,7 @@ import { useText } from './text.js';
 
 /** Explains a frozen account, and who can unfreeze it. */
 export function FrozenScreen(props: {
-  isHeld: boolean;
+  isCustodial: boolean;
   onUnfreeze?: () => void;
   onBack: () => void;
 }): VNode {
@@ -23,7 +23,7 @@ export function FrozenScreen(props: {
       actions={onUnfreeze && <Button onClick={onUnfreeze}>{t.unfreeze}</Button>}
     >
       <Notice kind="error">{t.frozenHelp}</Notice>
-      {!onUnfreeze && <p>{props.isHeld ? t.frozenHeld : advice}</p>}
+      {!onUnfreeze && <p>{props.isCustodial ? t.frozenCustodial : advice}</p>}
     </Screen>
   );
 }

@@ -20,7 +20,7 @@ import { type Login, TillSession } from './session.js';
 /** How soon a till notices a revocation, the end of sales, or that the gateway is down. */
 const CHECK_INTERVAL_MILLIS = 10_000;
 
-/** A till whose stall's key is held by the gateway. It watches the account with a read key. */
+/** A till of a custodial stall, whose key the gateway keeps. It watches the account with a read key. */
 export function LoginTill(props: { login: Login; onLogOut: () => Promise<void> }): VNode {
   const { committee } = useSite();
   const [, setRevision] = useState(0);

@@ -184,7 +184,7 @@ function WaitingScreen(props: SaleProps): VNode {
       <CodeReader
         compact
         onCode={(text) => checkout.present(id, text)}
-        onHeld={(text) => checkout.present(id, text, true)}
+        onStillPresented={(text) => checkout.present(id, text, true)}
         onGone={(text) => checkout.withdraw(id, text)}
       />
       {props.areCardsPaused && !step && !attempt && <Notice kind="warning">{t.cardsPaused}</Notice>}

@@ -64,7 +64,7 @@ export function SearchField(props: {
           {isScanning ? (
             <>
               <p class="muted">{t.scanPayerHelp}</p>
-              <CodeReader compact onCode={find} onHeld={find} />
+              <CodeReader compact onCode={find} onStillPresented={find} />
             </>
           ) : (
             <Button kind="quiet" icon="scan" onClick={() => setScanning(true)}>

@@ -263,7 +263,7 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
       case 'frozen':
         return (
           <FrozenScreen
-            isHeld={session !== undefined}
+            isCustodial={session !== undefined}
             onUnfreeze={signingKey && (() => show({ name: 'unfreeze' }))}
             onBack={home}
           />

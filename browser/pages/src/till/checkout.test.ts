@@ -89,9 +89,9 @@ class Counter {
     );
   }
 
-  present(id: string, code: string | TransferOrder, isHeld = false): Promise<unknown[]> {
+  present(id: string, code: string | TransferOrder, isStillPresented = false): Promise<unknown[]> {
     const text = typeof code === 'string' ? code : formatOrderCode(code);
-    return this.after(this.checkout.present(id, text, isHeld), id);
+    return this.after(this.checkout.present(id, text, isStillPresented), id);
   }
 }
 

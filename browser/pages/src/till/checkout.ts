@@ -25,7 +25,7 @@ export type Step = Readonly<
   | { kind: 'otherUnknown'; key: string }
   | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
   | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
-  | { kind: 'sameCard'; card: CardLink; isHeld: boolean }
+  | { kind: 'sameCard'; card: CardLink; isStillPresented: boolean }
   | { kind: 'cardBesideOrder'; card: CardLink }
   | { kind: 'pin'; card: CardLink; isWrong: boolean }
   | { kind: 'cardRefused'; code: string; message: string; available?: bigint }
@@ -84,11 +84,11 @@ export class Checkout {
     };
   }
 
-  /** `isHeld`: the code has been in front of the camera since it was last presented. */
-  async present(id: string, text: string, isHeld = false): Promise<void> {
+  /** `isStillPresented`: the code has stayed in front of the camera since it was last reported. */
+  async present(id: string, text: string, isStillPresented = false): Promise<void> {
     const code = readCode(text, this.model);
-    if (code?.kind === 'card') return this.presentCard(id, code, isHeld);
-    if (isHeld) return;
+    if (code?.kind === 'card') return this.presentCard(id, code, isStillPresented);
+    if (isStillPresented) return;
     if (code?.kind !== 'order') return this.report(id, { kind: 'notACode' });
     await this.run(id, () => this.takeOrder(id, code.order));
   }
@@ -102,10 +102,10 @@ export class Checkout {
     this.report(id, undefined);
   }
 
-  /** A held card that is taken away was not meant for this sale. */
+  /** A card that was still presented, and is then taken away, was not meant for this sale. */
   withdraw(id: string, text: string): void {
     const [step, code] = [this.stepOf(id), readCode(text, this.model)];
-    if (step?.kind !== 'sameCard' || !step.isHeld || code?.kind !== 'card') return;
+    if (step?.kind !== 'sameCard' || !step.isStillPresented || code?.kind !== 'card') return;
     if (code.serial === step.card.serial) this.dismiss(id);
   }
 
@@ -124,18 +124,19 @@ export class Checkout {
     );
   }
 
-  private async presentCard(id: string, card: CardLink, isHeld: boolean): Promise<void> {
+  private async presentCard(id: string, card: CardLink, isStillPresented: boolean): Promise<void> {
     // A passing hand or a reload makes a card that lies in front of the camera look new.
-    const firstSale = await this.model.noteCard(card.serial, isHeld ? undefined : id);
+    const firstSale = await this.model.noteCard(card.serial, isStillPresented ? undefined : id);
     const { shown } = this;
     if (shown?.id !== id || this.isWorking(id) || !this.isPayable(id)) return;
     const step = this.stepOf(id);
-    if (isHeld && (step || shown.hasCard)) return;
+    if (isStillPresented && (step || shown.hasCard)) return;
     if (step?.kind === 'pin' && step.card.digits === card.digits) return;
     shown.hasCard = true;
     if (this.model.saleOf(id).waitingCode)
       return this.report(id, { kind: 'cardBesideOrder', card });
-    if (isHeld || firstSale !== id) return this.report(id, { kind: 'sameCard', card, isHeld });
+    if (isStillPresented || firstSale !== id)
+      return this.report(id, { kind: 'sameCard', card, isStillPresented });
     await this.chargeCard(id, card);
   }
 

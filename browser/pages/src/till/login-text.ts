@@ -29,7 +29,7 @@ export const useLoginText = defineText(
       'The organiser’s server cannot be reached. Phones still pay; cards and refunds are paused.',
     salesEnded: 'Sales have ended',
     salesEndedHelp: 'This till starts no new sales. You can still see the takings and refund.',
-    frozenHeld: 'The organiser holds this stall’s key. Tell the organiser.',
+    frozenCustodial: 'The organiser holds this stall’s key. Tell the organiser.',
 
     pin: 'PIN',
     pinHint: 'The PIN came with this till’s login code.',
@@ -78,7 +78,8 @@ export const useLoginText = defineText(
     salesEnded: 'Der Verkauf ist beendet',
     salesEndedHelp:
       'Diese Kasse kassiert nicht mehr. Sie können weiter die Einnahmen sehen und erstatten.',
-    frozenHeld: 'Der Veranstalter verwahrt den Schlüssel dieses Stands. Sagen Sie ihm Bescheid.',
+    frozenCustodial:
+      'Der Veranstalter verwahrt den Schlüssel dieses Stands. Sagen Sie ihm Bescheid.',
 
     pin: 'PIN',
     pinHint: 'Die PIN haben Sie mit dem Anmeldecode dieser Kasse erhalten.',

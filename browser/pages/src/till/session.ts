@@ -77,7 +77,7 @@ export interface ReturnIntent {
 
 export type ReturnResult = Reply<ReturnResponse> | { readonly kind: 'notSent' };
 
-/** A till's dealings with the gateway that holds its stall's key. Phones pay without them. */
+/** A till's dealings with the gateway that keeps its stall's key. Phones pay without them. */
 export class TillSession {
   isGatewayDown = false;
   /** The payouts that were sent. Each stays until the user has seen its outcome. */

@@ -190,7 +190,7 @@ function Balance({ view }: { view: AccountView }): VNode {
     if (freshness === 'loading') return <Spinner label={t.loading} />;
     return <Notice kind="warning">{t.unknown}</Notice>;
   }
-  const held = holdings(view);
+  const owned = holdings(view);
   const nothing = state.balances.slice(0, 1).map(({ token }) => ({ token, amount: 0n }));
   const label =
     freshness === 'current' ? t.balance : t.lastKnown(format.dateTime(state.readMillis));
@@ -199,7 +199,7 @@ function Balance({ view }: { view: AccountView }): VNode {
       <p class="muted" aria-hidden="true">
         {label}
       </p>
-      {(held.length > 0 ? held : nothing).map(({ token, amount }, index) => (
+      {(owned.length > 0 ? owned : nothing).map(({ token, amount }, index) => (
         <p key={token.id}>
           <Money amount={amount} token={token} size={index === 0 ? 'large' : undefined} />
         </p>

@@ -20,7 +20,7 @@ export interface CodeReaderProps {
   /** A code was typed or tapped, or has come into the picture. */
   onCode: OnCode;
   /** A code that was reported before, perhaps to an earlier screen, is still in the picture. */
-  onHeld?: OnCode;
+  onStillPresented?: OnCode;
   onGone?: OnCode;
   /** A single row, for a screen that also shows a code. It does not ask for the camera unbidden. */
   compact?: boolean;
@@ -35,7 +35,7 @@ function Viewfinder(props: CodeReaderProps & { facing: Facing; onFailure: () => 
     if (!frame.current) return;
     const leave = viewCamera(frame.current, props.facing, {
       onCode: (text) => latest.current.onCode(text),
-      onHeld: (text) => latest.current.onHeld?.(text),
+      onStillPresented: (text) => latest.current.onStillPresented?.(text),
       onGone: (text) => latest.current.onGone?.(text),
       onFailure: () => latest.current.onFailure(),
     });

@@ -4,7 +4,7 @@ import type { OnCode } from './code-inputs.js';
 import { readFrame, startDecoder } from './qr-reader.js';
 
 const FRAME_INTERVAL_MILLIS = 100;
-const HELD_INTERVAL_MILLIS = 2000;
+const STILL_PRESENTED_INTERVAL_MILLIS = 2000;
 /** A code has left the picture when the camera has looked for it in vain for this long. */
 const GONE_MILLIS = 1500;
 /** One frame counts for no more than this, however long a busy page took for it. */
@@ -16,29 +16,29 @@ export type Facing = 'environment' | 'user';
 
 export interface CameraViewer {
   readonly onCode: OnCode;
-  readonly onHeld: OnCode;
+  readonly onStillPresented: OnCode;
   readonly onGone: OnCode;
   readonly onFailure: () => void;
 }
 
 /** The codes that have been reported and have not yet left the picture. */
-const held = new Map<string, { unseenMillis: number; reportedMillis: number }>();
+const presented = new Map<string, { unseenMillis: number; reportedMillis: number }>();
 let viewer: CameraViewer | undefined;
 let running: { facing: Facing; video: HTMLVideoElement; stream?: MediaStream } | undefined;
 let lingering: ReturnType<typeof setTimeout> | undefined;
 
 function observe(text: string | undefined, elapsedMillis: number): void {
-  for (const [other, code] of held) {
+  for (const [other, code] of presented) {
     code.unseenMillis = other === text ? 0 : code.unseenMillis + elapsedMillis;
     if (code.unseenMillis < GONE_MILLIS) continue;
-    held.delete(other);
+    presented.delete(other);
     viewer?.onGone(other);
   }
   if (text === undefined || !viewer) return;
-  const [known, now] = [held.get(text), performance.now()];
-  if (known && now - known.reportedMillis < HELD_INTERVAL_MILLIS) return;
-  held.set(text, { unseenMillis: 0, reportedMillis: now });
-  (known ? viewer.onHeld : viewer.onCode)(text);
+  const [known, now] = [presented.get(text), performance.now()];
+  if (known && now - known.reportedMillis < STILL_PRESENTED_INTERVAL_MILLIS) return;
+  presented.set(text, { unseenMillis: 0, reportedMillis: now });
+  (known ? viewer.onStillPresented : viewer.onCode)(text);
 }
 
 async function run(camera: NonNullable<typeof running>): Promise<void> {
@@ -53,12 +53,12 @@ async function run(camera: NonNullable<typeof running>): Promise<void> {
     let countedMillis = performance.now() + WARM_UP_MILLIS;
     while (running === camera) {
       if (!stream.active) throw new Error('the camera was unplugged or taken by another app');
-      const text = viewer || held.size > 0 ? await readFrame(video) : undefined;
+      const text = viewer || presented.size > 0 ? await readFrame(video) : undefined;
       if (running !== camera) return;
       const now = performance.now();
       observe(text, Math.min(Math.max(now - countedMillis, 0), FRAME_MILLIS_MAX));
       countedMillis = Math.max(countedMillis, now);
-      video.classList.toggle('has-code', held.size > 0);
+      video.classList.toggle('has-code', presented.size > 0);
       await new Promise((resolve) => setTimeout(resolve, FRAME_INTERVAL_MILLIS));
     }
   } finally {
@@ -97,7 +97,7 @@ export function viewCamera(
 ): (lingerMillis: number) => void {
   clearTimeout(lingering);
   viewer = next;
-  held.forEach((code) => (code.reportedMillis = -Infinity));
+  presented.forEach((code) => (code.reportedMillis = -Infinity));
   const video = running?.facing === facing ? running.video : startCamera(facing);
   frame.append(video);
   return (lingerMillis) => {

@@ -41,7 +41,7 @@ export function Scanner(props: { onScan: OnCode; pasteLabel?: string }): VNode {
 
   return (
     <div class="stack">
-      <CodeReader onCode={onScan} onHeld={onScan} />
+      <CodeReader onCode={onScan} onStillPresented={onScan} />
       <label class="button button-secondary file-button">
         {photo === 'reading' ? <span class="spinner" /> : <Icon name="camera" />}
         <span>{t.photo}</span>

@@ -4,7 +4,7 @@ export const useText = defineText(
   {
     money: 'Money',
     owed: 'You owe',
-    held: 'You should hold',
+    funds: 'You should hold',
     signed: 'Signed by the network',
     withoutWithdrawals: (amount: string) =>
       `You also owe ${amount} of unpaid withdrawals, which have already left the network.`,
@@ -20,13 +20,13 @@ export const useText = defineText(
     out: 'Out',
     balance: 'Balance',
     total: 'Total',
-    heldHelp:
+    fundsHelp:
       'Cash is the drawers and the safe, without your own float. Vouchers count at face value, whether sold or not. No money came in for aid: set it aside from your own funds.',
   },
   {
     money: 'Geld',
     owed: 'Sie schulden',
-    held: 'Sie sollten haben',
+    funds: 'Sie sollten haben',
     signed: 'Vom Netz signiert',
     withoutWithdrawals: (amount) =>
       `Dazu schulden Sie ${amount} für offene Auszahlungen, die das Netz schon verlassen haben.`,
@@ -42,7 +42,7 @@ export const useText = defineText(
     out: 'Ausgang',
     balance: 'Bestand',
     total: 'Summe',
-    heldHelp:
+    fundsHelp:
       'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht. Für Hilfe kam kein Geld herein: Legen Sie es aus eigenen Mitteln zurück.',
   },
 );

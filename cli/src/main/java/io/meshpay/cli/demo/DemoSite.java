@@ -32,7 +32,7 @@ final class DemoSite {
   static final String ORGANISER = "organiser-1";
   static final String CASHIER = "demo";
 
-  /** A held stall. */
+  /** A custodial stall. */
   record ExampleStall(String id, String name, List<Product> products) {
     ExampleStall(String id, String name, Product... products) {
       this(id, name, List.of(products));

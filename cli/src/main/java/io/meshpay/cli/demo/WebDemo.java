@@ -167,7 +167,7 @@ final class WebDemo {
 
   private void print(
       String origin, BrowserKey visitor, BrowserKey stall, CardCode card, Logins logins) {
-    DemoSite.ExampleStall held = DemoSite.STALLS.getFirst();
+    DemoSite.ExampleStall custodial = DemoSite.STALLS.getFirst();
     out.println();
     link("Till (Coffee Stall)", origin + "/till#restore=" + stall.seed());
     link(
@@ -177,9 +177,9 @@ final class WebDemo {
     link(
         "Organiser's console",
         origin + "/console#login=" + logins.organiser(DemoSite.ORGANISER).code());
-    Logins.Credential till = logins.till(held.id(), 1);
+    Logins.Credential till = logins.till(custodial.id(), 1);
     link(
-        "Till with products (%s, PIN %s)".formatted(held.name(), till.pin()),
+        "Till with products (%s, PIN %s)".formatted(custodial.name(), till.pin()),
         origin + "/till#login=" + till.code());
     link(
         "Card (%s %s, code on its stub %s)"

@@ -137,7 +137,7 @@ public record ClusterAudit(
       int i = members.size() - 1;
       AuthorityMember member = committee.members().get(i);
       JsonNode status = process.http().status(StatusClient.UNDER_LOAD_TIMEOUT);
-      Holdings held = read(committee, i, accounts, token, progress);
+      Holdings holdings = read(committee, i, accounts, token, progress);
       findings.add(
           new AuthorityTotals(
               member.name(),
@@ -145,9 +145,9 @@ public record ClusterAudit(
               status.path("stateDigest").asString("unknown"),
               status.path("accounts").asLong(-1),
               status.path("executions").asLong(-1),
-              held.balances,
-              held.inWallets,
-              held.locked,
+              holdings.balances,
+              holdings.inWallets,
+              holdings.locked,
               accounts.size()));
     }
     return new ClusterAudit(
@@ -161,7 +161,7 @@ public record ClusterAudit(
       int token,
       ProgressReporter progress)
       throws IOException {
-    Holdings held = new Holdings();
+    Holdings holdings = new Holdings();
     int done = 0;
     progress.start();
     try (AccountReader reader = new AccountReader(committee, authority)) {
@@ -169,14 +169,14 @@ public record ClusterAudit(
         boolean isGateway = committee.issuers().contains(account);
         for (Balance balance : reader.read(account).balances()) {
           if (balance.token() == token) {
-            held.add(balance, isGateway);
+            holdings.add(balance, isGateway);
           }
         }
         progress.update("reading accounts", ++done, accounts.size());
       }
     }
     progress.clear();
-    return held;
+    return holdings;
   }
 
   /** Running totals over accounts. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param committee the committee file
  * @param passphraseFile the file with the wallet's passphrase on its first line; null if the wallet
  *     is not encrypted or the user is to be prompted
- * @param site null if this gateway holds no stall accounts
+ * @param site null if this gateway has no custodial accounts
  */
 public record GatewayConfig(
     Path wallet,
@@ -84,7 +84,7 @@ public record GatewayConfig(
   }
 
   /**
-   * The files of a site whose stall accounts this gateway holds.
+   * The files of a site whose custodial accounts this gateway keeps.
    *
    * @param plan the stalls and terminals, as {@code meshpay site build} writes them
    * @param secretFile the file with the secret from which the stalls' keys are derived

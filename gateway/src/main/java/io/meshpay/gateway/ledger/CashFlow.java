@@ -137,8 +137,8 @@ public final class CashFlow {
     return units(Item.DESK_OUT, Item.SAFE_OUT, Item.BANK_OUT, Item.RETURNED);
   }
 
-  /** Returns the money that the organiser should hold. */
-  public long heldUnits() {
+  /** Returns the organiser's funds: the money that they should have. */
+  public long fundsUnits() {
     return inUnits() - outUnits();
   }
 

@@ -22,7 +22,7 @@ public final class DepositReturnId {
         hash.getMostSignificantBits(), (hash.getLeastSignificantBits() & ~MARK_MASK) | MARK);
   }
 
-  /** Returns whether an order that a held stall has sent pays out deposits. */
+  /** Returns whether an order that a custodial stall has sent pays out deposits. */
   public static boolean marks(Order order) {
     return CreditOrderId.isDerived(order.orderId())
         && (order.orderId().getLeastSignificantBits() & MARK_MASK) == MARK;

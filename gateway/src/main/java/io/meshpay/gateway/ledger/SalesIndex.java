@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payments of held stalls and their hourly sums, in the ledger database. The index is derived
- * from the authorities' history, so a restored ledger regains the payments that it has lost, though
- * at other positions.
+ * The payments of custodial stalls and their hourly sums, in the ledger database. The index is
+ * derived from the authorities' history, so a restored ledger regains the payments that it has
+ * lost, though at other positions.
  */
 public final class SalesIndex {
   /** A payment and its position, which grows in recording order. */

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment to or from a held stall, as the sales index records it.
+ * A payment to or from a custodial stall, as the sales index records it.
  *
  * @param stall the stall's id
  * @param id the order's digest in hex; {@code voided:NUMBER} for a voided payout

@@ -66,7 +66,7 @@ public final class RunningGateway implements AutoCloseable {
    * @param store receives later committees
    * @param key the wallet's key
    * @param options the client options for reaching the committee
-   * @param site null if this gateway holds no accounts
+   * @param site null if this gateway has no custodial accounts
    */
   public record Dependencies(
       Committee committee,

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class FileOwnership {
   private static final String ROOT = "root";
 
-  /** Reaches the wallets that a gateway holds in a subdirectory. */
+  /** Reaches a gateway's custodial wallets, which are in a subdirectory. */
   private static final int LEVELS_MAX = 2;
 
   /** File times come from a coarser clock, and some file systems round them. */

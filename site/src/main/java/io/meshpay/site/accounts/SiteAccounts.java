@@ -54,7 +54,7 @@ public final class SiteAccounts implements GatewaySite {
     PrimaryLedger ledger = host.ledger();
     LedgerCheck check = host.ledgerCheck();
     SiteOperations operations = new SiteOperations();
-    Custody held =
+    Custody custody =
         Custody.open(
             files,
             ledger.transactions(),
@@ -62,23 +62,28 @@ public final class SiteAccounts implements GatewaySite {
             host.key().publicKey(),
             check::requireVerified,
             System::currentTimeMillis);
-    shutdown.add("held accounts", _ -> held.close());
-    held.serve(operations, host.key());
+    shutdown.add("held accounts", _ -> custody.close());
+    custody.serve(operations, host.key());
     CardOperations.register(
         operations,
-        held,
+        custody,
         ledger.transactions(),
         calls(host, FlowSettings.DEFAULT),
         System::currentTimeMillis);
     SalesSubsystem sales =
-        SalesSubsystem.start(held.forSales(), ledger, host.client(), System::currentTimeMillis);
+        SalesSubsystem.start(custody.forSales(), ledger, host.client(), System::currentTimeMillis);
     shutdown.add("sales", _ -> sales.close());
     sales.register(operations);
     new PayoutOperations(
-            held, sales, ledger, host.marker(), check::requireVerified, System::currentTimeMillis)
+            custody,
+            sales,
+            ledger,
+            host.marker(),
+            check::requireVerified,
+            System::currentTimeMillis)
         .register(operations);
     new AidOperations(
-            held,
+            custody,
             ledger,
             calls(host, FlowSettings.DEFAULT),
             check::requireVerified,

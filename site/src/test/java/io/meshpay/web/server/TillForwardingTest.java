@@ -43,7 +43,7 @@ final class TillForwardingTest {
   private static final String LOGIN = LoginCodes.newCode();
   private static final String NAMES =
       """
-      {"stalls":[{"address":"a","name":"Held"}],"withdrawn":["b"],"salesEnded":true}""";
+      {"stalls":[{"address":"a","name":"Custodial"}],"withdrawn":["b"],"salesEnded":true}""";
 
   /** A wrong login or card gets its response only for a permit. */
   private final Semaphore wrongLogins = new Semaphore(0);
@@ -206,13 +206,13 @@ final class TillForwardingTest {
     Files.writeString(folder.resolve("stalls.json"), own);
     Path copy = Files.writeString(folder.resolve("site-stalls.json"), "{\"version\":1,\"stal");
     try (TestWebNode site = TestWebNode.start(folder, settings)) {
-      Await.until(() -> Files.readString(copy).contains("Held"));
+      Await.until(() -> Files.readString(copy).contains("Custodial"));
       assertFalse(site.statusPage("/status").body().contains("gatewayProblem"));
     }
     gateway.stop(0);
     try (TestWebNode site = TestWebNode.start(folder, settings)) {
       JsonNode served = JsonMapper.shared().readTree(site.text("/stalls.json"));
-      assertEquals(List.of("Held", "Own"), served.findValuesAsString("name"));
+      assertEquals(List.of("Custodial", "Own"), served.findValuesAsString("name"));
       assertTrue(served.path("salesEnded").asBoolean());
       assertEquals(own, Files.readString(folder.resolve("stalls.json")));
     }

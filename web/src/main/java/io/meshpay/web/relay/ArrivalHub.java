@@ -132,8 +132,8 @@ final class ArrivalHub {
     if (known != null && isResent(known, phone, request)) {
       return null;
     }
-    int held = phone.longPolls[node];
-    if (held >= POLLS_PER_PHONE_MAX || (held > 0 && waiters >= waitersMax)) {
+    int open = phone.longPolls[node];
+    if (open >= POLLS_PER_PHONE_MAX || (open > 0 && waiters >= waitersMax)) {
       return RelayRefusal.LONG_POLLS;
     }
     Watch watch = watches.computeIfAbsent(request.account(), key -> new Watch(key, serials++));
@@ -344,7 +344,7 @@ final class ArrivalHub {
     watches.values().forEach(this::refreshLater);
   }
 
-  /** Returns the number of polls held for phones. */
+  /** Returns the number of polls that are open for phones. */
   int size() {
     return waiters;
   }

@@ -33,7 +33,7 @@ final class SiteRoutes {
       WebConfig config,
       Committee committee,
       Pages pages,
-      Supplier<PublishedStalls> held,
+      Supplier<PublishedStalls> custodial,
       WebMetrics metrics) {
     this.vertx = vertx;
     this.config = config;
@@ -41,7 +41,7 @@ final class SiteRoutes {
     this.metrics = metrics;
     policy = new BrowserPolicy(config);
     site = new StaticFile("site.json", siteJson(config, committee));
-    stalls = new StallsFile(config.stallsFile(), held);
+    stalls = new StallsFile(config.stallsFile(), custodial);
   }
 
   /** Serves this committee in site.json from now on. */

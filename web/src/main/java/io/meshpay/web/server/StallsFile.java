@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The body of {@code /stalls.json}: the gateway's held stalls, and the node's own file, which is
- * read again whenever it changes. The pages verify the signatures. If the file is damaged, the
+ * The body of {@code /stalls.json}: the gateway's custodial stalls, and the node's own file, which
+ * is read again whenever it changes. The pages verify the signatures. If the file is damaged, the
  * previous list stays in use. Thread-safe.
  */
 final class StallsFile {
@@ -31,30 +31,31 @@ final class StallsFile {
 
   private record Version(@Nullable Object inode, FileTime modified, long bytes) {}
 
-  private record Sources(PublishedStalls held, JsonNode own) {
+  private record Sources(PublishedStalls custodial, JsonNode own) {
     StaticFile toFile() {
-      JsonNode json = held.equals(PublishedStalls.NONE) ? own : held.mergedWith(own.path("stalls"));
+      JsonNode json =
+          custodial.equals(PublishedStalls.NONE) ? own : custodial.mergedWith(own.path("stalls"));
       return new StaticFile(NAME, JSON.writeValueAsBytes(json));
     }
   }
 
   private final Path file;
-  private final Supplier<PublishedStalls> held;
+  private final Supplier<PublishedStalls> custodial;
   private @Nullable Version version;
   private JsonNode own = EMPTY;
   private Sources served = new Sources(PublishedStalls.NONE, EMPTY);
   private StaticFile body = served.toFile();
   private String loggedProblem = "";
 
-  StallsFile(Path file, Supplier<PublishedStalls> held) {
+  StallsFile(Path file, Supplier<PublishedStalls> custodial) {
     this.file = file;
-    this.held = held;
+    this.custodial = custodial;
   }
 
   /** Returns the current list. It blocks, so do not call it on an event loop. */
   synchronized StaticFile current() {
     readOwn();
-    Sources now = new Sources(held.get(), own);
+    Sources now = new Sources(custodial.get(), own);
     if (!now.equals(served)) {
       body = now.toFile();
     }

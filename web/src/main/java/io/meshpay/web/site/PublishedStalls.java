@@ -41,18 +41,19 @@ public record PublishedStalls(List<JsonNode> names, List<String> withdrawn, bool
   }
 
   /**
-   * Returns the body of {@code /stalls.json}. For a held stall, only the gateway's word counts.
+   * Returns the body of {@code /stalls.json}. For a custodial stall, only the gateway's word
+   * counts.
    *
    * @param signedByHand the entries of the node's own {@code stalls.json}
    */
   public ObjectNode mergedWith(Iterable<JsonNode> signedByHand) {
-    Set<JsonNode> held = new HashSet<>();
-    names.forEach(entry -> held.add(entry.path("address")));
+    Set<JsonNode> custodial = new HashSet<>();
+    names.forEach(entry -> custodial.add(entry.path("address")));
     ObjectNode json = toJson();
-    json.path("withdrawn").forEach(held::add);
+    json.path("withdrawn").forEach(custodial::add);
     ArrayNode stalls = json.withArrayProperty("stalls");
     for (JsonNode entry : signedByHand) {
-      if (!held.contains(entry.path("address"))) {
+      if (!custodial.contains(entry.path("address"))) {
         stalls.add(entry);
       }
     }

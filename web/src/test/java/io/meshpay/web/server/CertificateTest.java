@@ -104,19 +104,19 @@ final class CertificateTest {
 
   @Test
   void unfinishedHandshakesAreCountedAndMakeRoomForAPhone() throws Exception {
-    List<Socket> held = new ArrayList<>();
+    List<Socket> stalled = new ArrayList<>();
     try (TestWebNode site =
         TestWebNode.start(folder, TestWebNode.TLS + "[limits]\nconnectionsMax = 4")) {
       for (int i = 0; i < 20; i++) {
-        held.add(new Socket(InetAddress.getLoopbackAddress(), site.node().port()));
+        stalled.add(new Socket(InetAddress.getLoopbackAddress(), site.node().port()));
         // The start of a handshake record of 16 KiB.
-        held.getLast().getOutputStream().write(new byte[] {22, 3, 1, 64, 0, 1});
+        stalled.getLast().getOutputStream().write(new byte[] {22, 3, 1, 64, 0, 1});
       }
       Await.until(() -> site.metric("meshpay_web_http_connections_refused_total") == 16);
       assertEquals(4, site.metric("meshpay_web_http_connections"));
       Await.until(() -> site.metric("meshpay_web_http_buffered_bytes") > 0);
       try (SSLSocket phone = connect(site)) {
-        for (Socket socket : held) {
+        for (Socket socket : stalled) {
           socket.close();
         }
         phone.getOutputStream().write(TestWebNode.utf8("GET / HTTP/1.1\r\nHost: a\r\n\r\n"));

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A held account that one thread has opened through {@link CustodialAccounts}.
+ * A custodial account that one thread has opened through {@link CustodialAccounts}.
  *
  * <p>Each payment is made exactly once, whatever is lost on this machine. Its order id is derived
  * from its request id. Before anything is signed, the wallet finishes its last order and obtains a

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one thread at a time the use of a held account. Each account has an ordinary wallet, which
- * is open only while it is used: a file for a stall, and a row of the ledger for a card. All share
- * one client. Thread-safe.
+ * Gives one thread at a time the use of a custodial account. Each account has an ordinary wallet,
+ * which is open only while it is used: a file for a stall, and a row of the ledger for a card. All
+ * share one client. Thread-safe.
  */
 public final class CustodialAccounts {
   /** How long a request waits for an account that another one is using. */

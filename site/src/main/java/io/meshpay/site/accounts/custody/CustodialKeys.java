@@ -24,8 +24,9 @@ import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Derives everything secret about a site's held accounts from the site secret, as HMAC-SHA256 (RFC
- * 2104) of a purpose and a name. Changing a purpose or a name loses the money in those accounts.
+ * Derives everything secret about a site's custodial accounts from the site secret, as HMAC-SHA256
+ * (RFC 2104) of a purpose and a name. Changing a purpose or a name loses the money in those
+ * accounts.
  */
 public final class CustodialKeys {
   /** The name of the account that collects the stalls' fees. */

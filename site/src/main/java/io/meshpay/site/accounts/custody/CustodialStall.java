@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A stall whose account the gateway holds. A stall is never deleted, because money can reach its
- * address at any time.
+ * A stall with a custodial account: the gateway keeps its key. A stall is never deleted, because
+ * money can reach its address at any time.
  *
  * @param planned its settings in the plan that was imported last, which tell an edit of the plan
  *     from an edit in the console; for a stall outside the plan, its first settings

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** The site whose accounts a gateway holds: its plan, stalls, action log and accounts. */
+/** The site whose keys a gateway keeps: its plan, stalls, action log and accounts. */
 public final class Custody implements AutoCloseable {
   private final SiteFiles files;
   private final Token token;

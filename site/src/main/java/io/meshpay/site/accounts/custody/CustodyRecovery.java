@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes the orders of held accounts that a kill or a time-out has interrupted, and finds the
- * stalls that a restore has lost. A running gateway does both on one background thread.
+ * Finishes the orders of custodial accounts that a kill or a time-out has interrupted, and finds
+ * the stalls that a restore has lost. A running gateway does both on one background thread.
  */
 final class CustodyRecovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CustodyRecovery.class);

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * A site's plan and secret, which are known to belong together, and the places of its state beside
  * the gateway's wallet.
  *
- * @param wallets the directory of the held accounts' wallets
+ * @param wallets the directory of the custodial accounts' wallets
  * @param logCopy the second copy of the action log
  */
 public record SiteFiles(

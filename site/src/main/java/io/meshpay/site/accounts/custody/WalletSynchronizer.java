@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Brings the wallet of a held account in sync with the committee. It takes the decisions that the
- * owner of a wallet is otherwise asked for: every order was signed by this gateway for a valid
+ * Brings the wallet of a custodial account in sync with the committee. It takes the decisions that
+ * the owner of a wallet is otherwise asked for: every order was signed by this gateway for a valid
  * request, so each is finished, and a frozen account is unfrozen by paying them all.
  *
  * @param mayHaveLostOrder whether the wallet may be older than an order that it has sent

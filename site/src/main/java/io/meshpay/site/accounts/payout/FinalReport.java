@@ -94,7 +94,7 @@ record FinalReport(
     problems.addAll(reasons(/* areWarnings= */ false));
     boolean isMoving =
         money.status() == MoneySummary.Status.CHECKING
-            || money.owedUnits() != money.flow().heldUnits()
+            || money.owedUnits() != money.flow().fundsUnits()
             || money.stallsUnits() != stalls.stream().mapToLong(StallStatement::balanceUnits).sum();
     if (problems.isEmpty() && isMoving) {
       problems.add("payments were in flight, so the figures may not add up; ask again in a minute");

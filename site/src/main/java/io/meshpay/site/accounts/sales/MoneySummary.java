@@ -82,7 +82,7 @@ public record MoneySummary(
     return flow.units(CashFlow.Item.UNPAID);
   }
 
-  /** Returns all that is owed. It equals {@link CashFlow#heldUnits} if the figures add up. */
+  /** Returns all that is owed. It equals {@link CashFlow#fundsUnits} if the figures add up. */
   public long owedUnits() {
     return visitorsUnits + stallsUnits + vouchersUnits + feesUnits + withdrawalsUnits();
   }

@@ -111,7 +111,7 @@ record SalesOperations(
             .put("ageMillis", ageMillis(reading.atNanos()))
             .put("quorumAgeMillis", quorumAtNanos == null ? null : ageMillis(quorumAtNanos))
             .put("signedUnits", signedUnits == null ? null : signedUnits.toString())
-            .put("differenceUnits", Long.toString(money.owedUnits() - flow.heldUnits()))
+            .put("differenceUnits", Long.toString(money.owedUnits() - flow.fundsUnits()))
             .put("safePayoutsUnits", Long.toString(flow.units(Item.SAFE_OUT)));
     json.putObject("owed")
         .put("visitorsUnits", Long.toString(money.visitorsUnits()))
@@ -120,13 +120,13 @@ record SalesOperations(
         .put("feesUnits", Long.toString(money.feesUnits()))
         .put("withdrawalsUnits", Long.toString(money.withdrawalsUnits()))
         .put("totalUnits", Long.toString(money.owedUnits()));
-    ObjectNode held = json.putObject("held").put("totalUnits", Long.toString(flow.heldUnits()));
-    put(held, "cash", flow.units(Item.CASH_IN), flow.units(Item.DESK_OUT, Item.SAFE_OUT));
-    put(held, "bank", flow.units(Item.BANK_IN), flow.units(Item.BANK_OUT));
-    put(held, "vouchers", flow.units(Item.VOUCHERS_IN), 0);
-    put(held, "aid", flow.units(Item.AID_IN), 0);
-    put(held, "other", flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0);
-    put(held, "returned", 0, flow.units(Item.RETURNED));
+    ObjectNode funds = json.putObject("held").put("totalUnits", Long.toString(flow.fundsUnits()));
+    put(funds, "cash", flow.units(Item.CASH_IN), flow.units(Item.DESK_OUT, Item.SAFE_OUT));
+    put(funds, "bank", flow.units(Item.BANK_IN), flow.units(Item.BANK_OUT));
+    put(funds, "vouchers", flow.units(Item.VOUCHERS_IN), 0);
+    put(funds, "aid", flow.units(Item.AID_IN), 0);
+    put(funds, "other", flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0);
+    put(funds, "returned", 0, flow.units(Item.RETURNED));
     ArrayNode reasons = json.putArray("reasons");
     for (MoneySummary.Reason reason : money.reasons()) {
       if (money.status() != MoneySummary.Status.CHECKING || reason.code().isWarning()) {
@@ -144,8 +144,9 @@ record SalesOperations(
     return json;
   }
 
-  private static void put(ObjectNode held, String channel, long inUnits, long outUnits) {
-    held.putObject(channel)
+  private static void put(ObjectNode funds, String channel, long inUnits, long outUnits) {
+    funds
+        .putObject(channel)
         .put("inUnits", Long.toString(inUnits))
         .put("outUnits", Long.toString(outUnits))
         .put("netUnits", Long.toString(inUnits - outUnits));

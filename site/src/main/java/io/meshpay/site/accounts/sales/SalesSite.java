@@ -11,7 +11,7 @@ import java.util.List;
  * @param feeAccount the account that collects the stalls' fees
  */
 public record SalesSite(Token token, BusinessDays days, PublicKey feeAccount, StallSource stalls) {
-  /** A held stall. */
+  /** A custodial stall. */
   public record StallAccount(String id, String name, PublicKey key) {}
 
   /** Lists the stalls. It is called about once a second. */

@@ -1,6 +1,6 @@
 /**
- * What the organiser's console counts: it follows the payments of held stalls into the sales index,
- * compares the ledger with what a quorum has signed, and exports both.
+ * What the organiser's console counts: it follows the payments of custodial stalls into the sales
+ * index, compares the ledger with what a quorum has signed, and exports both.
  */
 @NullMarked
 package io.meshpay.site.accounts.sales;

@@ -121,10 +121,11 @@ public final class SiteBuild {
         Files.deleteIfExists(bundleFile(name));
       }
     }
-    CustodialKeys held =
+    CustodialKeys custodialKeys =
         CustodialKeys.parse(Objects.requireNonNull(secrets.get(KeyDirectory.SITE_SECRET)));
     List<Path> printouts = new ArrayList<>();
-    for (Map.Entry<String, String> page : printPack(layout, held, logins).files().entrySet()) {
+    for (Map.Entry<String, String> page :
+        printPack(layout, custodialKeys, logins).files().entrySet()) {
       Path file = directory.resolve(PRINT).resolve(page.getKey());
       if (PrivateFiles.update(file, page.getValue().getBytes(StandardCharsets.UTF_8))) {
         printouts.add(file);
@@ -136,7 +137,8 @@ public final class SiteBuild {
     return new Result(layout.site(), bundles, removed, printouts);
   }
 
-  private static PrintPack printPack(SiteLayout layout, CustodialKeys held, Logins logins) {
+  private static PrintPack printPack(
+      SiteLayout layout, CustodialKeys custodialKeys, Logins logins) {
     SiteFile site = layout.site();
     List<LoginCard> cards = new ArrayList<>();
     for (String name : site.organiser().logins()) {
@@ -152,7 +154,10 @@ public final class SiteBuild {
       }
     }
     return new PrintPack(
-        site, layout.url(layout.gateway()), id -> Address.format(held.stallAccount(id)), cards);
+        site,
+        layout.url(layout.gateway()),
+        id -> Address.format(custodialKeys.stallAccount(id)),
+        cards);
   }
 
   private static LoginCard card(LoginCard.Page page, String holder, Credential login) {

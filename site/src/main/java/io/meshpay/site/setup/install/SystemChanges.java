@@ -35,7 +35,7 @@ final class SystemChanges {
   private final boolean isDryRun;
   private final List<String> descriptions = new ArrayList<>();
   private final Set<String> outdatedUnits = new TreeSet<>();
-  private final Set<String> heldUnits = new TreeSet<>();
+  private final Set<String> keptStopped = new TreeSet<>();
 
   /** Lets the next run finish an interrupted one. A boot deletes it, and restarts everything. */
   private final Path outdatedFile;
@@ -69,7 +69,7 @@ final class SystemChanges {
 
   /** Leaves the start of these units to the caller. */
   void keepStopped(List<String> units) {
-    heldUnits.addAll(units);
+    keptStopped.addAll(units);
   }
 
   /** Makes the system match the settings; null removes everything that a site has set up. */
@@ -172,7 +172,7 @@ final class SystemChanges {
         outdated.add(unit);
       }
     }
-    stopped.removeAll(heldUnits);
+    stopped.removeAll(keptStopped);
     if (!outdatedUnits.isEmpty() && !isDryRun) {
       host.run("systemctl", "daemon-reload");
     }

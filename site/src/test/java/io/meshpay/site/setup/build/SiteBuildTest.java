@@ -145,7 +145,7 @@ final class SiteBuildTest {
     GatewayConfig gateway = GatewayConfig.read(machine.resolve("gateway-1/gateway.toml"));
     WebConfig far = WebConfig.read(machine.resolve("web-2/web.toml"));
     GatewayConfig.Tls tls = requireNonNull(gateway.http().tls());
-    GatewayConfig.Site held = requireNonNull(gateway.site());
+    GatewayConfig.Site custody = requireNonNull(gateway.site());
     assertEquals("wlan0", authority.mesh().networkInterface());
     assertEquals(WebConfig.Reads.OWNER, far.reads());
     assertEquals(
@@ -153,12 +153,12 @@ final class SiteBuildTest {
 
     Logins.Credential till = Logins.read(directory).till("tea", 1);
     SitePlan.PlannedTerminal planned =
-        SitePlan.read(held.plan()).stalls().getFirst().terminals().getFirst();
+        SitePlan.read(custody.plan()).stalls().getFirst().terminals().getFirst();
     assertEquals(CustodialKeys.loginHash(till.code()), planned.loginHash());
     String cards = Files.readString(directory.resolve("print/logins.html"));
     assertTrue(cards.contains("https://pay.example.org/till#login=" + till.code()));
     assertTrue(cards.contains(planned.pin()));
-    String address = Address.format(CustodialKeys.read(held.secretFile()).stallAccount("tea"));
+    String address = Address.format(CustodialKeys.read(custody.secretFile()).stallAccount("tea"));
     assertTrue(Files.readString(directory.resolve("print/stickers.html")).contains(address));
   }
 

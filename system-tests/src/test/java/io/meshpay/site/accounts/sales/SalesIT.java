@@ -257,7 +257,7 @@ final class SalesIT {
     money = audit.read(false);
     assertEquals(Status.UNBALANCED, money.status());
     assertEquals(List.of(new Reason(Code.LEDGER_LACKS_TOP_UPS, 77, null)), money.reasons());
-    assertEquals(77, money.owedUnits() - money.flow().heldUnits());
+    assertEquals(77, money.owedUnits() - money.flow().fundsUnits());
 
     catchUp();
     mesh.hasQuorum = false;
@@ -282,7 +282,7 @@ final class SalesIT {
 
   private static void assertBalanced(MoneySummary money) {
     assertEquals(Status.BALANCED, money.status());
-    assertEquals(money.flow().heldUnits(), money.owedUnits());
+    assertEquals(money.flow().fundsUnits(), money.owedUnits());
   }
 
   private static String address(SigningKey account) {
