@@ -48,6 +48,17 @@ const SILENCE_MAX_MILLIS = 6_000;
 /**
  * The connection to a web node. It matches responses to requests, resends and reconnects. It
  * authenticates nothing: callers must treat every response as possibly forged.
+ *
+ * ```
+ * connecting or disconnected -a socket opens-> connected
+ * connecting or connected -the socket is lost-> disconnected
+ * connected -`reconnect`, or silence-> connecting
+ * any status -`close`-> closed, for good
+ * ```
+ *
+ * - There is at most one socket, and the events of an earlier one are ignored.
+ * - A request is sent only while connected. It keeps its id through resends and reconnections.
+ * - A request ends once: with the first response that has its id and node, or at its deadline.
  */
 export class Relay {
   private readonly lifetime = new Deadline();

@@ -48,6 +48,16 @@ const QUEUED_OPERATIONS_MAX = 1_024;
 /**
  * An account with its key. Any number of wallets may share a store. If a method rejects, the store
  * has failed and the outcome is unknown: call `resume`, or repeat the call with the same id.
+ *
+ * ```
+ * draft -sign and store-> pending -a quorum votes-> paid -a quorum acknowledges-> confirmed
+ *                            +-another order takes its sequence number-> refused
+ * a withdrawal with a certificate: open -a gateway's receipt-> settled or voided
+ * ```
+ *
+ * - An order is in the store before it leaves the device, and `resume` sends the same bytes.
+ * - A pending order can still be paid. Only a verified certificate makes it paid.
+ * - `withdraw` signs nothing while another withdrawal is open.
  */
 export class Wallet extends Account {
   private readonly queue = new TaskQueue();

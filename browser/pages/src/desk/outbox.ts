@@ -26,6 +26,15 @@ export type Result = Readonly<
 /**
  * Stores each operation before sending it, and keeps it until the cashier has seen its outcome. A
  * reloaded page therefore repeats the same idempotency key, and the cashier never has to guess.
+ *
+ * ```
+ * `add` -> stored -the desk refuses it-> stored as refused
+ * either -`remove`-> gone
+ * ```
+ *
+ * - Only a stored operation is sent, and one that is stored as refused is never sent again.
+ * - Success is not stored: a repeat gets the same answer from the desk.
+ * - A rejected login counts as a refusal only on the first attempt. Later, money may have moved.
  */
 export class Outbox {
   private readonly prefix: string;

@@ -1,3 +1,19 @@
+// Takes payment for a sale from an order code or a card. A sale is in one of these states:
+//
+// - Payable: the till has seen no payment, and the sale has no `attempt`.
+// - Attempted: its stored `attempt` is being sent, or has an unknown outcome, about which `resume`
+//   asks again. A refusal makes the sale payable again, and a `Step` says why.
+// - Paid: the account has verified a payment for it.
+//
+// Invariants:
+//
+// - This file never marks a sale as paid. It hands certificates to the account, which verifies them.
+// - An attempt is stored before it is sent, and stays until its outcome is known.
+// - A card is charged only while the sale is payable, and never by `resume`. An order code is
+//   delivered in any state, because it is signed and will be paid in any case.
+// - The seller must confirm a card that is still presented from an earlier sale, and a card for a
+//   sale whose order code waits for its payer's earlier orders (`waitingCode`).
+// - A card's secret and PIN are never stored.
 import {
   type CardLink,
   type Code,
@@ -41,11 +57,7 @@ export function readCode(text: string, { account }: TillModel): Code | undefined
   }
 }
 
-/**
- * Takes payment for a sale from an order code or a card. It never marks a sale as paid: it hands
- * certificates to the account, which verifies them. Each attempt is stored in its sale before it is
- * sent, and stays there until its outcome is known.
- */
+/** The payments of one till's sales. */
 export class Checkout {
   /** By sale id. A card's secret is kept only here, and only while its sale is on screen. */
   private readonly steps = new Map<string, Step>();

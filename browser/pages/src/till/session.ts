@@ -77,7 +77,16 @@ export interface ReturnIntent {
 
 export type ReturnResult = Reply<ReturnResponse> | { readonly kind: 'notSent' };
 
-/** A till's dealings with the gateway that keeps its stall's key. Phones pay without them. */
+/**
+ * A till's dealings with the gateway that keeps its stall's key. Phones pay without them.
+ *
+ * A refund or a payout of deposits is not sent, then stored with an unknown outcome, and then paid
+ * or not paid.
+ *
+ * - It is sent only if the gateway has just accepted the login, and only after it is stored.
+ * - It stays stored while its outcome is unknown, and a repeat has the same idempotency key.
+ * - `check` asks for the outcome of a stored payout, but never starts one.
+ */
 export class TillSession {
   isGatewayDown = false;
   /** The payouts that were sent. Each stays until the user has seen its outcome. */

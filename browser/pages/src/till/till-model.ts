@@ -25,7 +25,15 @@ const BACKLOG_REDRAW_MILLIS = 500;
 /** `complete`: at the last check, the certificates added up to balances that a quorum signed. */
 export type Completeness = 'checking' | 'complete' | 'unknown';
 
-/** The state of a till: its sales, the stall's verified history, and whether that is complete. */
+/**
+ * The state of a till: its sales, the stall's verified history, and whether that is complete.
+ *
+ * A sale is `waiting`, `paid`, `wrongAmount` or `refunded`, and is open or closed.
+ *
+ * - That status is never stored. `buildLedger` derives it from the sale and the verified history.
+ * - A sale is durable before its code is shown.
+ * - A closed sale reopens when a payment arrives that was not on display when it was closed.
+ */
 export class TillModel {
   isLoaded = false;
   hasStorageFailed = false;

@@ -29,7 +29,20 @@ export interface WalletGateProps {
   children: (key: SigningKey) => ComponentChildren;
 }
 
-/** Renders its child with the role's key, after the user has backed it up or restored it. */
+/**
+ * Renders its child with the role's key, after the user has backed it up or restored it.
+ *
+ * ```
+ * loading -> welcome -create-> backup -the user confirms it-> ready
+ *               +-> restore -the user confirms the key-> ready
+ * ```
+ *
+ * `loading` goes straight to `ready` with a stored key, and to `backup` with a stored draft. A
+ * storage error leads to `failed`, from which the user can load again.
+ *
+ * - `ready` is final, and its key is always the stored one.
+ * - A key from a link or a backup never replaces the stored key.
+ */
 export function WalletGate({ role, extra, onSweep, children }: WalletGateProps): VNode {
   const { committee } = useSite();
   const relay = useRelay();

@@ -1,5 +1,9 @@
 // The page's one camera. It remembers which codes it has reported, across screens, so that a card
 // that stays in the picture does not pay the next sale too.
+//
+// A code is absent or presented. Entering the picture reports `onCode`, staying in it repeats
+// `onStillPresented`, and leaving it reports `onGone`. Only time in which the camera has looked for
+// a code counts towards its leaving, so turning the camera off and on does not make a card new.
 import type { OnCode } from './code-inputs.js';
 import { readFrame, startDecoder } from './qr-reader.js';
 

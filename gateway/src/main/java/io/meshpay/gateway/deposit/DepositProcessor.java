@@ -27,8 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pays the credits booked in the gateway's ledger on the mesh, one at a time. It can be interrupted
- * at any point and run again: {@link PrimaryLedger} explains why no credit is paid twice.
+ * Pays the credits booked in the gateway's ledger on the mesh, one at a time.
+ *
+ * <pre>
+ * booked -assign a gateway and a sequence number-> assigned -pay, and record the receipt-> paid
+ * </pre>
+ *
+ * <p>The sequence number is in the ledger before an order is signed with it, and a credit that is
+ * assigned to one gateway is not paid by another. The processor can therefore be interrupted at any
+ * point and run again: {@link PrimaryLedger} explains why no credit is paid twice.
  */
 public final class DepositProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(DepositProcessor.class);

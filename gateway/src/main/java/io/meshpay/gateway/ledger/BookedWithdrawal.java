@@ -6,6 +6,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * A withdrawal and the state of its payout, as stored in the gateway's ledger.
  *
+ * <pre>
+ * PENDING -a quorum acknowledges-> PAYABLE -payout-> PAID
+ * PAYABLE -restore-> HELD -release-> PAYABLE
+ * HELD -payout-> PAID -the bank returns it-> PAYABLE or HELD
+ * any state -the mesh has another receipt-> CONTRADICTED -resolve-> HELD, PAID or VOIDED
+ * </pre>
+ *
+ * <p>A settled withdrawal starts as PENDING, or as HELD if it was found on the mesh. A voided one
+ * starts as VOIDED. The {@link WithdrawalRepository} keeps these invariants:
+ *
+ * <ul>
+ *   <li>An account has one entry for each sequence number, whose outcome changes only by resolving
+ *       a contradiction.
+ *   <li>Only a PAYABLE withdrawal enters a bank order, or is claimed for a payout. One in a bank
+ *       order cannot be claimed.
+ *   <li>A change of state and its postings commit together.
+ *   <li>A payment on a bank statement is recorded in any state, because the money has left.
+ * </ul>
+ *
  * @param id its ledger id, which increases in booking order
  * @param endedMillis the booking time, in epoch milliseconds
  * @param paidMillis when the payout was recorded; null if it is unpaid

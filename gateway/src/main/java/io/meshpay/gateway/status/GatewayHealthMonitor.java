@@ -15,6 +15,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks the gateway's dependencies every few seconds: the ledger database and a quorum of
  * authorities.
+ *
+ * <p>The state is STARTING until the first check ends. Each check then sets BOOKS_AWAY if the
+ * ledger cannot be read, otherwise NO_QUORUM or SERVING, whatever the state was before. After
+ * {@link #close}, it is STOPPING for good.
  */
 public final class GatewayHealthMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayHealthMonitor.class);

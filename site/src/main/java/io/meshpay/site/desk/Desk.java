@@ -23,12 +23,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the cash desk. An operation is checked, journaled as started, sent to the gateway,
- * and journaled with its outcome. The gateway deduplicates by the operation's key, so repeating an
- * operation is safe at every step, even without the journal.
+ * The rules of the cash desk. The journal has the state of each operation:
  *
- * <p>Operations run one at a time, so concurrent requests cannot exceed a limit or the balance cap
- * together.
+ * <pre>
+ * new -checks pass-> STARTED -the gateway records it-> DONE
+ *                       +----it is refused--------> REFUSED
+ * </pre>
+ *
+ * <p>An operation that needs no gateway, such as closing a shift, goes straight to DONE.
+ * Invariants:
+ *
+ * <ul>
+ *   <li>STARTED is durable before the gateway is asked to move money. It lasts until a request with
+ *       the same key learns the outcome. DONE and REFUSED are final.
+ *   <li>A key names one operation. The gateway deduplicates by it, so repeating an operation is
+ *       safe at every step, even without the journal.
+ *   <li>A STARTED top-up counts towards the cashier's limit and the balance cap. Operations run one
+ *       at a time, so concurrent requests cannot exceed either together.
+ *   <li>A withdrawal that the journal shows as paid is not paid again, whatever a restored ledger
+ *       says.
+ * </ul>
  */
 final class Desk implements AutoCloseable {
   /** Bounds the journal and the memory that it takes. Shifts can still be closed at this limit. */

@@ -28,9 +28,18 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The card operations of tills. A sale's id is the id of the order that pays it, so a repeat is
- * recognized on the mesh even after a restore. Nothing is refused before the card's account is in
- * sync and is known not to have paid the sale.
+ * The card operations of tills. A sale is <i>unpaid</i> until a card's order is <i>signed</i>, and
+ * <i>paid</i> once that order has a certificate. A till's attempt is <i>open</i> until the till
+ * asks for its outcome, and <i>ended</i> afterwards.
+ *
+ * <ul>
+ *   <li>A sale's id is the id of the order that pays it, so a repeat is recognized on the mesh even
+ *       after a restore.
+ *   <li>Requests for one sale take turns, and a second card is refused once the first has paid.
+ *   <li>An ended attempt signs nothing, so the answer "none" stays true for it.
+ *   <li>No limit, block or PIN refuses a payment before the card's account is in sync and is known
+ *       not to have paid the sale.
+ * </ul>
  */
 record CardPayments(
     Custody site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {

@@ -9,9 +9,23 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The blocks, PINs and replacements of a site's cards. Each change is an entry of the action log
- * with the whole card, so it survives a restore as a stall's does. Nothing is kept in memory, and
- * nothing needs a quorum. Thread-safe.
+ * The blocks, PINs and replacements of a site's cards.
+ *
+ * <pre>
+ * active -block-> blocked -unblock-> active
+ * active or blocked -replace-> replaced
+ * </pre>
+ *
+ * <ul>
+ *   <li>A card that the action log does not mention is active, and has no PIN.
+ *   <li>A replaced card is blocked for good. It has one successor, which takes over its PIN.
+ *   <li>No card is {@link #usable} between a restore and its confirmation, because a block may be
+ *       lost.
+ *   <li>Each change is an entry of the action log with the whole card, so it survives a restore as
+ *       a stall's does.
+ * </ul>
+ *
+ * <p>Nothing is kept in memory, and nothing needs a quorum. Thread-safe.
  */
 public final class CardRegistry {
   /** Bounds the accounts that are searched for a card's money. */

@@ -11,6 +11,14 @@ import java.util.regex.Pattern;
  * A stall with a custodial account: the gateway keeps its key. A stall is never deleted, because
  * money can reach its address at any time.
  *
+ * <pre>
+ * OPEN -leaves the plan-> REMOVED -returns to it-> OPEN
+ * OPEN or REMOVED -an organiser closes it-> REVOKED
+ * RECOVERED -an organiser enters its settings-> OPEN
+ * </pre>
+ *
+ * <p>Its id and address never change. It can be paid out in every status but RECOVERED.
+ *
  * @param planned its settings in the plan that was imported last, which tell an edit of the plan
  *     from an edit in the console; for a stall outside the plan, its first settings
  * @param terminals including the revoked ones

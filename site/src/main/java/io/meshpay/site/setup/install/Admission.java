@@ -16,6 +16,15 @@ import java.util.UUID;
  * Whether this installation of an authority or gateway may use its key. The marker files are in the
  * service's directory, so they are lost together with its data. The unit starts only if {@value
  * #ADMITTED} exists, which {@link InstallationWitness} creates.
+ *
+ * <pre>
+ * NOT_INSTALLED -beginClaim-> CLAIMING -refuse-> REFUSED
+ * NOT_INSTALLED -markReplacement-> REPLACEMENT
+ * any state -admit-> ADMITTED
+ * </pre>
+ *
+ * <p>The installer and a restore can also admit a service. The state is read from the files each
+ * time, and ADMITTED takes precedence over every other marker.
  */
 record Admission(Path directory) {
   static final String ADMITTED = "admitted";
