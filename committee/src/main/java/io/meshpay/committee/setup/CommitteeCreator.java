@@ -230,7 +230,8 @@ public final class CommitteeCreator {
                 folder.resolve(CommitteeLayout.GATEWAY_LEDGER).toString(), null, null),
             // Not the authorities' HTTP host: this API can issue money.
             new GatewayConfig.Http(defaults.http().host(), httpPort, tokenFile),
-            new GatewayConfig.Mesh(null, defaults.mesh().transport(), meshInterface));
+            new GatewayConfig.Mesh(null, defaults.mesh().transport(), meshInterface),
+            /* site= */ null);
     Files.writeString(folder.resolve(CommitteeLayout.GATEWAY_CONFIG), config.toToml(folder));
   }
 

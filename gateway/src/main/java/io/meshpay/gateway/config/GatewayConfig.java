@@ -28,17 +28,6 @@ public record GatewayConfig(
     Mesh mesh,
     @Nullable Site site) {
 
-  /** Creates the configuration of a gateway without a site. */
-  public GatewayConfig(
-      Path wallet,
-      Path committee,
-      @Nullable Path passphraseFile,
-      Books books,
-      Http http,
-      Mesh mesh) {
-    this(wallet, committee, passphraseFile, books, http, mesh, null);
-  }
-
   /**
    * The ledger database settings, from the {@code [books]} section.
    *
@@ -111,7 +100,8 @@ public record GatewayConfig(
         null,
         new Books(null, null, null),
         new Http(Http.HOST_DEFAULT, Http.PORT_DEFAULT, null),
-        new Mesh(null, TransportChoice.AUTO, null));
+        new Mesh(null, TransportChoice.AUTO, null),
+        /* site= */ null);
   }
 
   /**

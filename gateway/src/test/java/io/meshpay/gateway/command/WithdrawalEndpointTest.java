@@ -43,7 +43,8 @@ final class WithdrawalEndpointTest {
             null,
             new GatewayConfig.Books(ledger, null, null),
             config.http(),
-            new GatewayConfig.Mesh(said, config.mesh().transport(), null)),
+            new GatewayConfig.Mesh(said, config.mesh().transport(), null),
+            /* site= */ null),
         committee,
         key(gateway));
   }

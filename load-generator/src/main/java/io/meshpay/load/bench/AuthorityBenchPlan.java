@@ -1,5 +1,7 @@
 package io.meshpay.load.bench;
 
+import static io.meshpay.load.Preconditions.require;
+
 import io.meshpay.load.corpus.CorpusPlan;
 import io.meshpay.load.hostile.HostileTrafficMix;
 import java.nio.file.Path;
@@ -40,11 +42,5 @@ record AuthorityBenchPlan(
 
   int threads() {
     return Math.max(1, load.threads());
-  }
-
-  private static void require(boolean holds, String message) {
-    if (!holds) {
-      throw new IllegalArgumentException(message);
-    }
   }
 }

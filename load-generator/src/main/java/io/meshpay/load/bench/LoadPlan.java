@@ -1,5 +1,7 @@
 package io.meshpay.load.bench;
 
+import static io.meshpay.load.Preconditions.require;
+
 import io.meshpay.load.hostile.HostileConnectionPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,11 +45,5 @@ record LoadPlan(
   boolean measuresOpenSsl() {
     double seconds = load instanceof LoadSpec.Ramping ramp ? ramp.stepSeconds() : durationSeconds;
     return seconds >= OPENSSL_RUN_SECONDS_MIN;
-  }
-
-  private static void require(boolean holds, String message) {
-    if (!holds) {
-      throw new IllegalArgumentException(message);
-    }
   }
 }

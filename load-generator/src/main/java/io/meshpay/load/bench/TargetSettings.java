@@ -1,5 +1,7 @@
 package io.meshpay.load.bench;
 
+import static io.meshpay.load.Preconditions.require;
+
 import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.committee.setup.AuthorityTuning;
 import java.nio.file.Path;
@@ -45,11 +47,5 @@ public record TargetSettings(
     require(
         accounts >= ACCOUNTS_MIN && accounts <= ACCOUNTS_MAX,
         "--accounts must be %d to %,d".formatted(ACCOUNTS_MIN, ACCOUNTS_MAX));
-  }
-
-  private static void require(boolean holds, String message) {
-    if (!holds) {
-      throw new IllegalArgumentException(message);
-    }
   }
 }

@@ -1,5 +1,7 @@
 package io.meshpay.load.hostile;
 
+import static io.meshpay.load.Preconditions.require;
+
 /**
  * The hostile connections that a load test opens in addition to the paying ones.
  *
@@ -30,11 +32,5 @@ public record HostileConnectionPlan(int slowReaders, int churnPerSecond, long se
   /** Returns the maximum number of these connections that are open at once. */
   public long connectionsMax() {
     return isNone() ? 0 : slowReaders + ConnectionChurn.CONNECTING_MAX + NewClientProbe.WAITING_MAX;
-  }
-
-  private static void require(boolean holds, String message) {
-    if (!holds) {
-      throw new IllegalArgumentException(message);
-    }
   }
 }

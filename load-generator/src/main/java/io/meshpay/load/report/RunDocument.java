@@ -1,5 +1,7 @@
 package io.meshpay.load.report;
 
+import static io.meshpay.load.Preconditions.require;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,12 +61,6 @@ public record RunDocument(JsonNode json) {
       require(json.at(field).isNumber(), "it has no number at " + field);
     }
     return new RunDocument(json);
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
-    }
   }
 
   @Override
