@@ -11,6 +11,7 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.site.accounts.card.CardOperations;
+import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
@@ -78,7 +79,9 @@ final class HeldSiteFixture implements AutoCloseable {
         "Association",
         "",
         keys.fingerprint(),
-        List.of(stall));
+        List.of(stall),
+        CardLimits.defaults(2),
+        /* balanceCapUnits= */ 0);
   }
 
   JsonNode call(String path, String caller, Map<String, ?> body) throws Exception {

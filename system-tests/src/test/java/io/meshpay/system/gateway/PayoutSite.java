@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.meshpay.client.MeshPay;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.system.cluster.CommitteeFixture;
@@ -62,7 +63,9 @@ final class PayoutSite {
             "Association",
             ModelBank.ACCOUNT,
             keys.fingerprint(),
-            List.of());
+            List.of(),
+            CardLimits.defaults(2),
+            /* balanceCapUnits= */ 0);
     Files.writeString(config.resolveSibling("plan.json"), plan.toJson());
     Files.writeString(
         config,

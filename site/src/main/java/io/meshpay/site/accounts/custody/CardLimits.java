@@ -26,7 +26,7 @@ public record CardLimits(long saleUnits, long dayUnits) {
     return defaults(token.decimals());
   }
 
-  static CardLimits defaults(int decimals) {
+  public static CardLimits defaults(int decimals) {
     return new CardLimits(units(DEFAULT_SALE, decimals), units(DEFAULT_DAY, decimals));
   }
 

@@ -120,29 +120,6 @@ public record SitePlan(
         stalls.stream().flatMap(each -> each.terminals().stream()).map(PlannedTerminal::loginHash));
   }
 
-  /** Creates a plan without a balance cap, with the default card limits for two decimals. */
-  public SitePlan(
-      String event,
-      String token,
-      ZoneId timeZone,
-      LocalTime businessDayStart,
-      String organiserName,
-      String organiserIban,
-      String secretFingerprint,
-      List<PlannedStall> stalls) {
-    this(
-        event,
-        token,
-        timeZone,
-        businessDayStart,
-        organiserName,
-        organiserIban,
-        secretFingerprint,
-        stalls,
-        CardLimits.defaults(2),
-        0);
-  }
-
   /**
    * Reads a plan.
    *

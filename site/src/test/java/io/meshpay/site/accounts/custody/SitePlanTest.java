@@ -33,7 +33,9 @@ final class SitePlanTest {
         "Association",
         "",
         "fingerprint",
-        List.of(stalls));
+        List.of(stalls),
+        CardLimits.defaults(2),
+        /* balanceCapUnits= */ 0);
   }
 
   static PlannedStall stall(String id, StallSettings settings, String... logins) {
