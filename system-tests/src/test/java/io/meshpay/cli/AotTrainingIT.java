@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.committee.local.LocalCommittee;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.LauncherEnvironment;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,14 +21,14 @@ final class AotTrainingIT {
 
   @BeforeAll
   static void launch() {
-    LauncherEnvironment.emulate();
+    Launcher.emulate();
   }
 
   @Test
   void commandsAndArchiveFailIndependently() throws Exception {
     LocalCommittee.Size size = new LocalCommittee.Size(1, 2, 100);
     try (LocalCommittee committee =
-        LocalCommittee.start(folder.resolve("committee"), size, CommitteeFixture.SILENT)) {
+        LocalCommittee.start(folder.resolve("committee"), size, Commands.SILENT)) {
       assertTrue(
           AotTraining.isDone(
               use -> {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
-import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,8 +31,8 @@ final class OutputGuardTest {
 
   @Test
   void refusesToOverwriteCommitteeFilesUnderAnyName() throws Exception {
-    CommitteeFixture founded = CommitteeFixture.create(folder.resolve("net"), 1, 1);
-    LedgerDatabase.openFile(founded.files().gatewayLedger(1), () -> 1).close();
+    TestSite site = TestSite.committee(folder.resolve("net")).wallets(1).gateways(1).create();
+    LedgerDatabase.openFile(site.files().gatewayLedger(1), () -> 1).close();
     List<Path> files;
     try (Stream<Path> all = Files.walk(folder.resolve("net"))) {
       files = all.filter(Files::isRegularFile).toList();

@@ -7,12 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.committee.CommitteeFile;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
-import io.meshpay.committee.local.AuthorityProcess;
-import io.meshpay.committee.local.JavaCommand;
-import io.meshpay.committee.local.LocalAuthority;
-import io.meshpay.committee.local.LocalCluster;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
@@ -30,8 +24,9 @@ import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.PlannedPayment;
 import io.meshpay.simulator.world.Scenario;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.testing.Await;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Seed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,8 +35,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -49,15 +42,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Validates the simulator against real processes: the same payments must end in the same state over
- * sockets and in a simulation. In both, an authority stops, restarts and catches up from its peers.
+ * Validates the simulator against real authorities: the same payments must end in the same state
+ * over sockets and in a simulation. In both, an authority stops, restarts and catches up from its
+ * peers.
  */
 final class RealSocketsIT {
   private static final Scenario SCENARIO =
       new Scenario(4, 20, 4, EnumSet.of(Fault.KILL), SignatureMode.REAL);
-
-  /** Generous, for shared machines. */
-  private static final long READY_MILLIS = 240_000;
 
   private static final int ATTEMPTS_MAX = 5;
 
@@ -76,48 +67,33 @@ final class RealSocketsIT {
   @Test
   void realProcessesReachSimulatedState() throws Exception {
     long seed = Seed.printed();
-    CommitteeFixture files =
-        CommitteeFixture.create(folder.resolve("committee"), SCENARIO.wallets());
-    SimulatedGenesis founding = founding(files.files());
+    TestSite site =
+        TestSite.committee(folder).wallets(SCENARIO.wallets()).asProcesses(LongRun.IS_ON).create();
+    SimulatedGenesis founding = founding(site.files());
     String simulated = simulate(founding, seed);
     for (int i = 0; i < SCENARIO.wallets(); i++) {
       planned.add(PlannedPayment.of(SCENARIO, founding, new SeededRandom(seed), i));
     }
     requireFunds(founding.genesis());
 
-    try (LocalCluster cluster = start(files.members())) {
+    Server restarted = site.authority(1 + Math.floorMod(seed, SCENARIO.authorities())).asProcess();
+    try (site) {
+      site.start();
       for (int i = 1; i <= SCENARIO.wallets(); i++) {
-        wallets.add(MeshPay.open(wallet(files.files(), i), files.files().committee()));
+        wallets.add(site.open(i));
       }
-      LocalAuthority restarted = files.members().get(Math.floorMod(seed, SCENARIO.authorities()));
+
       payAll(0).join();
       CompletableFuture<Void> whileItStops = payAll(1);
-      ProcessHandle process = cluster.authority(restarted.name()).handle();
-      assertTrue(process.destroy());
-      process.onExit().join();
+      restarted.stop();
       whileItStops.join();
       payAll(2).join();
       CompletableFuture<Void> whileItStarts = payAll(3);
-      try (LocalCluster back = start(List.of(restarted))) {
-        back.check();
-        whileItStarts.join();
-        assertEquals(SCENARIO.wallets() * SCENARIO.payments(), paid.size());
-        awaitDigest(cluster, simulated);
-      }
+      restarted.start();
+      whileItStarts.join();
+      assertEquals(SCENARIO.wallets() * SCENARIO.payments(), paid.size());
+      site.authorities().forEach(each -> each.awaitStatus("stateDigest", simulated));
     }
-  }
-
-  private LocalCluster start(List<LocalAuthority> members) throws Exception {
-    return LocalCluster.start(
-        members,
-        folder.resolve("logs"),
-        JavaCommand.SMALL_PROCESS,
-        READY_MILLIS,
-        CommitteeFixture.SILENT);
-  }
-
-  private static Path wallet(CommitteeLayout files, int number) {
-    return files.wallet(number, SCENARIO.wallets());
   }
 
   /** Loads the committee and keys from the files, and adds a double spender without an account. */
@@ -129,9 +105,7 @@ final class RealSocketsIT {
     }
     List<SigningKey> wallets = new ArrayList<>();
     for (int i = 1; i <= SCENARIO.wallets(); i++) {
-      try (Wallet wallet = Wallet.open(new DiskWalletStorage(wallet(files, i)))) {
-        wallets.add(wallet.unlock(null));
-      }
+      wallets.add(TestSite.key(files.wallet(i, SCENARIO.wallets())));
     }
     Genesis genesis = GenesisJson.parse(Files.readString(files.genesis()), committee);
     return new SimulatedGenesis(members, wallets, SigningKey.generate(), committee, genesis);
@@ -178,19 +152,5 @@ final class RealSocketsIT {
         }
       }
     }
-  }
-
-  /** Fails unless all authorities reach the expected state digest. */
-  private static void awaitDigest(LocalCluster cluster, String expected) throws Exception {
-    Set<String> digests = new TreeSet<>();
-    Await.until(
-        () -> {
-          digests.clear();
-          for (AuthorityProcess authority : cluster.authorities()) {
-            digests.add(authority.http().status().path("stateDigest").asString());
-          }
-          return digests.equals(Set.of(expected));
-        },
-        () -> "expected " + expected + ", but found " + digests);
   }
 }

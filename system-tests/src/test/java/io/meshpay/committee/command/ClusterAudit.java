@@ -1,12 +1,10 @@
 package io.meshpay.committee.command;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.cli.CommandRun;
-import io.meshpay.committee.local.LocalAuthority;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,28 +20,20 @@ final class ClusterAudit {
   private final List<Path> data = new ArrayList<>();
 
   /** Takes a backup of the first machine, and uses it in place of that machine's data. */
-  ClusterAudit(List<LocalAuthority> machines, Path committee, Path scratch) throws Exception {
+  ClusterAudit(List<Server> machines, Path committee, Path scratch) throws Exception {
     this.committee = committee;
     this.scratch = scratch;
     data.add(scratch.resolve("backup"));
-    String config = machines.getFirst().config().toString();
-    var _ = succeed("authority", "backup", "--config=" + config, "--to=" + data.getFirst());
-    for (LocalAuthority machine : machines.subList(1, machines.size())) {
-      data.add(AuthorityConfig.read(machine.config()).data());
+    machines.getFirst().expect(0, "authority backup", "--to", data.getFirst());
+    for (Server machine : machines.subList(1, machines.size())) {
+      data.add(machine.settings().data());
     }
   }
 
-  private static String succeed(String... arguments) {
-    CommandRun run = CommandRun.of(arguments);
-    assertEquals(0, run.exitCode(), run.toString());
-    return run.out();
-  }
-
   private String audit(String command, List<Path> folders, String... options) {
-    List<String> arguments = new ArrayList<>(List.of("audit", command, "--committee=" + committee));
-    folders.forEach(folder -> arguments.add("--data=" + folder));
-    arguments.addAll(List.of(options));
-    return succeed(arguments.toArray(String[]::new));
+    List<String> sources = folders.stream().map(folder -> "--data=" + folder).toList();
+    return Commands.expect(0, "audit " + command, "--committee=" + committee, sources, options)
+        .out();
   }
 
   /** Returns each epoch's shard count and ending, such as "2 equal". */
@@ -81,16 +71,16 @@ final class ClusterAudit {
             "--shard=" + shard,
             "--position=" + payment.path("position").asString());
     Path file = scratch.resolve("proof.json");
-    String[] verify = {
-      "audit", "verify-proof", "--proof=" + file, opening, "--committee=" + committee
-    };
+    List<String> verify = List.of("--proof=" + file, opening, "--committee=" + committee);
     Files.writeString(file, proof);
-    assertTrue(succeed(verify).contains(payment.path("orderId").asString()));
+    assertTrue(
+        Commands.expect(0, "audit verify-proof", verify)
+            .out()
+            .contains(payment.path("orderId").asString()));
     // The opening commits to the heads of all shards.
     String altered = proof.replaceFirst("(\"shardHeads\":\\[\\{\"treeSize\":\")", "$1" + "9");
     assertNotEquals(proof, altered);
     Files.writeString(file, altered);
-    CommandRun refused = CommandRun.of(verify);
-    assertEquals(1, refused.exitCode(), altered + refused);
+    Commands.expect(1, "audit verify-proof", verify);
   }
 }

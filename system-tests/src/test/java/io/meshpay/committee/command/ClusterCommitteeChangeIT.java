@@ -16,30 +16,21 @@ import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.state.AuthorityState;
-import io.meshpay.cli.CommandRun;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.cluster.change.ClusterEpochs;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.committee.local.LocalAuthority;
-import io.meshpay.committee.local.LocalCluster;
 import io.meshpay.committee.setup.ChangeDirectory;
-import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.core.change.net.ChangeNetwork;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.core.data.EpochDirectories;
-import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -51,7 +42,6 @@ import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.Order;
@@ -59,36 +49,31 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
-import io.meshpay.system.cluster.ClusterMemberFixture;
-import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Changes a real committee whose first member is a cluster. */
 @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
@@ -96,19 +81,22 @@ final class ClusterCommitteeChangeIT {
   private static final int ACCOUNTS = 4;
 
   @TempDir private Path folder;
-  private final Map<LocalAuthority, Authority> running = new LinkedHashMap<>();
-  private CommitteeFixture base;
+  @AutoClose private TestSite site;
   private Path committee;
   private int changes;
   private int rounds;
 
   @BeforeEach
-  void createCommittee() throws IOException {
+  void createCommittee() throws Exception {
     int attempt = 0;
     do {
-      base = CommitteeFixture.create(folder.resolve("c" + attempt++), ACCOUNTS, 1);
+      site =
+          TestSite.committee(folder.resolve("c" + attempt++))
+              .wallets(ACCOUNTS)
+              .gateways(1)
+              .create();
     } while (!hasAccountsInBothShards());
-    committee = Files.copy(base.files().committee(), folder.resolve("committee.json"));
+    committee = Files.copy(site.files().committee(), folder.resolve("committee.json"));
   }
 
   /**
@@ -116,18 +104,13 @@ final class ClusterCommitteeChangeIT {
    * credit, and that shard's Merkle tree could equal an unsharded member's, so that a proof would
    * be valid without the shards' heads.
    */
-  private boolean hasAccountsInBothShards() {
-    ShardMap shards = ShardMap.of(base.committee(), 2);
+  private boolean hasAccountsInBothShards() throws IOException {
+    ShardMap shards = ShardMap.of(site.committee(), 2);
     Set<Integer> used = new HashSet<>();
     for (int account = 1; account <= ACCOUNTS; account++) {
-      used.add(shards.shardOf(Address.parse(address(account))));
+      used.add(shards.shardOf(Address.parse(site.address(account))));
     }
     return used.size() == 2;
-  }
-
-  @AfterEach
-  void stopAuthorities() {
-    assertEquals(0, running.values().stream().filter(each -> !each.stop()).count(), "unclean ends");
   }
 
   /**
@@ -137,123 +120,113 @@ final class ClusterCommitteeChangeIT {
    */
   @Test
   void clusterKeepsBalancesAndHistoryThroughFailoverAndResharding() throws Exception {
-    List<LocalAuthority> singles = base.members().subList(1, 3);
-    start(base.members());
+    List<Server> singles = site.machines(2, 3);
+    site.start(site.authorities());
     payAround();
-    apply(approve(base.members()), (_, _) -> {});
-    awaitEqualLedgers(base.members(), 2);
+    apply(approve(site.authorities()), (_, _) -> {});
+    awaitEqualLedgers(2);
     payAround();
-    awaitEqualLedgers(base.members(), 2);
+    awaitEqualLedgers(2);
 
-    stop(base.members().getFirst());
-    stop(base.members().getLast());
-    ClusterMemberFixture cluster = ClusterMemberFixture.convert(base, new ClusterShape(3, 1, 3));
-    Files.writeString(committee, CommitteeJson.write(cluster.committee()));
-    List<LocalAuthority> machines = cluster.machines();
-    List<LocalAuthority> survivors = machines.subList(1, 3);
-    start(survivors);
-    try (LocalCluster child = ClusterMemberFixture.start(machines.subList(0, 1), folder)) {
-      assertEquals(0, cluster.run(1, "status", "--wait", "30").exitCode());
-      CommandRun handover = cluster.run(1, "handover", "--balance");
-      assertEquals(0, handover.exitCode(), handover.err());
-      payAround();
-      ChangeDirectory change = approve(singles, "--remove=authority-4");
-      assertTrue(approve(change, machines.get(2), "--shards=2").path("published").asBoolean());
-      apply(
-          change,
-          (step, _) -> {
-            if (step == ChangeStep.SEALING) {
-              ProcessHandle primary = child.authorities().getFirst().handle();
-              var _ = primary.destroyForcibly();
-              var _ = primary.onExit().join();
-            }
-          });
-      assertFalse(child.areAllAlive());
-    }
-    awaitEqualLedgers(concat(survivors, singles), 3);
+    site.stop(site.machines(1, 4));
+    List<Server> machines = site.convertToCluster(1, new ClusterShape(3, 1, 3));
+    Files.writeString(committee, CommitteeJson.write(site.committee()));
+
+    Server primary = site.machine(1).asProcess();
+    site.start(machines);
+    site.machine(2).expect(0, "cluster status", "--wait=30");
+    site.machine(2).expect(0, "cluster handover", "--balance");
     payAround();
-    start(machines.subList(0, 1));
-    awaitEqualLedgers(concat(machines, singles), 3);
-    assertShardsAndOneKey(cluster, 2);
+    ChangeDirectory change = approve(singles, "--remove=authority-4");
+    assertTrue(machines.get(2).approve(change.root(), "--shards=2").path("published").asBoolean());
+    apply(
+        change,
+        (step, _) -> {
+          if (step == ChangeStep.SEALING) {
+            primary.kill();
+          }
+        });
+    assertFalse(primary.isAlive());
+    awaitEqualLedgers(3);
+    payAround();
+    primary.embed().launch();
+    awaitEqualLedgers(3);
+    assertShardsAndOneKey(2);
 
     ChangeDirectory resharding = approve(singles);
-    var _ = approve(resharding, machines.getFirst(), "--shards=3");
+    machines.getFirst().approve(resharding.root(), "--shards=3");
     apply(resharding, (_, _) -> {});
-    awaitEqualLedgers(concat(machines, singles), 4);
+    awaitEqualLedgers(4);
     payAround();
-    awaitEqualLedgers(concat(machines, singles), 4);
-    assertShardsAndOneKey(cluster, 3);
+    awaitEqualLedgers(4);
+    assertShardsAndOneKey(3);
     for (int account = 1; account <= ACCOUNTS; account++) {
       assertBalance(account);
-      for (int machine = 0; machine < machines.size(); machine++) {
-        assertEquals(
-            2 * rounds, historySize(cluster.committee().machines(0).get(machine), account));
+      for (Server machine : machines) {
+        assertEquals(2 * rounds, historySize(machine, account));
       }
     }
 
-    stop(machines.getLast());
+    machines.getLast().stop();
     ChangeDirectory removal = approve(singles, "--remove=authority-1");
-    var _ = approve(removal, machines.getFirst());
+    machines.getFirst().approve(removal.root());
     apply(removal, (_, _) -> {});
-    start(List.of(machines.getLast()));
-    for (LocalAuthority machine : machines) {
+    machines.getLast().launch();
+    for (Server machine : machines) {
       await(machine, AuthorityState.RETIRED, 5);
-      assertFalse(Files.exists(AuthorityConfig.read(machine.config()).key()));
+      assertFalse(Files.exists(machine.settings().key()));
     }
 
-    machines.forEach(this::stop);
+    site.stop(machines);
     ClusterAudit audit = new ClusterAudit(machines, committee, folder);
     assertEquals(
         List.of("1 equal", "1 equal", "2 equal", "3 unknown"),
-        audit.endings(base.files().genesis()));
+        audit.endings(site.files().genesis()));
     audit.assertProvable(3);
   }
 
   @Test
   void clusterFollowsAMissedChangeAndIsReconciledAfterARestart() throws Exception {
-    ClusterMemberFixture cluster = ClusterMemberFixture.convert(base, new ClusterShape(3, 2, 3));
-    Files.writeString(committee, CommitteeJson.write(cluster.committee()));
-    List<LocalAuthority> machines = cluster.machines();
-    start(cluster.all());
-    awaitEqualLedgers(cluster.all(), 1);
+    List<Server> machines = site.convertToCluster(1, new ClusterShape(3, 2, 3));
+    Files.writeString(committee, CommitteeJson.write(site.committee()));
+
+    site.start(site.authorities());
+    awaitEqualLedgers(1);
     payAround();
-    awaitEqualLedgers(cluster.all(), 1);
-    ChangeDirectory missed = approve(cluster.others());
-    var _ = approve(missed, machines.get(1), "--shards=3");
+    awaitEqualLedgers(1);
+    ChangeDirectory missed = approve(site.machines(2, 3, 4));
+    machines.get(1).approve(missed.root(), "--shards=3");
     apply(
         missed,
         (step, _) -> {
           if (step == ChangeStep.STOPPING) {
-            machines.stream().filter(running::containsKey).forEach(this::stop);
+            site.stop(machines);
           }
         });
-    start(machines);
-    awaitEqualLedgers(cluster.all(), 2);
-    assertShardsAndOneKey(cluster, 3);
-    assertOnlyWholeReplicasAreServed(AuthorityConfig.read(machines.getFirst().config()));
+    site.launchMachines(1, 2, 3);
+    awaitEqualLedgers(2);
+    assertShardsAndOneKey(3);
+    assertOnlyWholeReplicasAreServed(machines.getFirst().settings());
 
-    stop(machines.getLast());
-    Files.move(AuthorityConfig.read(machines.getLast().config()).data(), folder.resolve("lost"));
-    CommandRun replace = cluster.run(2, "replace");
-    assertEquals(0, replace.exitCode(), replace.err());
-    start(List.of(machines.getLast()));
-    CommandRun status = cluster.run(0, "status", "--wait", "60");
-    assertEquals(0, status.exitCode(), status.out());
+    machines.getLast().stop();
+    Files.move(machines.getLast().settings().data(), folder.resolve("lost"));
+    site.machine(3).expect(0, "cluster replace");
+    machines.getLast().launch();
+    site.machine(1).expect(0, "cluster status", "--wait=60");
 
-    stop(cluster.others().getLast());
-    List<LocalAuthority> singles = cluster.others().subList(0, 2);
+    site.authority(4).stop();
+    List<Server> singles = site.machines(2, 3);
     ChangeDirectory change = approve(singles, "--remove=authority-4");
-    var _ = approve(change, machines.getLast());
+    machines.getLast().approve(change.root());
     Committee current = CommitteeJson.parse(Files.readString(committee));
     TransferCertificate unseen = certifyAcrossShards(current, 1);
     var _ = certifyAcrossShards(current, 2); // Never confirmed, so it must be carried.
     stopOnlyTheCluster(change, machines);
-    for (AuthorityMember single : current.members().subList(1, 3)) {
-      assertInstanceOf(
-          ConfirmationResponse.class, ask(single.endpoint(), new ConfirmationRequest(1, unseen)));
+    for (Server single : singles) {
+      assertInstanceOf(ConfirmationResponse.class, ask(single, new ConfirmationRequest(1, unseen)));
     }
-    machines.forEach(this::stop);
-    start(machines);
+    site.stop(machines);
+    site.launchMachines(1, 2, 3);
     machines.forEach(machine -> await(machine, AuthorityState.CHANGING, 2));
     for (int shard = 0; shard < 3; shard++) {
       TransferRequest order =
@@ -264,21 +237,21 @@ final class ClusterCommitteeChangeIT {
                   current, keyIn(current, shard), keyIn(current, (shard + 1) % 3).publicKey(), 0));
       assertEquals(
           ErrorCode.NOT_VOTING,
-          assertInstanceOf(ErrorMessage.class, ask(current.members().getFirst().endpoint(), order))
-              .code());
+          assertInstanceOf(ErrorMessage.class, ask(site.authority(1), order)).code());
     }
 
     apply(change, (_, _) -> {});
 
-    awaitEqualLedgers(concat(machines, singles), 3);
-    assertShardsAndOneKey(cluster, 3);
-    AuthorityConfig config = AuthorityConfig.read(machines.getLast().config());
+    awaitEqualLedgers(3);
+    assertShardsAndOneKey(3);
+    AuthorityConfig config = machines.getLast().settings();
     Opening opening =
         Opening.parse(
             Files.readAllBytes(
                 new EpochDirectories(DataDirectory.DISK, config.data(), 1).opening(3)));
     assertEquals(
-        List.of(Address.parse(address(2))), opening.carried().stream().map(Order::payer).toList());
+        List.of(Address.parse(site.address(2))),
+        opening.carried().stream().map(Order::payer).toList());
     assertEquals(
         "10002.99", wallet(1, "balance").path("balances").path(0).path("amount").asString());
   }
@@ -309,25 +282,20 @@ final class ClusterCommitteeChangeIT {
 
   /** Collects the votes of the first three members for a cent to a new account in another shard. */
   private TransferCertificate certifyAcrossShards(Committee current, int account) throws Exception {
-    SigningKey payer;
-    try (Wallet wallet =
-        Wallet.open(new DiskWalletStorage(base.files().wallet(account, ACCOUNTS)))) {
-      payer = wallet.unlock(null);
-    }
+    SigningKey payer = TestSite.key(site.wallet(account));
     PublicKey payee =
         keyIn(current, (ShardMap.of(current, 3).shardOf(payer.publicKey()) + 1) % 3).publicKey();
     TransferRequest request =
         new TransferRequest(1, current.epoch(), order(current, payer, payee, rounds));
     List<SignedLeaf> votes = new ArrayList<>();
-    for (AuthorityMember member : current.members().subList(0, 3)) {
-      votes.add(assertInstanceOf(TransferResponse.class, ask(member.endpoint(), request)).vote());
+    for (Server member : List.of(site.authority(1), site.authority(2), site.authority(3))) {
+      votes.add(assertInstanceOf(TransferResponse.class, ask(member, request)).vote());
     }
     return new TransferCertificate(current.epoch(), request.order(), votes);
   }
 
   /** Runs a coordinator whose commands reach only the cluster, until that has stopped. */
-  private void stopOnlyTheCluster(ChangeDirectory change, List<LocalAuthority> machines)
-      throws Exception {
+  private void stopOnlyTheCluster(ChangeDirectory change, List<Server> machines) throws Exception {
     AtomicBoolean isStopping = new AtomicBoolean();
     assertThrows(
         InterruptedException.class,
@@ -353,7 +321,7 @@ final class ClusterCommitteeChangeIT {
                       public @Nullable Reply receive(long deadlineMicros)
                           throws InterruptedException {
                         if (machines.stream()
-                            .map(running::get)
+                            .map(Server::embedded)
                             .allMatch(each -> each.state() == AuthorityState.CHANGING)) {
                           throw new InterruptedException();
                         }
@@ -365,7 +333,8 @@ final class ClusterCommitteeChangeIT {
   /** Account n pays n units to the next one. */
   private void payAround() {
     for (int payer = 1; payer <= ACCOUNTS; payer++) {
-      var _ = wallet(payer, "pay", "--to=" + address(payer % ACCOUNTS + 1), "--amount=" + payer);
+      var _ =
+          wallet(payer, "pay", "--to=" + site.address(payer % ACCOUNTS + 1), "--amount=" + payer);
     }
     rounds++;
   }
@@ -378,8 +347,8 @@ final class ClusterCommitteeChangeIT {
   }
 
   /** Pages through an account's history of all epochs on one machine. */
-  private int historySize(Endpoint machine, int account) throws Exception {
-    PublicKey key = Address.parse(address(account));
+  private int historySize(Server machine, int account) throws Exception {
+    PublicKey key = Address.parse(site.address(account));
     int payments = 0;
     long before = 0;
     do {
@@ -392,34 +361,10 @@ final class ClusterCommitteeChangeIT {
     return payments;
   }
 
-  /** Repeats a request while a shard has no leader, or builds a history index. */
-  private static Message ask(Endpoint machine, Message.Request request) throws Exception {
-    List<Message> answers = new ArrayList<>();
-    Await.until(
-        () -> {
-          answers.add(askOnce(machine, request));
-          return !(answers.getLast() instanceof ErrorMessage error
-              && error.code() == ErrorCode.OVERLOADED);
-        });
-    return answers.getLast();
-  }
-
-  private static Message askOnce(Endpoint machine, Message.Request request) throws Exception {
-    try (Socket socket = new Socket(machine.host(), machine.port())) {
-      socket.setSoTimeout(20_000);
-      socket
-          .getOutputStream()
-          .write(new FieldWriter().bytes(MessageCodec.encode(request)).toBytes());
-      DataInputStream in = new DataInputStream(socket.getInputStream());
-      byte[] answer = in.readNBytes(Integer.reverseBytes(in.readInt()));
-      return MessageCodec.decode(Buffers.of(answer), 0, answer.length);
-    }
-  }
-
-  private void assertShardsAndOneKey(ClusterMemberFixture cluster, int shards) throws Exception {
+  private void assertShardsAndOneKey(int shards) throws Exception {
     Committee current = CommitteeJson.parse(Files.readString(committee));
-    for (LocalAuthority machine : cluster.machines()) {
-      AuthorityConfig config = AuthorityConfig.read(machine.config());
+    for (Server machine : site.machines(1)) {
+      AuthorityConfig config = machine.settings();
       assertEquals(
           current.members().getFirst().key(),
           KeyDocument.publicKey(Files.readString(config.key())));
@@ -434,58 +379,34 @@ final class ClusterCommitteeChangeIT {
     }
   }
 
-  private void await(LocalAuthority member, AuthorityState state, long epoch) {
-    Authority authority = Objects.requireNonNull(running.get(member));
+  private void await(Server member, AuthorityState state, long epoch) {
+    Authority authority = member.embedded();
     Await.until(
         () -> authority.epoch() == epoch && authority.state() == state,
         () ->
             "%s is %s in epoch %d".formatted(member.name(), authority.state(), authority.epoch()));
   }
 
-  private void awaitEqualLedgers(List<LocalAuthority> members, long epoch) throws Exception {
-    members.forEach(member -> await(member, AuthorityState.VOTING, epoch));
-    Set<String> digests = new HashSet<>();
-    Await.until(
-        () -> {
-          digests.clear();
-          for (LocalAuthority member : members) {
-            try (StatusClient http = new StatusClient(member.httpHost(), member.httpPort())) {
-              digests.add(http.status().path("stateDigest").asString(""));
-            }
-          }
-          return digests.size() == 1 && !digests.contains("");
-        },
-        digests::toString);
+  private void awaitEqualLedgers(long epoch) {
+    site.authorities().stream()
+        .filter(Server::isStarted)
+        .forEach(each -> await(each, AuthorityState.VOTING, epoch));
+    site.awaitEqualDigests();
   }
 
-  private ChangeDirectory approve(List<LocalAuthority> members, String... planOptions) {
+  /** Repeats a request while a shard has no leader, or builds a history index. */
+  private static Message ask(Server machine, Message.Request request) {
+    return machine.askDespite(request, ErrorCode.OVERLOADED);
+  }
+
+  private ChangeDirectory approve(List<Server> members, String... planOptions) {
     ChangeDirectory change = new ChangeDirectory(folder.resolve("change-" + ++changes));
-    var _ =
-        run(
-            List.of(
-                "committee",
-                "change",
-                "plan",
-                "--committee=" + committee,
-                "--dir=" + change.root()),
-            planOptions);
-    for (LocalAuthority member : members) {
-      var _ = approve(change, member);
+    Commands.json(
+        0, "committee change plan", "--committee", committee, "--dir", change.root(), planOptions);
+    for (Server member : members) {
+      member.approve(change.root());
     }
     return change;
-  }
-
-  private static JsonNode approve(
-      ChangeDirectory change, LocalAuthority member, String... options) {
-    return run(
-        List.of(
-            "committee",
-            "change",
-            "approve",
-            "--plan=" + change.plan(),
-            "--config=" + member.config(),
-            "--yes"),
-        options);
   }
 
   private void apply(ChangeDirectory change, ChangeListener listener) throws Exception {
@@ -523,46 +444,14 @@ final class ClusterCommitteeChangeIT {
     }
   }
 
-  private void start(List<LocalAuthority> members) throws Exception {
-    for (LocalAuthority member : members) {
-      running.put(
-          member,
-          Authority.start(
-              AuthorityConfig.read(member.config()),
-              null,
-              false,
-              () -> TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis())));
-    }
-  }
-
-  private void stop(LocalAuthority member) {
-    assertTrue(Objects.requireNonNull(running.remove(member)).stop());
-  }
-
-  private String address(int account) {
-    return CommandRun.of("wallet", "address", "--wallet=" + base.files().wallet(account, ACCOUNTS))
-        .out()
-        .strip();
-  }
-
   private JsonNode wallet(int account, String command, String... options) {
-    return run(
-        List.of(
-            "wallet",
-            command,
-            "--wallet=" + base.files().wallet(account, ACCOUNTS),
-            "--committee=" + committee),
+    return Commands.json(
+        0,
+        "wallet " + command,
+        "--wallet",
+        site.wallet(account),
+        "--committee",
+        committee,
         options);
-  }
-
-  private static JsonNode run(List<String> command, String... options) {
-    List<String> words = concat(concat(command, List.of(options)), List.of("--json"));
-    CommandRun run = CommandRun.of(words.toArray(String[]::new));
-    assertEquals(0, run.exitCode(), words + ": " + run.err() + run.out());
-    return JsonMapper.shared().readTree(run.out());
-  }
-
-  private static <T> List<T> concat(List<T> first, List<T> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

@@ -7,11 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.load.report.HeadlessChromium;
 import io.meshpay.load.report.RenderedPage;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.LauncherEnvironment;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.CommitteeBuilder;
+import io.meshpay.system.harness.Launcher;
+import io.meshpay.system.harness.LongRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,24 +33,11 @@ final class AuthorityBenchIT {
 
   @BeforeAll
   static void launch() {
-    LauncherEnvironment.emulate();
+    Launcher.emulate();
   }
 
-  private static CommandRun bench(String... more) {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of("bench", "--target", "authority", "--accounts", "300", "--connections", "8"));
-    arguments.addAll(List.of(more));
-    return CommandRun.of(arguments.toArray(String[]::new));
-  }
-
-  /**
-   * Runs against an authority that starts quickly, for tests that do not depend on the verifier.
-   */
-  private static CommandRun benchShortLived(String... more) {
-    List<String> arguments = new ArrayList<>(CommitteeFixture.benchOptions());
-    arguments.addAll(List.of(more));
-    return bench(arguments.toArray(String[]::new));
+  private static CommandRun bench(String options, Object... more) {
+    return Commands.run("bench --target=authority --accounts=300 --connections=8 " + options, more);
   }
 
   private static JsonNode json(CommandRun run) {
@@ -63,24 +51,11 @@ final class AuthorityBenchIT {
     Path page = folder.resolve("result.html");
     CommandRun run =
         bench(
-            "--in-flight",
-            "32",
-            "--duration",
-            "2",
-            "--warmup",
-            "1",
-            "--verify-one-in",
-            "10",
-            "--hlog",
-            folder.resolve("result.hlog").toString(),
-            "--hgrm",
-            folder.resolve("result.hgrm").toString(),
-            "--label",
-            "short",
-            "--html",
-            page.toString(),
-            "--json",
-            file.toString());
+            "--in-flight=32 --duration=2 --warmup=1 --verify-one-in=10 --label=short",
+            "--hlog=" + folder.resolve("result.hlog"),
+            "--hgrm=" + folder.resolve("result.hgrm"),
+            "--html=" + page,
+            "--json=" + file);
     assertEquals(0, run.exitCode(), run.out() + run.err());
     JsonNode json = JsonMapper.builder().build().readTree(Files.readString(file));
     assertEquals("closed", json.path("model").asString());
@@ -136,37 +111,15 @@ final class AuthorityBenchIT {
   @Test
   void openLoopKeepsRateWithReusedCorpus() {
     String corpus = folder.resolve("orders.corpus").toString();
-    CommandRun made =
-        CommandRun.of(
-            "bench",
-            "corpus",
-            "--out",
-            corpus,
-            "--accounts",
-            "300",
-            "--orders",
-            "2000",
-            "--zipf",
-            "1");
-    assertEquals(0, made.exitCode(), made.err());
-    for (String sync : List.of("commit", "none")) {
+    Commands.expect(0, "bench corpus --accounts=300 --orders=2000 --zipf=1 --out", corpus);
+    for (String sync : LongRun.pick(List.of("none"), List.of("commit", "none"))) {
       JsonNode json =
           json(
-              benchShortLived(
-                  "--rate",
-                  "100",
-                  "--duration",
-                  "2",
-                  "--warmup",
-                  "1",
-                  "--threads",
-                  "2",
-                  "--corpus",
-                  corpus,
-                  "--journal-sync",
-                  sync,
-                  "--json",
-                  "-"));
+              bench(
+                  "--rate=100 --duration=2 --warmup=1 --threads=2 --json=-",
+                  "--corpus=" + corpus,
+                  "--journal-sync=" + sync,
+                  CommitteeBuilder.BENCH_TUNING));
       assertEquals("open", json.path("model").asString());
       assertEquals(200, json.path("offered").asLong());
       assertEquals(0, json.path("dropped").asLong());
@@ -183,18 +136,8 @@ final class AuthorityBenchIT {
     JsonNode json =
         json(
             bench(
-                "--in-flight",
-                "32",
-                "--duration",
-                "2",
-                "--warmup",
-                "0.5",
-                "--chains",
-                "20",
-                "--hostile",
-                "bad-signature=20,double-spend=20,replay=20,stale=20,garbage=20",
-                "--json",
-                "-"));
+                "--in-flight=32 --duration=2 --warmup=0.5 --chains=20 --json=-",
+                "--hostile=bad-signature=20,double-spend=20,replay=20,stale=20,garbage=20"));
     for (String kind : List.of("bad-signature", "double-spend", "replay", "stale", "garbage")) {
       JsonNode attacks = json.path("hostile").path(kind);
       assertTrue(attacks.path("right").asLong() > 0, json.path("hostile").toString());
@@ -206,20 +149,7 @@ final class AuthorityBenchIT {
   @Test
   void slowReadersAndChurnDoNotAffectPayments() {
     JsonNode json =
-        json(
-            bench(
-                "--rate",
-                "100",
-                "--duration",
-                "8",
-                "--warmup",
-                "0.5",
-                "--slow-readers",
-                "1",
-                "--churn",
-                "50",
-                "--json",
-                "-"));
+        json(bench("--rate=100 --duration=8 --warmup=0.5 --slow-readers=1 --churn=50 --json=-"));
     JsonNode connections = json.path("hostileConnections");
     JsonNode slow = connections.path("slow-reader");
     assertEquals(1, slow.path("opened").asInt(), connections.toString());
@@ -255,7 +185,7 @@ final class AuthorityBenchIT {
             List.of("--slow-readers", "1001"),
             List.of("--churn", "-1"),
             List.of("--weights", "/nowhere"))) {
-      CommandRun run = bench(wrong.toArray(String[]::new));
+      CommandRun run = bench(String.join(" ", wrong));
       assertEquals(2, run.exitCode(), wrong + run.err());
       assertFalse(run.err().contains("Exception"), run.err());
     }
@@ -266,17 +196,7 @@ final class AuthorityBenchIT {
     Path data = folder.resolve("data");
     Path corpus = folder.resolve("orders.corpus");
     CommandRun run =
-        bench(
-            "--rate",
-            "100000",
-            "--duration",
-            "60000000",
-            "--warmup",
-            "0",
-            "--data",
-            data.toString(),
-            "--corpus",
-            corpus.toString());
+        bench("--rate=100000 --duration=60000000 --warmup=0", "--data", data, "--corpus", corpus);
     assertEquals(1, run.exitCode(), run.err());
     assertTrue(run.err().contains("needs about 4,545,750.0 GB"), run.err());
     assertFalse(Files.exists(data) || Files.exists(corpus));

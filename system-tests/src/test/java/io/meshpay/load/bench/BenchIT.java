@@ -7,24 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.committee.local.AuthorityProcess;
-import io.meshpay.committee.local.JavaCommand;
-import io.meshpay.committee.local.LocalCluster;
-import io.meshpay.node.http.StatusClient;
-import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -39,55 +35,33 @@ import tools.jackson.databind.json.JsonMapper;
 @TestMethodOrder(OrderAnnotation.class)
 final class BenchIT {
   @TempDir private static Path folder;
-  private static CommitteeFixture committee;
-  private static LocalCluster cluster;
+  @AutoClose private static TestSite site;
 
   @BeforeAll
   static void start() throws Exception {
-    committee = CommitteeFixture.create(folder.resolve("committee"), 20);
-    cluster = committee.start(folder.resolve("logs"));
-  }
-
-  @AfterAll
-  static void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
+    site = TestSite.committee(folder).wallets(20).asProcesses(true).start();
   }
 
   private static List<String> arguments(String... more) {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "bench",
-                "--committee",
-                committee.files().committee().toString(),
-                "--wallets",
-                committee.files().wallets().toString(),
-                "--warmup",
-                "0.5"));
-    arguments.addAll(List.of(more));
-    return arguments;
+    return Commands.words(
+        "--warmup=0.5",
+        "--committee",
+        site.files().committee(),
+        "--wallets",
+        site.files().wallets(),
+        more);
   }
 
   /** Runs with a long timeout, because other tests share the cores. */
   private static CommandRun bench(String... more) {
-    List<String> arguments = arguments(more);
-    arguments.add("--payment-timeout=120");
-    return CommandRun.of(arguments.toArray(String[]::new));
+    return Commands.run("bench", arguments(more), "--payment-timeout=120");
   }
 
-  private static JsonNode status(AuthorityProcess authority)
-      throws IOException, InterruptedException {
-    return authority.http().status(StatusClient.UNDER_LOAD_TIMEOUT);
-  }
-
-  private static List<String> digests() throws IOException, InterruptedException {
-    List<String> digests = new ArrayList<>();
-    for (AuthorityProcess authority : cluster.authorities()) {
-      digests.add(status(authority).path("stateDigest").asString());
-    }
-    return digests.stream().distinct().toList();
+  private static List<String> digests() {
+    return site.authorities().stream()
+        .map(each -> each.status().required("stateDigest").asString())
+        .distinct()
+        .toList();
   }
 
   @Test
@@ -170,7 +144,7 @@ final class BenchIT {
   @Order(3)
   void killedRunLeavesWalletsUsable() throws Exception {
     Process killed =
-        new ProcessBuilder(JavaCommand.of(arguments("--duration", "9", "--payment-timeout=120")))
+        Commands.process("bench", arguments("--duration=9", "--payment-timeout=120"))
             .redirectErrorStream(true)
             .start();
     try (BufferedReader said = killed.inputReader(StandardCharsets.UTF_8)) {
@@ -187,7 +161,7 @@ final class BenchIT {
     JsonNode json = JsonMapper.builder().build().readTree(run.out());
     assertTrue(json.path("errors").isEmpty(), json.toString());
     assertEquals(20, json.at("/settings/wallets").asInt(), "none was skipped: " + run.err());
-    assertEquals("0", equivocations());
+    assertEquals("0", site.authority(1).status().path("equivocations").asString());
   }
 
   @Test
@@ -208,14 +182,9 @@ final class BenchIT {
   }
 
   private static void signalHalfOfCommittee(String signal) throws Exception {
-    for (AuthorityProcess authority : cluster.authorities().subList(0, 2)) {
-      String pid = Long.toString(authority.handle().pid());
-      assertEquals(0, new ProcessBuilder("kill", "-" + signal, pid).start().waitFor());
+    for (Server authority : site.machines(1, 2)) {
+      authority.signal(signal);
     }
-  }
-
-  private static String equivocations() throws IOException, InterruptedException {
-    return status(cluster.authorities().getFirst()).path("equivocations").asString();
   }
 
   @Test
@@ -237,12 +206,10 @@ final class BenchIT {
   @Test
   @Order(5)
   void exitsWithThreeWithoutQuorum() throws Exception {
-    cluster.authority("authority-1").kill();
-    cluster.authority("authority-2").kill();
+    site.machines(1, 2).forEach(Server::kill);
     CompletableFuture<CommandRun> other =
         CompletableFuture.supplyAsync(
-            () -> CommandRun.of(arguments("--duration", "1").toArray(String[]::new)),
-            Thread.ofPlatform()::start);
+            () -> Commands.run("bench", arguments("--duration=1")), Thread.ofPlatform()::start);
     assertErrorStandsOnALineOfItsOwn();
     CommandRun run = other.get();
     assertEquals(3, run.exitCode(), run.out() + run.err());
@@ -255,7 +222,7 @@ final class BenchIT {
     CommandLine bench =
         new CommandLine(new BenchCommand(new ProgressReporter(err, true, System::nanoTime)));
     bench.setErr(err);
-    assertEquals(3, bench.execute(arguments().stream().skip(1).toArray(String[]::new)));
+    assertEquals(3, bench.execute(arguments().toArray(String[]::new)));
     String said = terminal.toString(StandardCharsets.UTF_8);
     assertTrue(said.contains("\rquerying accounts"), said);
     assertTrue(said.matches("(?s).* \rmeshpay: no quorum[^\r]*"), said);

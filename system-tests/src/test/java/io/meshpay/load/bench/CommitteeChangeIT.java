@@ -5,16 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.MeshPayCommand;
-import io.meshpay.command.ProgressReporter;
 import io.meshpay.committee.local.ClusterAudit;
 import io.meshpay.committee.local.LocalChange;
 import io.meshpay.committee.local.LocalCommittee;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.load.flow.PaymentFlowLoad;
-import io.meshpay.system.cluster.LauncherEnvironment;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Launcher;
 import io.meshpay.testing.Await;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,13 +35,11 @@ final class CommitteeChangeIT {
 
   @Test
   void paymentsContinueAfterAReplacementAndASecondFailure() throws Exception {
-    LauncherEnvironment.emulate();
-    ProgressReporter quiet =
-        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
+    Launcher.emulate();
     try (LocalCommittee first =
             LocalCommittee.start(
-                folder.resolve("c"), new LocalCommittee.Size(4, PAYERS, BALANCE), quiet);
-        PaymentFlowLoad payers = RecoveryBenchCommand.payers(first, quiet)) {
+                folder.resolve("c"), new LocalCommittee.Size(4, PAYERS, BALANCE), Commands.SILENT);
+        PaymentFlowLoad payers = RecoveryBenchCommand.payers(first, Commands.SILENT)) {
       Path oldFile = Files.copy(first.files().committee(), folder.resolve("old-committee.json"));
       payers.setPaymentTimeout(Duration.ofMinutes(2));
       FutureTask<LocalCommittee> change =
@@ -65,7 +61,7 @@ final class CommitteeChangeIT {
       assertTrue(payers.confirmed() > before);
       assertEquals(0, payers.failed());
 
-      ClusterAudit audit = second.audit(quiet);
+      ClusterAudit audit = second.audit(Commands.SILENT);
       assertEquals(List.of("authority-1 ended with exit code 137"), audit.differences());
       assertEveryPaymentCountsOnce(first.files(), oldFile, payers.confirmed());
     }

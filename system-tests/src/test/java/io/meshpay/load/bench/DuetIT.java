@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.load.machine.CpuAffinity;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.LauncherEnvironment;
+import io.meshpay.system.harness.CommitteeBuilder;
+import io.meshpay.system.harness.Launcher;
 import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ final class DuetIT {
   @BeforeEach
   void requireTwoCores() {
     assumeTrue(Runtime.getRuntime().availableProcessors() >= 2, "a duet needs two cores");
-    LauncherEnvironment.emulate();
+    Launcher.emulate();
   }
 
   /** Writes a launcher that records its process ID and its temporary directory. */
@@ -66,7 +66,7 @@ final class DuetIT {
     words.addAll(List.of("--baseline=" + baseline, "--candidate=" + candidate));
     words.addAll(List.of(more));
     words.addAll(List.of("--", "--accounts", "300"));
-    words.addAll(CommitteeFixture.benchOptions());
+    words.add(CommitteeBuilder.BENCH_TUNING);
     return CommandRun.of(words.toArray(String[]::new));
   }
 

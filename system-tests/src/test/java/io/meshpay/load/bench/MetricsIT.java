@@ -4,7 +4,6 @@ import static io.meshpay.node.http.StatusClient.UNDER_LOAD_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.command.ProgressReporter;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.load.corpus.AccountDistribution;
 import io.meshpay.load.corpus.CorpusPlan;
@@ -18,10 +17,9 @@ import io.meshpay.load.report.LoadJson;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.RunMetadata;
 import io.meshpay.node.http.StatusClient;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.LauncherEnvironment;
-import java.io.PrintWriter;
-import java.io.Writer;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.CommitteeBuilder;
+import io.meshpay.system.harness.Launcher;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -44,14 +42,14 @@ final class MetricsIT {
 
   @BeforeAll
   static void launch() {
-    LauncherEnvironment.emulate();
+    Launcher.emulate();
   }
 
   private static AuthorityBenchPlan plan() {
     AccountDistribution uniform = new AccountDistribution.Uniform();
     return new AuthorityBenchPlan(
         new TargetSettings(
-            4, 300, 1, CommitteeFixture.TUNING, JavaCommand.SMALL_PROCESS, null, null),
+            4, 300, 1, CommitteeBuilder.TUNING, JavaCommand.SMALL_PROCESS, null, null),
         new CorpusPlan(uniform, uniform, 0, 1),
         new LoadPlan(
             new LoadSpec.Rate(200, 1_000), 3, 1, 1, HostileConnectionPlan.NONE, null, null),
@@ -65,8 +63,6 @@ final class MetricsIT {
   @Test
   void metricsMatchReport() throws Exception {
     LoadStatistics statistics = new LoadStatistics();
-    ProgressReporter silent =
-        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
     try (MetricsServer server =
             MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
         StatusClient http = new StatusClient("127.0.0.1", server.address().getPort())) {
@@ -74,7 +70,7 @@ final class MetricsIT {
           CompletableFuture.supplyAsync(
               () -> {
                 try {
-                  return new AuthorityBench(plan(), statistics, silent).run();
+                  return new AuthorityBench(plan(), statistics, Commands.SILENT).run();
                 } catch (Exception e) {
                   throw new IllegalStateException(e);
                 }

@@ -4,18 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.command.ProgressReporter;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.local.LocalCommittee;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.LauncherEnvironment;
-import java.io.PrintWriter;
-import java.io.Writer;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.CommitteeBuilder;
+import io.meshpay.system.harness.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -28,26 +25,21 @@ import tools.jackson.databind.json.JsonMapper;
 @Order(1) // Starts first, because it takes longest.
 final class TemporaryCommitteeBenchIT {
   /** Cold JVMs that share two cores with other tests can need more than the default. */
-  private static final List<String> LONG_TIMEOUT = List.of("--payment-timeout", "60");
+  private static final List<String> OPTIONS =
+      List.of("--payment-timeout=60", CommitteeBuilder.BENCH_TUNING, "--json=-");
 
   @TempDir private Path folder;
 
   @BeforeAll
   static void launch() {
-    LauncherEnvironment.emulate();
+    Launcher.emulate();
   }
 
   /** More phones watch their accounts than an authority allows long polls from one address. */
   @Test
   void phonesPayThroughAWebNode() {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "bench --web --clients 300 --rate 30 --warmup 1 --duration 2 --json -".split(" ")));
-    arguments.addAll(LONG_TIMEOUT);
-    arguments.addAll(CommitteeFixture.benchOptions());
-    CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
-    assertEquals(0, run.exitCode(), run.out() + run.err());
+    CommandRun run =
+        Commands.expect(0, "bench --web --clients=300 --rate=30 --warmup=1 --duration=2", OPTIONS);
     JsonNode json = JsonMapper.builder().build().readTree(run.out());
     assertEquals("websocket", json.at("/settings/transport").asString());
     assertEquals(300, json.at("/settings/connections").asInt());
@@ -59,28 +51,12 @@ final class TemporaryCommitteeBenchIT {
   @Test
   void rampFindsRateAndAllAuthoritiesPassAudit() {
     Path data = folder.resolve("kept");
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "bench",
-                "--accounts",
-                "30",
-                "--slo",
-                "p50=5s",
-                "--step-seconds",
-                "1",
-                "--warmup",
-                "3",
-                "--journal-sync",
-                "none",
-                "--data",
-                data.toString(),
-                "--json",
-                "-"));
-    arguments.addAll(LONG_TIMEOUT);
-    arguments.addAll(CommitteeFixture.benchOptions());
-    CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
-    assertEquals(0, run.exitCode(), run.out() + run.err());
+    CommandRun run =
+        Commands.expect(
+            0,
+            "bench --accounts=30 --slo=p50=5s --step-seconds=1 --warmup=3 --journal-sync=none",
+            "--data=" + data,
+            OPTIONS);
     JsonNode json = JsonMapper.builder().build().readTree(run.out());
     assertEquals("ramp", json.path("model").asString());
     assertTrue(json.path("steps").size() > 1, json.path("steps").toString());
@@ -102,15 +78,14 @@ final class TemporaryCommitteeBenchIT {
 
   @Test
   void paymentsContinueAfterAuthorityDiesAndReportNamesIt() throws Exception {
-    ProgressReporter silent =
-        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
     LocalCommittee.Size size =
         new LocalCommittee.Size(
-            4, 8, 1_000_000, CommitteeFixture.TUNING, JavaCommand.SMALL_PROCESS);
-    try (LocalCommittee committee = LocalCommittee.start(folder.resolve("four"), size, silent)) {
+            4, 8, 1_000_000, CommitteeBuilder.TUNING, JavaCommand.SMALL_PROCESS);
+    try (LocalCommittee committee =
+        LocalCommittee.start(folder.resolve("four"), size, Commands.SILENT)) {
       committee.cluster().authority("authority-4").kill();
       LoadResult result =
-          CommitteeBench.closedLoop(4, 2, 1, new LoadStatistics(), silent).run(committee);
+          CommitteeBench.closedLoop(4, 2, 1, new LoadStatistics(), Commands.SILENT).run(committee);
       assertTrue(result.payments() > 0);
       assertEquals(0, result.failed());
       assertEquals(1, result.check().differences().size(), result.check().toString());

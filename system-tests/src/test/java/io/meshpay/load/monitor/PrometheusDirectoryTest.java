@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.committee.local.LocalAuthority;
-import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -70,8 +71,10 @@ final class PrometheusDirectoryTest {
 
   @Test
   void findsAuthoritiesInCommitteeDirectory() throws Exception {
-    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("committee"), 0);
-    assertEquals(committee.members(), ScrapeTargets.authoritiesIn(committee.files().root()));
+    TestSite committee = TestSite.committee(folder.resolve("committee")).create();
+    assertEquals(
+        committee.authorities().stream().map(Server::local).toList(),
+        ScrapeTargets.authoritiesIn(committee.files().root()));
     assertEquals(List.of(), ScrapeTargets.gateways(committee.files().root()));
     Path empty = Files.createDirectory(folder.resolve("empty"));
     assertThrows(NoSuchFileException.class, () -> ScrapeTargets.authoritiesIn(empty));

@@ -4,13 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.committee.local.GatewayProcess;
 import io.meshpay.committee.local.LocalAuthority;
-import io.meshpay.committee.local.LocalCluster;
 import io.meshpay.committee.local.LocalCommittee;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.load.bench.CommitteeBench;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.metrics.MetricsServer;
@@ -18,21 +14,16 @@ import io.meshpay.load.monitor.GrafanaConfigFiles.Dashboard;
 import io.meshpay.load.monitor.GrafanaConfigFiles.Query;
 import io.meshpay.load.monitor.GrafanaConfigFiles.Rule;
 import io.meshpay.load.report.LoadResult;
-import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.http.Manual;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.system.cluster.ClusterMemberFixture;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.server.Pages;
-import io.meshpay.web.server.RunningWebNode;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +52,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs every query of the dashboards and rules on a real Prometheus that scrapes a real committee,
@@ -75,22 +65,18 @@ final class PrometheusQueriesIT {
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final long POLL_MILLIS = 500;
 
-  private static final boolean HAS_CLUSTER = Boolean.getBoolean("meshpay.long");
+  private static final boolean HAS_CLUSTER = LongRun.IS_ON;
   private static final String CLUSTER = "authority-1";
   private static final String VICTIM = "authority-3";
   private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
   private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");
 
   private static final LoadStatistics STATISTICS = new LoadStatistics();
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private static Path folder;
-  private static CommitteeFixture committee;
-  private static LocalCluster cluster;
-  private static LocalCluster withZgc;
+  private static TestSite committee;
   private static MetricsServer generator;
   private static ScriptedMesh mesh;
-  private static RunningWebNode webNode;
   private static PrometheusProcess prometheus;
 
   @BeforeAll
@@ -99,22 +85,23 @@ final class PrometheusQueriesIT {
     if (program == null) {
       throw new TestAbortedException("Prometheus is not installed: apt-get install prometheus");
     }
-    committee = CommitteeFixture.create(folder.resolve("committee"), 20, 1);
-    List<LocalAuthority> members =
-        HAS_CLUSTER
-            ? ClusterMemberFixture.convert(committee, ClusterShape.DEMO).all()
-            : committee.members();
-    Path logs = folder.resolve("logs");
-    cluster = ClusterMemberFixture.start(members.subList(0, members.size() - 1), logs);
+    committee =
+        TestSite.committee(folder.resolve("committee"))
+            .wallets(20)
+            .gateways(1)
+            .asProcesses(LongRun.IS_ON)
+            .create();
+    if (HAS_CLUSTER) {
+      committee.convertToCluster(1, ClusterShape.DEMO).forEach(Server::asProcess);
+    }
+    committee.authority(3).asProcess();
     // One authority has the collector of production, whose metrics appear with its first cycle.
-    List<String> zgc = List.of("-XX:+UseZGC", "-XX:ZCollectionInterval=5", "-Xmx512m");
-    withZgc =
-        LocalCluster.start(
-            List.of(members.getLast()), logs, zgc, TIMEOUT_MILLIS, CommitteeFixture.SILENT);
-    startGateway();
-    webNode = startWebNode();
+    committee.authority(4).asProcess("-XX:+UseZGC", "-XX:ZCollectionInterval=5", "-Xmx512m");
+    addWebNode();
+    committee.start();
+    List<LocalAuthority> members = committee.authorities().stream().map(Server::local).toList();
     generator = MetricsServer.open(InetAddress.getLoopbackAddress(), 0, STATISTICS);
-    System.gc(); // The generator's GC metrics also appear with the first collection.
+    System.gc(); // This JVM's GC metrics also appear with the first collection.
     mesh = new ScriptedMesh(committee.committee());
     PrometheusDirectory files =
         PrometheusDirectory.write(
@@ -123,7 +110,8 @@ final class PrometheusQueriesIT {
             COMMITTEE,
             members,
             ScrapeTargets.gateways(committee.files().root()),
-            List.of(new ScrapeTarget("web-1", "127.0.0.1", webNode.statusPort())),
+            List.of(
+                new ScrapeTarget("web-1", "127.0.0.1", committee.web().statusOrigin().getPort())),
             generator.address());
     // In the generator's job, because this target is no authority and does not serve the manual.
     Files.writeString(
@@ -132,7 +120,7 @@ final class PrometheusQueriesIT {
             .formatted(mesh.port(), COMMITTEE));
     hurry(files.config(), "(scrape_interval|evaluation_interval): \\d+s");
     hurry(files.root().resolve("rules/alerts.yml"), "(for): 1m");
-    prometheus = PrometheusProcess.start(program, files, FreePorts.onLoopback(1).getFirst());
+    prometheus = PrometheusProcess.start(program, files, TestSite.freePort());
     await("all are scraped", "sum(up) == " + (members.size() + 4));
     LoadResult load = pay(3);
     assertTrue(load.isValid(), load.failures().toString());
@@ -149,31 +137,12 @@ final class PrometheusQueriesIT {
   }
 
   private static LoadResult pay(double seconds) throws Exception {
-    return CommitteeBench.closedLoop(4, seconds, 0.5, STATISTICS, CommitteeFixture.SILENT)
-        .run(
-            CommitteeFile.read(committee.files().committee()),
-            LocalCommittee.TOKEN,
-            committee.files().wallets());
+    return CommitteeBench.closedLoop(4, seconds, 0.5, STATISTICS, Commands.SILENT)
+        .run(committee.committee(), LocalCommittee.TOKEN, committee.files().wallets());
   }
 
-  private static void startGateway() throws Exception {
-    CommitteeLayout files = committee.files();
-    Path config = files.gatewayConfig(1);
-    String port = "port = " + FreePorts.onLoopback(1).getFirst();
-    Files.writeString(config, Files.readString(config).replace("port = 0", port));
-    Endpoint endpoint = CommitteeFile.read(files.committee()).gateways().getFirst().endpoint();
-    GatewayProcess gateway =
-        new GatewayProcess(
-            CommitteeLayout.gatewayName(1),
-            Objects.requireNonNull(endpoint),
-            config,
-            folder.resolve("logs"));
-    cluster.add(gateway);
-    gateway.awaitReady();
-  }
-
-  /** Starts a web node with TLS and a cash desk, so that it has every metric. */
-  private static RunningWebNode startWebNode() throws Exception {
+  /** Adds a web node with TLS and a cash desk, so that it has every metric. */
+  private static void addWebNode() throws Exception {
     String openssl =
         "openssl req -x509 -newkey rsa:2048 -nodes -days 60 -subj /CN=localhost"
             + " -addext subjectAltName=DNS:localhost -keyout key.pem -out certificate.pem";
@@ -185,21 +154,17 @@ final class PrometheusQueriesIT {
         committee = "committee/committee.json"
         url = "https://localhost"
         http.port = 0
-        status.port = 0
+        status.port = %d
         tls = {certificate = "certificate.pem", key = "key.pem"}
-        desk = {gateway = "http://127.0.0.1:%d", tokenFile = "committee/gateway-1/token"}
+        desk = {gateway = "%s", tokenFile = "committee/gateway-1/token"}
         """
-            .formatted(ScrapeTargets.gateways(committee.files().root()).getFirst().httpPort());
-    WebConfig config = WebConfig.read(Files.writeString(folder.resolve("web.toml"), toml));
-    return RunningWebNode.start(config, new Pages(Map.of()));
+            .formatted(TestSite.freePort(), committee.gateway().statusOrigin());
+    committee.add("web-1", Files.writeString(folder.resolve("web.toml"), toml));
   }
 
   @AfterAll
   static void stop() {
-    HTTP.close();
-    if (webNode != null) {
-      webNode.close();
-    }
+
     if (prometheus != null) {
       prometheus.close();
     }
@@ -209,11 +174,8 @@ final class PrometheusQueriesIT {
     if (generator != null) {
       generator.close();
     }
-    if (withZgc != null) {
-      withZgc.close();
-    }
-    if (cluster != null) {
-      cluster.close();
+    if (committee != null) {
+      committee.close();
     }
   }
 
@@ -287,7 +249,7 @@ final class PrometheusQueriesIT {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       Future<LoadResult> load = thread.submit(() -> pay(6));
       await("the load runs", "sum(meshpay_load_payments_started_total) > " + paid);
-      cluster.authority(VICTIM).kill();
+      committee.authority(3).kill();
       String firing = "ALERTS{alertstate='firing', alertname='MeshPay";
       await("it is missed", firing + "AuthorityDown', authority='" + VICTIM + "'}");
       await("the quorum is at risk", firing + "QuorumAtRisk'}");
@@ -318,7 +280,7 @@ final class PrometheusQueriesIT {
             .orElseThrow();
     URI url = URI.create(alert.at("/annotations/runbook_url").asString());
     assertFalse(query("up{instance='" + url.getAuthority() + "'} == 1").isEmpty(), url.toString());
-    String page = HTTP.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString()).body();
+    String page = Response.get(url.toString()).body();
     // Only a server with the manual's route says that this checkout has not built the manual.
     assertTrue(
         page.contains(" id=\"" + url.getFragment() + "\"") || page.contains(Manual.NOT_BUILT),
@@ -433,16 +395,14 @@ final class PrometheusQueriesIT {
     return System.nanoTime() - deadlineNanos < 0;
   }
 
-  private static JsonNode query(String expression) throws IOException, InterruptedException {
+  private static JsonNode query(String expression) {
     String encoded = URLEncoder.encode(expression, StandardCharsets.UTF_8);
     JsonNode answer = get("/api/v1/query?query=" + encoded);
     assertEquals("success", answer.path("status").asString(), expression + ": " + answer);
     return answer.at("/data/result");
   }
 
-  private static JsonNode get(String path) throws IOException, InterruptedException {
-    URI uri = URI.create(prometheus.root() + path);
-    String body = HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
-    return JsonMapper.builder().build().readTree(body);
+  private static JsonNode get(String path) {
+    return Response.get(prometheus.root() + path).json();
   }
 }

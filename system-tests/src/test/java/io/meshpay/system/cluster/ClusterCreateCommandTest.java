@@ -16,15 +16,15 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.CommitteeReader;
+import io.meshpay.system.harness.FileTrees;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,19 +34,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ClusterCreateCommandTest {
   @TempDir Path folder;
-  private CommitteeFixture committee;
+  private TestSite committee;
   private Path config;
   private Path data;
   private Path machines;
 
   @BeforeEach
-  void createCommittee() throws IOException {
-    committee = CommitteeFixture.create(folder.resolve("c"), 2);
+  void createCommittee() throws Exception {
+    committee =
+        TestSite.committee(folder.resolve("c"))
+            .wallets(2)
+            .set("accountsMax", 1_000)
+            .set("segmentBytes", 1 << 20)
+            .create();
     config = committee.files().authorityConfig(1);
     data = committee.files().authorityData(1);
     machines = folder.resolve("c/authority-1-cluster");
-    edit("accountsMax = 1000000", "accountsMax = 1000");
-    edit("segmentBytes = 33554432", "segmentBytes = 1048576");
   }
 
   private void edit(String from, String to) throws IOException {
@@ -56,14 +59,11 @@ final class ClusterCreateCommandTest {
   }
 
   private CommandRun create(String... options) {
-    return CommandRun.of(
-        Stream.concat(
-                Stream.of("cluster", "create", "--config", config.toString()), Stream.of(options))
-            .toArray(String[]::new));
+    return committee.authority(1).run("cluster create", List.of(options));
   }
 
-  private EmbeddedAuthorities startAlone() throws Exception {
-    return EmbeddedAuthorities.start(committee.members().subList(0, 1));
+  private Server startAlone() throws Exception {
+    return committee.authority(1).start();
   }
 
   private MachineConfig machine(int number) throws OperatorException {
@@ -71,35 +71,23 @@ final class ClusterCreateCommandTest {
         AuthorityConfig.read(machines.resolve("machine-" + number + "/authority.toml")));
   }
 
-  /** Returns a hash of every file, except the locks, which record the last process. */
-  private static Map<Path, Integer> contents(Path root) throws IOException {
-    Map<Path, Integer> contents = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (!file.endsWith("lock") && !file.endsWith("in-use")) {
-          contents.put(root.relativize(file), Arrays.hashCode(Files.readAllBytes(file)));
-        }
-      }
-    }
-    return contents;
-  }
-
   private void assertRefused(int exitCode, String message, String... options) throws IOException {
-    Map<Path, Integer> before = contents(folder);
+    Map<Path, Integer> before = FileTrees.hashes(folder);
     CommandRun run = create(options);
     assertEquals(exitCode, run.exitCode(), run.toString());
     assertTrue(run.err().contains(message), run.err());
-    assertEquals(before, contents(folder));
+    assertEquals(before, FileTrees.hashes(folder));
   }
 
   @Test
   void writesOneDirectoryForEachHostAndListsThemInTheCommitteeFile() throws Exception {
+    Committee original = committee.committee();
     CommandRun run =
         create("--hosts", "10.0.0.1,10.0.0.2:7000,[fd00::3],d.example", "--shards", "8");
     assertEquals(ExitCode.DONE, run.exitCode(), run.toString());
     assertTrue(run.out().contains("floating address"), run.out());
     Committee updated = CommitteeReader.readCommittee(committee.files().committee());
-    assertEquals(committee.committee().id(), updated.id());
+    assertEquals(original.id(), updated.id());
     for (int number = 1; number <= 4; number++) {
       MachineConfig machine = machine(number);
       Path own = machine.authority().data();
@@ -164,7 +152,7 @@ final class ClusterCreateCommandTest {
   @Test
   void convertsUsedDataOnceAndNeverRunsItAloneAgain() throws Exception {
     startAlone().close();
-    Map<Path, Integer> journal = contents(data.resolve("journal"));
+    Map<Path, Integer> journal = FileTrees.hashes(data.resolve("journal"));
     Path key = committee.files().authorityKey(1);
     Path savedKey = Files.copy(key, folder.resolve("saved.key"));
     // An earlier attempt was killed between the two steps of the fence, and another while copying.
@@ -178,20 +166,20 @@ final class ClusterCreateCommandTest {
     assertEquals(ExitCode.DONE, run.exitCode(), run.toString());
     for (int number = 1; number <= 3; number++) {
       Path replica = ClusterLayout.shard(machine(number).authority().data(), 0);
-      assertEquals(journal, contents(replica.resolve("journal")));
+      assertEquals(journal, FileTrees.hashes(replica.resolve("journal")));
     }
     assertFalse(Files.exists(key));
     Files.copy(savedKey, key);
     assertThrows(OperatorException.class, this::startAlone);
 
     // Killed after the commit point: the repeat publishes the same machines, whatever its options.
-    Map<Path, Integer> written = contents(machines);
+    Map<Path, Integer> written = FileTrees.hashes(machines);
     Files.move(machines, draft);
     try (var _ = DataDirectory.lockRoot(data)) { // Another run is about to publish the draft.
       assertRefused(ExitCode.REFUSED, "in use");
     }
     assertEquals(ExitCode.DONE, create("--dir", folder.resolve("other").toString()).exitCode());
-    assertEquals(written, contents(machines));
+    assertEquals(written, FileTrees.hashes(machines));
     assertFalse(Files.exists(folder.resolve("other")));
     assertFalse(Files.exists(key));
 
@@ -201,14 +189,14 @@ final class ClusterCreateCommandTest {
 
   @Test
   void replaceWritesNothingWithoutAMajority() throws Exception {
-    ClusterMemberFixture cluster = ClusterMemberFixture.convert(committee, ClusterShape.DEMO);
-    Map<Path, Integer> before = contents(folder);
+    Server machine = committee.convertToCluster(1, ClusterShape.DEMO).getFirst();
+    Map<Path, Integer> before = FileTrees.hashes(folder);
     CommandRun run =
-        cluster.run(
-            0, "replace", "--machine", "machine-2", "--dir", folder.resolve("new").toString());
+        machine.run(
+            "cluster replace", "--machine", "machine-2", "--dir", folder.resolve("new").toString());
     assertEquals(ExitCode.NO_QUORUM, run.exitCode(), run.toString());
-    assertEquals(before, contents(folder));
-    assertEquals(ExitCode.NO_QUORUM, cluster.run(0, "status").exitCode());
-    assertEquals(ExitCode.NO_QUORUM, cluster.run(0, "handover").exitCode());
+    assertEquals(before, FileTrees.hashes(folder));
+    assertEquals(ExitCode.NO_QUORUM, machine.run("cluster status").exitCode());
+    assertEquals(ExitCode.NO_QUORUM, machine.run("cluster handover").exitCode());
   }
 }

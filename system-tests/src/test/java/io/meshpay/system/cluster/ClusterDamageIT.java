@@ -1,5 +1,10 @@
 package io.meshpay.system.cluster;
 
+import static io.meshpay.system.cluster.RecordedVotes.assertNoSecondVote;
+import static io.meshpay.system.cluster.RecordedVotes.awaitClusterStatus;
+import static io.meshpay.system.cluster.RecordedVotes.epoch;
+import static io.meshpay.system.cluster.RecordedVotes.replace;
+import static io.meshpay.system.cluster.RecordedVotes.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,6 +17,10 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.system.harness.FileTrees;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.ReleasedData;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +43,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * latest votes: machine 1 has them too but stays down, and machine 2 was down when they were cast.
  * So if it takes part after it has lost one, the member votes twice.
  */
-@ResourceLock(RecordedCluster.PORTS)
+@ResourceLock(ReleasedData.CLUSTER_PORTS)
 final class ClusterDamageIT {
   private static final List<Integer> MACHINES = List.of(2, 3);
   private static final String RAFT_GROUP_OF_SHARD_1 = "raft/07c30c96-c44c-38ce-9aeb-7f6f7c778894";
@@ -47,16 +56,16 @@ final class ClusterDamageIT {
 
   private final Random random = Seed.random();
   @TempDir Path folder;
-  private RecordedCluster cluster;
+  private TestSite cluster;
 
   @BeforeEach
-  void unpack() throws IOException {
-    cluster = new RecordedCluster(folder);
+  void unpack() throws Exception {
+    cluster = TestSite.released(folder, RecordedVotes.ARCHIVE);
   }
 
   @AfterEach
-  void stop() throws InterruptedException {
-    cluster.stopAll();
+  void stop() {
+    cluster.tryStop(cluster.servers());
   }
 
   /**
@@ -64,19 +73,19 @@ final class ClusterDamageIT {
    * clean stop. The records that only check other files come last.
    */
   private List<Path> voteAndCutThePower() throws Exception {
-    cluster.start(1, 3);
-    cluster.awaitVoting();
+    cluster.launchMachines(1, 3);
+    cluster.awaitReady();
     Path checkpoint = shard(0).resolve("checkpoint");
     byte[] earlier = Files.readAllBytes(checkpoint);
-    assertInstanceOf(TransferResponse.class, cluster.vote(3, 5, 1));
-    assertInstanceOf(TransferResponse.class, cluster.vote(3, 6, 1));
-    cluster.stopAll();
+    assertInstanceOf(TransferResponse.class, vote(cluster.machine(3), 5, 1));
+    assertInstanceOf(TransferResponse.class, vote(cluster.machine(3), 6, 1));
+    cluster.tryStop(cluster.servers());
     Files.write(checkpoint, earlier);
     Files.delete(shard(0).resolve("clean-stop.toml"));
     for (int machine : MACHINES) {
-      RecordedCluster.copy(cluster.home(machine), saved(machine));
+      FileTrees.copy(cluster.machine(machine).file(""), saved(machine));
     }
-    return RecordedCluster.walk(cluster.data(3)).stream()
+    return FileTrees.walk(cluster.machine(3).file("data")).stream()
         .filter(Files::isRegularFile)
         .sorted(
             Comparator.comparing(file -> file.toString().matches(".*(/raft-marks/.*|/checksums)")))
@@ -84,7 +93,7 @@ final class ClusterDamageIT {
   }
 
   private Path shard(int shard) {
-    return cluster.epoch(3).resolve("shards/" + shard);
+    return epoch(cluster.machine(3)).resolve("shards/" + shard);
   }
 
   private Path saved(int machine) {
@@ -101,7 +110,7 @@ final class ClusterDamageIT {
     for (Path file : files) {
       byte[] intact = Files.readAllBytes(file);
       String what = apply(Damage.values()[random.nextInt(Damage.values().length)], file);
-      CommandRun check = cluster.run(3, "authority", "check");
+      CommandRun check = cluster.machine(3).run("authority check");
       if (check.exitCode() != ExitCode.DONE || check.out().contains("cluster replace")) {
         assertClear(what, check.out());
         Files.write(file, intact);
@@ -124,7 +133,8 @@ final class ClusterDamageIT {
   void aLogWithoutItsClosedSegmentsServesTheOtherMachine() throws Exception {
     List<Path> segments =
         voteAndCutThePower().stream()
-            .filter(file -> file.startsWith(cluster.epoch(3).resolve(RAFT_GROUP_OF_SHARD_1)))
+            .filter(
+                file -> file.startsWith(epoch(cluster.machine(3)).resolve(RAFT_GROUP_OF_SHARD_1)))
             .filter(file -> file.toFile().getName().matches("log_\\d+-\\d+"))
             .toList();
     assertFalse(segments.isEmpty());
@@ -133,8 +143,8 @@ final class ClusterDamageIT {
     }
 
     assertNull(start());
-    cluster.assertNoSecondVote(2, 5);
-    cluster.assertNoSecondVote(2, 6);
+    assertNoSecondVote(cluster.machine(2), 5);
+    assertNoSecondVote(cluster.machine(2), 6);
   }
 
   @Test
@@ -150,23 +160,23 @@ final class ClusterDamageIT {
   private void refusesALogWithoutItsEndUntilTheMachineIsReplaced(List<Path> files)
       throws Exception {
     for (Path file : files) {
-      if (file.startsWith(cluster.epoch(3))
+      if (file.startsWith(epoch(cluster.machine(3)))
           && file.toFile().getName().startsWith("log_inprogress")) {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
       }
     }
-    cluster.start(2, 3);
-    CommandRun status = cluster.awaitStatus(2, "its Raft log is damaged");
+    cluster.launchMachines(2, 3);
+    CommandRun status = awaitClusterStatus(cluster.machine(2), "its Raft log is damaged");
     assertTrue(status.out().contains("run `meshpay cluster replace`"), status::toString);
     assertEquals(ExitCode.NO_QUORUM, status.exitCode());
 
-    cluster.stop(3);
-    cluster.start(1);
-    cluster.awaitVoting();
-    cluster.replace(3);
-    var _ = cluster.awaitStatus(3, "Healthy");
-    cluster.assertNoSecondVote(3, 5);
+    cluster.machine(3).tryStop();
+    cluster.launchMachines(1);
+    cluster.awaitReady();
+    replace(cluster.machine(3));
+    var _ = awaitClusterStatus(cluster.machine(3), "Healthy");
+    assertNoSecondVote(cluster.machine(3), 5);
   }
 
   /** Damages the part of a file that is in use, and describes what it did. */
@@ -187,7 +197,7 @@ final class ClusterDamageIT {
       Files.write(file, bytes);
     }
     return "%s %s at byte %d, bit %d"
-        .formatted(damage, cluster.data(3).relativize(file), offset, bit);
+        .formatted(damage, cluster.machine(3).file("data").relativize(file), offset, bit);
   }
 
   /** Runs machines 2 and 3, and then puts their intact data back. */
@@ -197,37 +207,36 @@ final class ClusterDamageIT {
       assertClear(what, refusal);
     } else {
       for (int payer = 1; payer <= 6; payer++) {
-        cluster.assertNoSecondVote(2, payer);
+        assertNoSecondVote(cluster.machine(2), payer);
       }
     }
     System.out.println(what + ": " + (refusal == null ? "harmless" : refusal));
-    cluster.stopAll();
+    cluster.tryStop(cluster.servers());
     for (int machine : MACHINES) {
-      RecordedCluster.copy(saved(machine), cluster.home(machine));
+      FileTrees.copy(saved(machine), cluster.machine(machine).file(""));
     }
   }
 
   /** Returns why machine 3 does not take part, or null once it votes. */
   private @Nullable String start() throws Exception {
     try {
-      cluster.start(3);
+      cluster.launchMachines(3);
     } catch (OperatorException refusal) {
       return refusal.getMessage();
     }
-    cluster.start(2);
-    Authority machine = cluster.machine(3);
-    EmbeddedCluster.await(
-        () ->
+    cluster.launchMachines(2);
+    Authority machine = cluster.machine(3).embedded();
+    Poll.until(
+        machine::state,
+        state ->
             machine.terminated().isDone()
-                || List.of(AuthorityState.VOTING, AuthorityState.READ_ONLY)
-                    .contains(machine.state()),
-        () -> cluster.run(2, "cluster", "status").toString());
+                || List.of(AuthorityState.VOTING, AuthorityState.READ_ONLY).contains(state));
     if (machine.terminated().isDone()) {
-      return cluster.awaitFailure(3);
+      return cluster.machine(3).awaitFailure().toString();
     }
     return machine.state() == AuthorityState.VOTING
         ? null
-        : cluster.run(2, "cluster", "status").out();
+        : cluster.machine(2).run("cluster status").out();
   }
 
   private static void assertClear(String what, String refusal) {

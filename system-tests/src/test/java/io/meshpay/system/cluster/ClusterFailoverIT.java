@@ -5,84 +5,89 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.state.AuthorityState;
-import io.meshpay.cli.CommandRun;
 import io.meshpay.committee.local.ClusterShape;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops and restarts the machines of a real cluster between payments that need its vote. */
 class ClusterFailoverIT {
+  private static final String LEADER_CHANGES = "meshpay_cluster_leader_changes_total{shard=\"0\"}";
+
   @TempDir Path folder;
 
   @Test
   void oneShardFailsOverAndReportsTheLossOfItsMajority() throws Exception {
-    try (EmbeddedCluster cluster =
-        new EmbeddedCluster(ClusterMemberFixture.create(folder, 2, new ClusterShape(3, 1, 3)))) {
-      cluster.startAll();
-      cluster.payRound(2);
+    try (TestSite site =
+            TestSite.committee(folder).wallets(2).clusters(new ClusterShape(3, 1, 3)).create();
+        PaymentRing ring = new PaymentRing(site, 2)) {
+      ring.payRound();
+      Server first = leaderOf(site, 0);
+      Map<Server, Double> changes = new HashMap<>();
+      site.machines(1).forEach(each -> changes.put(each, each.metric(LEADER_CHANGES)));
 
-      int first = cluster.leaderOf(0);
-      long[] changes = new long[3];
-      for (int machine = 0; machine < 3; machine++) {
-        changes[machine] = leaderChanges(cluster, machine);
-      }
-      cluster.crash(first, 0);
-      int second = cluster.leaderOf(0);
+      first.crash();
+      Server second = leaderOf(site, 0);
       assertNotEquals(first, second);
-      cluster.payRound(2);
-      assertEquals(changes[second] + 1, leaderChanges(cluster, second));
+      ring.payRound();
+      assertEquals(changes.get(second), second.metric(LEADER_CHANGES) - 1);
 
-      cluster.stop(3 - first - second);
-      cluster.awaitState(second, AuthorityState.NO_LEADER);
-      assertEquals(503, cluster.get(second, "/ready").statusCode());
-      assertEquals(200, cluster.get(second, "/health").statusCode());
+      site.stop(site.machines(1).stream().filter(each -> !each.equals(second)).toList());
+      second.awaitStatus("state", AuthorityState.NO_LEADER);
+      assertEquals(503, second.get("/ready").status());
+      assertEquals(200, second.get("/health").status());
 
-      cluster.start(first);
-      cluster.awaitReady(first);
-      cluster.awaitReady(second);
-      cluster.payRound(2);
-      cluster.awaitEqualStates(1);
+      site.start(List.of(first, second));
+      ring.payRound();
+      site.awaitEqualReplicas(1);
     }
   }
 
   @Test
   void shardsBalanceOntoTheirPreferredMachinesAndSurviveRollingRestart() throws Exception {
-    try (EmbeddedCluster cluster =
-        new EmbeddedCluster(ClusterMemberFixture.create(folder, 6, new ClusterShape(4, 3, 3)))) {
-      cluster.startAll();
+    try (TestSite site =
+            TestSite.committee(folder).wallets(6).clusters(new ClusterShape(4, 3, 3)).create();
+        PaymentRing ring = new PaymentRing(site, 6)) {
       // The first elections are a race, and a machine's claim of its shards is best effort.
-      CommandRun healthy = cluster.files.run(0, "status", "--wait", "60");
-      assertEquals(0, healthy.exitCode(), healthy::toString);
-      CommandRun balanced = cluster.files.run(0, "handover", "--balance");
-      assertEquals(0, balanced.exitCode(), balanced::toString);
+      site.machine(1).expect(0, "cluster status", "--wait=60");
+      site.machine(1).expect(0, "cluster handover", "--balance");
       for (int shard = 0; shard < 3; shard++) {
-        assertEquals(shard, cluster.leaderOf(shard));
+        assertEquals(site.machine(shard + 1), leaderOf(site, shard));
       }
-      cluster.payRound(6);
-      assertEquals(404, cluster.get(3, "/status?shard=0").statusCode());
-      assertTrue(cluster.get(1, "/metrics").body().contains("meshpay_votes_total{shard=\"1\"}"));
+      ring.payRound();
+      assertEquals(404, site.machine(4).get("/status?shard=0").status());
+      assertTrue(
+          site.machine(2).get("/metrics").body().contains("meshpay_votes_total{shard=\"1\"}"));
 
-      for (int machine = 0; machine < 4; machine++) {
-        cluster.stop(machine);
-        cluster.payRound(6);
-        cluster.start(machine);
-        cluster.awaitReady(machine);
+      // Machine 1 leads a shard and has the member's endpoint; machine 4 leads none at first.
+      for (int machine : LongRun.pick(List.of(1, 4), List.of(1, 2, 3, 4))) {
+        site.machine(machine).stop();
+        ring.payRound();
+        site.machine(machine).start();
       }
-      cluster.awaitEqualStates(3);
+      site.awaitEqualReplicas(3);
     }
   }
 
-  private static long leaderChanges(EmbeddedCluster cluster, int machine) throws Exception {
-    String prefix = "meshpay_cluster_leader_changes_total{shard=\"0\"} ";
-    String line =
-        cluster
-            .get(machine, "/metrics")
-            .body()
-            .lines()
-            .filter(each -> each.startsWith(prefix))
-            .findFirst()
-            .orElseThrow();
-    return (long) Double.parseDouble(line.substring(prefix.length()));
+  /** Waits until a running machine serves a shard, and returns it. */
+  private static Server leaderOf(TestSite site, int shard) {
+    String role = "/cluster/shards/" + shard + "/role";
+    return Poll.until(
+            () ->
+                site.machines(1).stream()
+                    .filter(
+                        each ->
+                            each.isStarted()
+                                && each.status().at(role).asString("").equals("LEADER"))
+                    .toList(),
+            leaders -> !leaders.isEmpty())
+        .getLast();
   }
 }

@@ -7,20 +7,21 @@ import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cluster.setup.ClusterCreator;
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
-import java.io.IOException;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.FileTrees;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that a real cluster behaves as one member towards its peers and its auditors. */
 class ClusterMemberIT {
@@ -28,96 +29,79 @@ class ClusterMemberIT {
 
   @Test
   void catchesUpInBothDirectionsAndPassesTheAudit() throws Exception {
-    try (MixedCommittee members =
-        new MixedCommittee(
-            folder.resolve("committee"), new ClusterShape(3, 3, 3), new ClusterShape(1, 2, 1))) {
+    try (TestSite site =
+        TestSite.committee(folder.resolve("committee"))
+            .wallets(1)
+            .gateways(1)
+            .clusters(new ClusterShape(3, 3, 3), new ClusterShape(1, 2, 1))
+            .create()) {
       // The audit also compares the snapshots of this machine with its journals.
-      Path config = members.machines(0).get(1).config();
-      Files.writeString(
-          config,
-          Files.readString(config).replaceFirst("snapshotSeconds = .*", "snapshotSeconds = 2"));
-      members.startAndFund();
-      members.stop(members.machines(0));
-      members.withdrawRound(1, 2, 3);
-      members.payRound(1, 2, 3);
-      members.start(0);
-      members.awaitEqualDigests();
+      site.machine(2).set("snapshotSeconds", 2);
+      SelectivePayers payers = new SelectivePayers(site.start(site.authorities()));
+      site.stop(site.machines(1));
+      payers.withdrawRound(2, 3, 4);
+      payers.payRound(2, 3, 4);
+      site.start(site.machines(1));
+      site.awaitEqualDigests();
 
       // Only a new primary can tell the others about these payments.
-      members.stop(members.machines(3));
-      members.withdrawRound(0, 1, 2);
-      members.payRound(0, 1, 2);
-      members.stop(members.machines(1));
-      members.stop(members.machines(2));
-      members.stop(members.machines(0).subList(0, 1));
-      members.start(3);
-      members.awaitEqualDigests();
-      awaitWithdrawals(members, ErrorCode.PARTITIONED);
-      members.start(1);
-      awaitWithdrawals(members, ErrorCode.INSUFFICIENT_BALANCE);
+      site.stop(site.machines(4));
+      payers.withdrawRound(1, 2, 3);
+      payers.payRound(1, 2, 3);
+      site.stop(site.machines(2));
+      site.stop(site.machines(3));
+      site.machine(1).stop();
+      site.start(site.machines(4));
+      site.awaitEqualDigests();
+      awaitWithdrawals(payers, ErrorCode.PARTITIONED);
+      site.start(site.machines(2));
+      awaitWithdrawals(payers, ErrorCode.INSUFFICIENT_BALANCE);
 
       // A cluster catches up from one with another shard count.
-      members.start(2);
-      members.stop(members.machines(1));
-      members.payRound(0, 2, 3);
-      members.stop(members.machines(2));
-      members.stop(members.machines(3));
-      members.start(1);
-      String digest = members.awaitEqualDigests();
+      site.start(site.machines(3));
+      site.stop(site.machines(2));
+      payers.payRound(1, 3, 4);
+      site.stop(site.machines(3));
+      site.stop(site.machines(4));
+      site.start(site.machines(2));
+      String digest = site.awaitEqualDigests();
 
-      auditBackupOfRunningMachine(members, digest);
+      auditBackupOfRunningMachine(site, digest);
     }
   }
 
-  private static void awaitWithdrawals(MixedCommittee members, ErrorCode code) throws Exception {
+  private static void awaitWithdrawals(SelectivePayers payers, ErrorCode code) throws Exception {
     for (int shard = 0; shard < 3; shard++) {
-      members.awaitWithdrawalRefusal(0, shard, code);
+      payers.awaitWithdrawalRefusal(1, shard, code);
     }
   }
 
-  private void auditBackupOfRunningMachine(MixedCommittee members, String digest) throws Exception {
-    LocalAuthority machine = members.machines(0).get(1);
+  private void auditBackupOfRunningMachine(TestSite site, String digest) throws Exception {
+    Server machine = site.machine(2);
     Path backup = folder.resolve("backup");
     Path head =
-        Files.writeString(
-            folder.resolve("head.json"), members.status(machine, "?shard=2").toString());
-    String[] last = {""};
+        Files.writeString(folder.resolve("head.json"), machine.get("/status?shard=2").body());
+
     // The machine may be a follower that has yet to write the last changes.
-    EmbeddedCluster.await(
-        () -> {
-          CommandRun copied =
-              CommandRun.of(
-                  "authority",
-                  "backup",
-                  "--config",
-                  machine.config().toString(),
-                  "--to",
-                  backup.toString());
-          assertTrue(copied.out().contains("3 of the 3 shards"), copied.toString());
-          CommandRun audit =
-              CommandRun.of(
-                  "audit",
-                  "verify",
-                  "--json",
+    JsonNode report =
+        Poll.until(
+            () -> {
+              CommandRun copied = machine.run("authority backup", "--to", backup);
+              assertTrue(copied.out().contains("3 of the 3 shards"), copied.toString());
+              return Commands.json(
+                  0,
+                  "audit verify",
                   "--data",
-                  backup.toString(),
+                  backup,
                   "--head",
-                  head.toString(),
+                  head,
                   "--committee",
-                  members.files.files().committee().toString());
-          assertEquals(0, audit.exitCode(), audit.toString());
-          last[0] = audit.out();
-          return JsonMapper.shared()
-              .readTree(audit.out())
-              .path("stateDigest")
-              .asString("")
-              .equals(digest);
-        },
-        () -> last[0]);
-    JsonNode report = JsonMapper.shared().readTree(last[0]);
-    assertTrue(report.path("complete").asBoolean(), last[0]);
+                  site.files().committee());
+            },
+            audit -> audit.path("stateDigest").asString("").equals(digest));
+    assertTrue(report.path("complete").asBoolean(), report::toString);
     assertEquals("1", report.at("/shards/2/heads").asString());
-    assertTrue(Long.parseLong(report.path("credits").asString()) >= 20, last[0]);
+    assertTrue(Long.parseLong(report.path("credits").asString()) >= 20, report::toString);
     try (Stream<Path> snapshots = Files.list(backup.resolve("shards/2/snapshots"))) {
       assertTrue(snapshots.findAny().isPresent());
     }
@@ -126,86 +110,86 @@ class ClusterMemberIT {
   @Test
   @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void relaysChainsBreaksTiesAndCountsAsDownWithoutOneShard() throws Exception {
-    try (MixedCommittee members = new MixedCommittee(folder, new ClusterShape(3, 3, 1))) {
-      members.startAndFund();
-      members.payRoundByChain(0);
-      members.payRoundByChain(1);
-      members.payRoundByChain(3);
-      members.awaitEqualDigests();
+    try (TestSite site =
+        TestSite.committee(folder)
+            .wallets(1)
+            .gateways(1)
+            .clusters(new ClusterShape(3, 3, 1))
+            .create()) {
+      SelectivePayers payers = new SelectivePayers(site.start(site.authorities()));
+      payers.payRoundByChain(1);
+      payers.payRoundByChain(2);
+      payers.payRoundByChain(4);
+      site.awaitEqualDigests();
 
-      // The primary is on machine 0, and the payer's shard on machine 1.
-      long epoch = members.committee.epoch();
-      TransferRequest minority = new TransferRequest(1, epoch, members.order(1, 5));
-      TransferRequest majority = new TransferRequest(1, epoch, members.order(1, 6));
-      var _ = members.await(1, majority, TransferResponse.class);
-      var _ = members.await(2, majority, TransferResponse.class);
-      var _ = members.await(3, minority, TransferResponse.class);
-      members.awaitRefusal(3, majority, ErrorCode.CONFLICTING_ORDER);
-      members.awaitStatus(members.machines(0).getFirst(), "equivocators", "1");
-      members.awaitWithdrawalRefusal(0, 1, ErrorCode.CONFLICTING_ORDER);
+      // The primary is on machine 1, and the payer's shard on machine 2.
+      long epoch = site.committee().epoch();
+      TransferRequest minority = new TransferRequest(1, epoch, payers.order(1, 5));
+      TransferRequest majority = new TransferRequest(1, epoch, payers.order(1, 6));
+      var _ = payers.await(2, majority, TransferResponse.class);
+      var _ = payers.await(3, majority, TransferResponse.class);
+      var _ = payers.await(4, minority, TransferResponse.class);
+      payers.awaitRefusal(4, majority, ErrorCode.CONFLICTING_ORDER);
+      site.authority(1).awaitStatus("equivocators", "1");
+      payers.awaitWithdrawalRefusal(1, 1, ErrorCode.CONFLICTING_ORDER);
 
-      LocalAuthority peer = members.machines(1).getFirst();
-      members.stop(members.machines(0).subList(2, 3));
-      members.awaitStatus(peer, "unheard", "[\"authority-1\"]");
-      members.awaitWithdrawalRefusal(0, 0, ErrorCode.PARTITIONED);
-      members.awaitRefusal(0, minority, ErrorCode.CONFLICTING_ORDER);
-      var _ = members.await(0, majority, TransferResponse.class);
+      Server peer = site.authority(2);
+      site.machine(3).stop();
+      peer.awaitStatus("unheard", "[\"authority-1\"]");
+      payers.awaitWithdrawalRefusal(1, 0, ErrorCode.PARTITIONED);
+      payers.awaitRefusal(1, minority, ErrorCode.CONFLICTING_ORDER);
+      var _ = payers.await(1, majority, TransferResponse.class);
 
-      members.start(members.machines(0).subList(2, 3));
-      members.awaitState(0, AuthorityState.VOTING);
-      members.awaitStatus(peer, "contact", "CONNECTED");
-      members.awaitWithdrawalRefusal(0, 2, ErrorCode.INSUFFICIENT_BALANCE);
+      site.start(site.machines(1));
+      peer.awaitStatus("contact", "CONNECTED");
+      payers.awaitWithdrawalRefusal(1, 2, ErrorCode.INSUFFICIENT_BALANCE);
     }
   }
 
   @Test
   @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void clusterRestoredFromOlderCopiesNeverVotesAgain() throws Exception {
-    try (MixedCommittee members =
-        new MixedCommittee(folder.resolve("committee"), new ClusterShape(3, 2, 3))) {
-      members.startAndFund();
-      Path cluster = ClusterCreator.defaultDirectory(members.files.members().getFirst().config());
+    try (TestSite site =
+        TestSite.committee(folder.resolve("committee"))
+            .wallets(1)
+            .gateways(1)
+            .clusters(new ClusterShape(3, 2, 3))
+            .create()) {
+      SelectivePayers payers = new SelectivePayers(site.start(site.authorities()));
+      Path cluster = ClusterCreator.defaultDirectory(site.files().authorityConfig(1));
       Path older = folder.resolve("older");
-      members.stop(members.machines(0));
-      copy(cluster, older);
-      members.start(0);
-      members.payRound(0, 1, 2);
-      members.awaitEqualDigests();
+      site.stop(site.machines(1));
+      FileTrees.copy(cluster, older);
+      site.start(site.machines(1));
+      payers.payRound(1, 2, 3);
+      site.awaitEqualDigests();
       // An idle peer is in sync only after a heartbeat with the new position.
-      members.stop(members.machines(1));
-      members.start(1);
-      members.awaitStatus(members.machines(1).getFirst(), "contact", "CONNECTED");
-      members.stop(members.machines(0));
+      site.stop(site.machines(2));
+      site.start(site.machines(2));
+      site.authority(2).awaitStatus("contact", "CONNECTED");
+      site.stop(site.machines(1));
 
       Files.move(cluster, folder.resolve("newest"));
       Files.move(older, cluster);
-      members.start(members.machines(0));
-      assertVotesNowhere(members);
+      site.launchMachines(1, 2, 3);
+      assertVotesNowhere(site, payers);
 
       // It remembers without its peers.
-      members.stop(Stream.of(0, 1, 2, 3).flatMap(each -> members.machines(each).stream()).toList());
-      members.start(members.machines(0));
-      assertVotesNowhere(members);
+      site.stop(site.authorities());
+      site.launchMachines(1, 2, 3);
+      assertVotesNowhere(site, payers);
     }
   }
 
-  private static void assertVotesNowhere(MixedCommittee members) throws Exception {
-    members.awaitState(0, AuthorityState.RECOVERING);
-    for (LocalAuthority machine : members.machines(0)) {
-      assertTrue(members.status(machine, "").path("reason").asString().contains("older copy"));
+  private static void assertVotesNowhere(TestSite site, SelectivePayers payers) throws Exception {
+    for (Server machine : site.machines(1)) {
+      machine.awaitStatus("state", AuthorityState.RECOVERING);
+      assertTrue(machine.status().path("reason").asString().contains("older copy"));
     }
     for (int shard = 0; shard < 2; shard++) {
       TransferRequest request =
-          new TransferRequest(1, members.committee.epoch(), members.order(shard, 9));
-      members.awaitRefusal(0, request, ErrorCode.NOT_VOTING);
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
+          new TransferRequest(1, site.committee().epoch(), payers.order(shard, 9));
+      payers.awaitRefusal(1, request, ErrorCode.NOT_VOTING);
     }
   }
 }

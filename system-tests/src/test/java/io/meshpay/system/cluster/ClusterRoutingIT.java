@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.link.NodeConnector;
@@ -35,12 +33,14 @@ import io.meshpay.protocol.message.ShardMapResponse;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -59,25 +59,25 @@ class ClusterRoutingIT {
 
   @Test
   void anyMachineServesAnyClientAndCurrentClientsFailOver() throws Exception {
-    CommitteeFixture base = CommitteeFixture.create(folder, ACCOUNTS, 1);
+    TestSite site = TestSite.committee(folder).wallets(ACCOUNTS).set("accountsMax", 1_000).create();
     MeshKeys keys = MeshKeys.generate();
-    Files.writeString(MeshKeyFile.beside(base.files().committee()), keys.toText());
-    for (LocalAuthority member : base.members()) {
-      Path committee = AuthorityConfig.read(member.config()).committee();
+    Files.writeString(site.files().meshKey(), keys.toText());
+    for (Server member : site.authorities()) {
+      Path committee = member.settings().committee();
       Files.writeString(MeshKeyFile.beside(committee), keys.toText());
     }
-    ClusterMemberFixture files = ClusterMemberFixture.convert(base, new ClusterShape(3, SHARDS, 3));
+    site.convertToCluster(1, new ClusterShape(3, SHARDS, 3));
     MeshVertx mesh = MeshVertx.open(Vertx.builder(), TransportChoice.parse("auto"), null);
     MeshNetwork network = new MeshNetwork(mesh, 1);
-    try (EmbeddedCluster cluster = new EmbeddedCluster(files)) {
-      cluster.startAll();
-      for (Endpoint machine : files.committee().machines(0)) {
-        checkClientOfOneMachine(network, files.committee(), keys, machine);
+    try (site;
+        PaymentRing ring = new PaymentRing(site, ACCOUNTS)) {
+      for (Endpoint machine : site.committee().machines(0)) {
+        checkClientOfOneMachine(network, site.committee(), keys, machine);
       }
-      cluster.payRound(ACCOUNTS);
+      ring.payRound();
       // The first machine has the member's endpoint, so only the list of machines can help.
-      cluster.crash(0, 0);
-      cluster.payRound(ACCOUNTS);
+      site.machine(1).crash();
+      ring.payRound();
     } finally {
       network.close().await();
       mesh.close().await();
@@ -127,19 +127,17 @@ class ClusterRoutingIT {
     /** Sends a request, and repeats it while the answer asks for that. */
     Message ask(Link link, Message.Request request) throws Exception {
       byte[] bytes = MessageCodec.encode(request);
-      List<Message> answers = new ArrayList<>();
-      EmbeddedCluster.await(
+      return Poll.until(
           () -> {
             link.send(new UnsafeBuffer(bytes), 0, bytes.length);
             link.flush();
             Await.until(() -> !received.isEmpty(), request::toString);
             byte[] response = received.remove();
-            answers.add(MessageCodec.decode(new UnsafeBuffer(response), 0, response.length));
-            return !(answers.getLast() instanceof ErrorMessage error
-                && Set.of(ErrorCode.OVERLOADED, ErrorCode.NOT_VOTING).contains(error.code()));
+            return MessageCodec.decode(new UnsafeBuffer(response), 0, response.length);
           },
-          () -> answers.getLast().toString());
-      return answers.getLast();
+          answer ->
+              !(answer instanceof ErrorMessage error
+                  && Set.of(ErrorCode.OVERLOADED, ErrorCode.NOT_VOTING).contains(error.code())));
     }
 
     @Override

@@ -10,9 +10,13 @@ import io.meshpay.authority.Authority;
 import io.meshpay.committee.local.AuthorityProcess;
 import io.meshpay.committee.local.ClusterException;
 import io.meshpay.committee.local.JavaCommand;
-import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.local.LocalCluster;
-import io.meshpay.node.http.StatusClient;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Launcher;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,24 +25,41 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LocalClusterIT {
-  @TempDir private Path folder;
+  /** Generous, because other committees start concurrently and the machine may be shared. */
+  private static final long READY_MILLIS = 240_000;
 
-  private LocalCluster start(List<LocalAuthority> members)
+  @TempDir private Path folder;
+  private TestSite site;
+
+  @BeforeEach
+  void createCommittee() throws Exception {
+    site = TestSite.committee(folder.resolve("committee")).create();
+  }
+
+  private LocalCluster start(List<Server> members)
       throws IOException, ClusterException, InterruptedException {
-    return CommitteeFixture.start(members, folder.resolve("logs"));
+    Launcher.emulate();
+    return LocalCluster.start(
+        members.stream().map(Server::local).toList(),
+        folder.resolve("logs"),
+        JavaCommand.SMALL_PROCESS,
+        READY_MILLIS,
+        Commands.SILENT);
   }
 
   @Test
   void startsAuthoritiesDetectsExitAndStopsAll() throws Exception {
-    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("committee"), 0);
-    LocalCluster cluster = start(committee.members());
+
+    List<Server> members = LongRun.pick(site.machines(1, 3), site.authorities());
+    LocalCluster cluster = start(members);
     List<AuthorityProcess> authorities = cluster.authorities();
     try (cluster) {
-      assertEquals(4, authorities.size());
+      assertEquals(members.size(), authorities.size());
       for (AuthorityProcess authority : authorities) {
         assertTrue(authority.http().isReady(), authority.name());
         assertEquals(authority.name(), authority.http().status().path("name").asString(), "status");
@@ -59,10 +80,10 @@ final class LocalClusterIT {
 
   @Test
   void failedStartStopsAllAuthoritiesAndReportsCause() throws Exception {
-    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("committee"), 0);
-    Files.delete(committee.files().authorityKey(2));
+
+    Files.delete(site.files().authorityKey(2));
     ClusterException failure =
-        assertThrows(ClusterException.class, () -> start(committee.members().subList(0, 2)));
+        assertThrows(ClusterException.class, () -> start(site.machines(1, 2)));
     String message = messageOf(failure);
     assertTrue(message.startsWith("authority-2 ended with exit code 2"), message);
     assertTrue(message.contains("authority.key"), message);
@@ -71,27 +92,27 @@ final class LocalClusterIT {
 
   @Test
   void reportsPortInUse() throws Exception {
-    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("committee"), 0);
-    int port = committee.members().getFirst().httpPort();
+
+    int port = site.authority(1).local().httpPort();
     try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       assertTrue(taken.isBound());
       ClusterException failure =
-          assertThrows(ClusterException.class, () -> start(committee.members().subList(0, 1)));
+          assertThrows(ClusterException.class, () -> start(site.machines(1)));
       assertTrue(failure.isPortTaken(), messageOf(failure));
     }
   }
 
   @Test
   void singleMachineAuthorityLoadsNoRatisClassAndExitsWhenParentIsKilled() throws Exception {
-    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("committee"), 0);
+
     Process parent = new ProcessBuilder("sleep", "600").start();
     String own = "-D" + JavaCommand.PARENT_PROPERTY + "=" + ProcessHandle.current().pid();
-    String config = committee.files().authorityConfig(1).toString();
+    String config = site.files().authorityConfig(1).toString();
     Path classes = folder.resolve("classes");
     List<String> options = new ArrayList<>(JavaCommand.SMALL_PROCESS);
     options.add("-Xlog:class+load:file=" + classes + ":none:filecount=0");
     List<String> command =
-        JavaCommand.of(List.of("authority", "run", "--config", config), options).stream()
+        Launcher.java(options, List.of("authority", "run", "--config", config)).stream()
             .map(
                 word ->
                     word.equals(own)
@@ -102,11 +123,7 @@ final class LocalClusterIT {
     Process authority =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
-      StatusClient http = new StatusClient("127.0.0.1", committee.members().getFirst().httpPort());
-      while (authority.isAlive() && !http.isReady()) {
-        authority.waitFor(50, TimeUnit.MILLISECONDS);
-      }
-      http.close();
+      Poll.until(() -> !authority.isAlive() || site.authority(1).get("/ready").status() == 200);
       assertTrue(authority.isAlive(), Files.readString(log));
       parent.destroyForcibly();
       assertTrue(authority.waitFor(30, TimeUnit.SECONDS));

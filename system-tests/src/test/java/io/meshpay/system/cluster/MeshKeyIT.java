@@ -1,13 +1,13 @@
 package io.meshpay.system.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,37 +16,28 @@ import org.junit.jupiter.api.io.TempDir;
 final class MeshKeyIT {
   @TempDir private Path folder;
 
-  private CommandRun wallet(Path committee, String command, int wallet, String... more) {
-    List<String> words = new ArrayList<>(List.of("wallet", command, "--wallet"));
-    words.add(folder.resolve("committee/wallets/000" + wallet + ".wallet").toString());
-    words.addAll(List.of("--committee", committee.toString()));
-    words.addAll(List.of(more));
-    return CommandRun.of(words.toArray(String[]::new));
-  }
-
   @Test
   void paysWithMeshKeyAndReportsMissingKey() throws Exception {
-    CommitteeFixture files = CommitteeFixture.create(folder.resolve("committee"), 2, 1);
-    Path committee = folder.resolve("committee/committee.json");
-    String key = folder.resolve("committee/mesh.key").toString();
-    assertEquals(ExitCode.DONE, CommandRun.of("mesh", "key", "create", key).exitCode());
-    assertEquals(ExitCode.USAGE, CommandRun.of("mesh", "key", "create", key).exitCode());
-    Path strangers = Files.createDirectory(folder.resolve("stranger")).resolve("committee.json");
-    Files.copy(committee, strangers);
-    Path payee = folder.resolve("committee/wallets/0002.wallet");
-    String address = CommandRun.of("wallet", "address", "--wallet", payee.toString()).out().strip();
-    try (var _ = EmbeddedAuthorities.start(files.members());
-        var _ = files.startGateway(folder.resolve("logs"))) {
+    try (TestSite site =
+        TestSite.committee(folder.resolve("committee")).wallets(2).gateways(1).create()) {
+      Commands.expect(ExitCode.DONE, "mesh key create", site.file("mesh.key"));
+      Commands.expect(ExitCode.USAGE, "mesh key create", site.file("mesh.key"));
+      site.start();
+
       for (String by : List.of("--transport=auto", "--udp", "--thrift=on")) {
-        CommandRun paid =
-            wallet(committee, "pay", 1, "--timeout=30", "--to", address, "--amount", "1", by);
-        assertEquals(ExitCode.DONE, paid.exitCode(), paid.err());
+        site.runWallet(0, 1, "pay", "--timeout=30", "--to", site.address(2), "--amount=1", by);
       }
-      CommandRun withdrawn =
-          wallet(committee, "withdraw", 1, "--timeout=30", "--to", "a bank", "--amount", "1");
-      assertEquals(ExitCode.DONE, withdrawn.exitCode(), withdrawn.err());
-      CommandRun refused = wallet(strangers, "balance", 2, "--timeout=1");
-      assertEquals(ExitCode.NO_QUORUM, refused.exitCode());
+      site.runWallet(0, 1, "withdraw", "--timeout=30", "--to=a bank", "--amount=1");
+
+      Path withoutKey = Files.copy(site.files().committee(), folder.resolve("committee.json"));
+      CommandRun refused =
+          Commands.expect(
+              ExitCode.NO_QUORUM,
+              "wallet balance --timeout=1",
+              "--wallet",
+              site.wallet(2),
+              "--committee",
+              withoutKey);
       assertTrue(refused.err().contains("put it beside committee.json"), refused.err());
     }
   }

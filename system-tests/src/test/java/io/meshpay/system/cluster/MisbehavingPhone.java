@@ -16,6 +16,8 @@ import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.system.harness.Launcher;
+import io.meshpay.system.harness.RelayPhone;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -104,7 +106,7 @@ final class MisbehavingPhone implements AutoCloseable {
     chainPhone = new RelayPhone(http, origin, committee);
     withdrawalPhone = new RelayPhone(http, origin, committee);
     // Every message type has a golden file.
-    Path golden = StartupCaches.ROOT.resolve("protocol/src/test/resources/golden");
+    Path golden = Launcher.ROOT.resolve("protocol/src/test/resources/golden");
     try (Stream<Path> files = Files.list(golden)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".hex")).sorted().toList()) {
         messages.add(HexFormat.of().parseHex(Files.readString(file).replaceAll("\\s", "")));

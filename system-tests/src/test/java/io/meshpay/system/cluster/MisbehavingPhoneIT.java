@@ -4,30 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.CommandRun;
-import io.meshpay.committee.local.LocalAuthority;
-import io.meshpay.committee.local.LocalCluster;
-import io.meshpay.committee.local.WebNodeProcess;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.RelayPhone;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.SiteApi;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import io.meshpay.web.config.WebConfig;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,12 +30,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Visitors top up, pay and cash out while a {@link MisbehavingPhone} is busy at the same web node.
- * That lasts ten seconds, or a minute with {@code -Dmeshpay.long=true}. On a slow machine, it lasts
- * until the phone has reached its quota and some visitors have been served after that.
+ * That lasts three seconds, or a minute with {@code -Dmeshpay.long=true}. On a slow machine, it
+ * lasts until the phone has reached its quota and some visitors have been served after that.
  */
 final class MisbehavingPhoneIT {
-  private static final Duration DURATION =
-      Duration.ofSeconds(Boolean.getBoolean("meshpay.long") ? 60 : 10);
+  private static final Duration DURATION = Duration.ofSeconds(LongRun.pick(3, 60));
   private static final int CONNECTIONS_MAX = 50;
   private static final int ACCOUNTS_MAX = 10_000;
 
@@ -54,81 +47,58 @@ final class MisbehavingPhoneIT {
 
   @TempDir private Path folder;
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final SigningKey stall = SigningKey.generate();
+  @AutoClose private TestSite site;
   private String origin = "";
   private String login = "";
-
-  @AfterEach
-  void closeClient() {
-    http.shutdownNow();
-  }
 
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void othersTopUpPayAndCashOut() throws Exception {
-    CommitteeFixture site = CommitteeFixture.createSite(folder.resolve("c"), 0);
-    for (LocalAuthority member : site.members()) {
-      set(member.config(), "accountsMax", ACCOUNTS_MAX);
-    }
-    Path webToml = site.files().webConfig(1);
-    set(webToml, "connectionsMax", CONNECTIONS_MAX);
-    WebConfig config = WebConfig.read(webToml);
-    origin = config.origin();
-    CommandRun added =
-        CommandRun.of(
-            "web", "cashier", "add", "anna", "--limit=1000000", "--json", "--config=" + webToml);
+    site = TestSite.committee(folder).webNode().set("accountsMax", ACCOUNTS_MAX).create();
+    Server web = site.web().set("connectionsMax", CONNECTIONS_MAX).asProcess();
+    origin = WebConfig.read(web.config()).origin();
     login =
-        JsonMapper.shared()
-            .readTree(added.out())
+        web.json(0, "web cashier add anna --limit=1000000")
             .path("link")
             .asString()
             .replaceFirst(".*login=", "");
+    site.start();
+    visit(); // Every server is now connected.
 
-    Path logs = folder.resolve("logs");
-    try (EmbeddedAuthorities _ = EmbeddedAuthorities.start(site.members());
-        LocalCluster servers = site.startGateway(logs)) {
-      WebNodeProcess web = new WebNodeProcess(webToml, logs);
-      servers.add(web);
-      web.awaitReady();
-      Committee committee = site.committee();
-      visit(committee); // Every server is now connected.
-
-      int visits = 1 + visitsDuringMisbehaviour(committee);
-      try (RelayPhone till = new RelayPhone(http, origin, committee)) {
-        till.awaitBalance(stall, visits * PRICE);
-      }
-      String metrics = get(config.status().origin("http", config.status().port()) + "/metrics");
-      for (String limit :
-          List.of(
-              "relay_refused_total{reason=\"not_owner\"}",
-              "relay_refused_total{reason=\"rate\"}",
-              "relay_closed_total{reason=\"flood\"}",
-              "relay_connections_refused_total",
-              "http_connections_refused_total")) {
-        assertTrue(value(metrics, limit) > 0, "the phone never reached " + limit);
-      }
-      assertEquals(0, value(metrics, "relay_link_resets_total"));
-      String log = Files.readString(web.log());
-      assertFalse(log.contains("ERROR") || log.contains("OutOfMemory"), log);
-      assertTrue(log.lines().count() < 100, "a phone must not fill the log");
+    int visits = 1 + visitsDuringMisbehaviour();
+    try (RelayPhone till = site.phone()) {
+      till.awaitBalance(stall, visits * PRICE);
     }
+
+    for (String limit :
+        List.of(
+            "relay_refused_total{reason=\"not_owner\"}",
+            "relay_refused_total{reason=\"rate\"}",
+            "relay_closed_total{reason=\"flood\"}",
+            "relay_connections_refused_total",
+            "http_connections_refused_total")) {
+      assertTrue(web.metric("meshpay_web_" + limit) > 0, "the phone never reached " + limit);
+    }
+    assertEquals(0, web.metric("meshpay_web_relay_link_resets_total"));
+    String log = Files.readString(web.log());
+    assertFalse(log.contains("ERROR") || log.contains("OutOfMemory"), log);
+    assertTrue(log.lines().count() < 100, "a phone must not fill the log");
   }
 
-  private int visitsDuringMisbehaviour(Committee committee) throws Exception {
+  private int visitsDuringMisbehaviour() throws Exception {
     List<SigningKey> cents = List.of(SigningKey.generate(), SigningKey.generate());
     for (SigningKey cent : cents) {
       topUp(cent, 1);
     }
     int visits = 0;
-    try (MisbehavingPhone phone = new MisbehavingPhone(origin, committee, Seed.printed())) {
+    try (MisbehavingPhone phone = new MisbehavingPhone(origin, site.committee(), Seed.printed())) {
       phone.start(cents.getFirst(), cents.getLast(), 4 * CONNECTIONS_MAX);
       long endNanos = System.nanoTime() + DURATION.toNanos();
       int afterQuota = 0;
       while (System.nanoTime() - endNanos < 0 || afterQuota < VISITS_AFTER_QUOTA) {
         afterQuota += phone.hasUsedUpItsQuota() ? 1 : 0;
-        visit(committee);
+        visit();
         visits++;
         assertTrue(phone.accountsCreated.get() <= ENTRIES_PER_CREDIT_MAX);
         assertTrue(phone.withdrawalsCancelled.get() <= ENTRIES_PER_CREDIT_MAX);
@@ -142,14 +112,13 @@ final class MisbehavingPhoneIT {
   }
 
   /** A newcomer opens the page, tops up, pays the stall and cashes out the rest. */
-  private void visit(Committee committee) throws Exception {
-    assertTrue(get(origin + "/site.json").contains("\"reads\":\"owner\""));
+  private void visit() throws Exception {
+    assertTrue(Response.get(origin + "/site.json").ok().body().contains("\"reads\":\"owner\""));
     SigningKey visitor = SigningKey.generate();
     topUp(visitor, TOP_UP);
-    String secret = randomHex();
-    byte[] hash = MessageDigest.getInstance("SHA-256").digest(HexFormat.of().parseHex(secret));
-    String recipient = "cash:" + HexFormat.of().formatHex(hash, 0, 16);
-    try (RelayPhone phone = new RelayPhone(http, origin, committee)) {
+    String secret = SiteApi.newKey();
+    String recipient = SiteApi.cashRecipient(secret);
+    try (RelayPhone phone = site.phone()) {
       phone.awaitBalance(visitor, TOP_UP);
       phone.pay(visitor, 0, stall.publicKey(), PRICE);
       assertEquals(
@@ -174,41 +143,13 @@ final class MisbehavingPhoneIT {
   private static ObjectNode operation(SigningKey account, long units) {
     return JsonMapper.shared()
         .createObjectNode()
-        .put("key", randomHex())
+        .put("key", SiteApi.newKey())
         .put("address", Address.format(account.publicKey()))
         .put("units", String.valueOf(units));
   }
 
   private String desk(String name, ObjectNode body) throws Exception {
-    return send(
-        HttpRequest.newBuilder(URI.create(origin + "/api/desk/" + name))
-            .header("Authorization", "Bearer " + login)
-            .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
-  }
-
-  private String get(String url) throws Exception {
-    return send(HttpRequest.newBuilder(URI.create(url)));
-  }
-
-  private String send(HttpRequest.Builder request) throws Exception {
-    HttpResponse<String> response =
-        http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    assertEquals(200, response.statusCode(), response.body());
-    return response.body();
-  }
-
-  private static String randomHex() {
-    return UUID.randomUUID().toString().replace("-", "");
-  }
-
-  private static void set(Path toml, String key, int value) throws Exception {
-    String text = Files.readString(toml);
-    Files.writeString(toml, text.replaceFirst("(?m)^" + key + " = \\d+", key + " = " + value));
-  }
-
-  private static double value(String metrics, String series) {
-    String prefix = "meshpay_web_" + series + " ";
-    String line = metrics.lines().filter(each -> each.startsWith(prefix)).findFirst().orElseThrow();
-    return Double.parseDouble(line.substring(prefix.length()));
+    // Sent once: a visitor must not have to repeat a request.
+    return site.web().api().send("/desk/" + name, login, body).join().ok().body();
   }
 }

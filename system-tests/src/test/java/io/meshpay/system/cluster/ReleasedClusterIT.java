@@ -1,5 +1,10 @@
 package io.meshpay.system.cluster;
 
+import static io.meshpay.system.cluster.RecordedVotes.assertNoSecondVote;
+import static io.meshpay.system.cluster.RecordedVotes.awaitClusterStatus;
+import static io.meshpay.system.cluster.RecordedVotes.epoch;
+import static io.meshpay.system.cluster.RecordedVotes.key;
+import static io.meshpay.system.cluster.RecordedVotes.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,20 +15,20 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.AccountInfo;
+import io.meshpay.protocol.message.AccountInfoRequest;
+import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.system.harness.FileTrees;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.ReleasedData;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.system.released.Facts;
 import io.meshpay.system.released.JsonFields;
 import io.meshpay.system.released.MetricNames;
 import io.meshpay.system.released.ReleasedList;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -40,48 +45,53 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests that this build continues the clusters that releases wrote, guards their data, and keeps a
  * cluster's machine-readable output.
  */
-@ResourceLock(RecordedCluster.PORTS)
+@ResourceLock(ReleasedData.CLUSTER_PORTS)
 final class ReleasedClusterIT {
   @TempDir Path folder;
   private final Facts outputs = new Facts();
-  private RecordedCluster cluster;
+  private TestSite cluster;
 
   @BeforeEach
-  void unpack() throws IOException {
-    cluster = new RecordedCluster(folder);
+  void unpack() throws Exception {
+    cluster = TestSite.released(folder, RecordedVotes.ARCHIVE);
   }
 
   @AfterEach
-  void stop() throws InterruptedException {
-    cluster.stopAll();
+  void stop() {
+    cluster.tryStop(cluster.servers());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"7f9eca79", "47f45ad7"})
   void opensWholeAndDoesNotVoteTwice(String version) throws Exception {
-    cluster = new RecordedCluster(version, folder.resolve(version));
+    cluster = TestSite.released(folder.resolve(version), version + "/cluster.zip");
     for (int machine = 1; machine <= 3; machine++) {
-      CommandRun check = cluster.run(machine, "authority", "check");
+      CommandRun check = cluster.machine(machine).run("authority check");
       assertEquals(ExitCode.DONE, check.exitCode(), check::toString);
     }
-    cluster.start(2, 3); // Every commit needs the machine that was killed.
-    cluster.awaitVoting();
+    cluster.launchMachines(2, 3); // Every commit needs the machine that was killed.
+    cluster.awaitReady();
     for (int account = 1; account <= 6; account++) {
-      AccountInfo info = cluster.account(3, account);
+      AccountInfo info =
+          cluster
+              .machine(3)
+              .askUntil(
+                  AccountInfoResponse.class, new AccountInfoRequest(1, key(account).publicKey()))
+              .info();
       assertEquals(
           account == 1 ? 1_000_550 : 999_890,
           info.balances().getFirst().balance().longValueExact());
       assertEquals(2, info.nextSequenceNumber());
       if (account <= 4) {
-        cluster.assertNoSecondVote(3, account);
+        assertNoSecondVote(cluster.machine(3), account);
       } else {
-        assertInstanceOf(TransferResponse.class, cluster.vote(3, account, 1));
+        assertInstanceOf(TransferResponse.class, vote(cluster.machine(3), account, 1));
       }
     }
     recordDegradedStatus();
-    cluster.start(1);
-    var _ = cluster.awaitStatus(1, "Healthy");
-    cluster.awaitVoting();
+    cluster.launchMachines(1);
+    var _ = awaitClusterStatus(cluster.machine(1), "Healthy");
+    cluster.awaitReady();
     readStatusPages();
     useCommands();
     ReleasedList.CLUSTER.check("", outputs);
@@ -89,43 +99,41 @@ final class ReleasedClusterIT {
 
   /** Repeats the command, because a shard is unavailable during an election. */
   private void recordDegradedStatus() throws Exception {
-    List<CommandRun> runs = new ArrayList<>();
-    EmbeddedCluster.await(
-        () ->
-            runs.add(cluster.run(3, "cluster", "status", "--json"))
-                && runs.getLast().exitCode() == 1,
-        () -> runs.getLast().toString());
-    record("cluster status (degraded)", 1, runs.getLast());
+    record(
+        "cluster status (degraded)",
+        1,
+        Poll.until(
+            () -> cluster.machine(3).run("cluster status --json"), run -> run.exitCode() == 1));
   }
 
   /** Reads every machine, because leaders and followers report different things. */
   private void readStatusPages() throws Exception {
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      for (int machine = 1; machine <= 3; machine++) {
-        for (String path : List.of("/health", "/ready", "/status", "/status?shard=1", "/metrics")) {
-          URI uri = URI.create("http://127.0.0.1:" + cluster.machine(machine).httpPort() + path);
-          HttpResponse<String> page =
-              http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
-          outputs.add("GET " + path, "" + page.statusCode());
-          if (path.equals("/metrics")) {
-            MetricNames.add(page.body(), outputs);
-          } else {
-            ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(page.body());
-            json.remove("newestEquivocators"); // Depends on which machine led the second votes.
-            JsonFields.add(path, json, outputs);
-          }
+
+    for (int machine = 1; machine <= 3; machine++) {
+      for (String path : List.of("/health", "/ready", "/status", "/status?shard=1", "/metrics")) {
+        Response page = cluster.machine(machine).get(path);
+        outputs.add("GET " + path, "" + page.status());
+        if (path.equals("/metrics")) {
+          MetricNames.add(page.body(), outputs);
+        } else {
+          ObjectNode json = (ObjectNode) page.json();
+          json.remove("newestEquivocators"); // Depends on which machine led the second votes.
+          JsonFields.add(path, json, outputs);
         }
       }
     }
   }
 
   private void useCommands() throws Exception {
-    record("cluster status", 0, cluster.run(1, "cluster", "status", "--wait", "60", "--json"));
-    record("cluster handover", 0, cluster.run(1, "cluster", "handover", "--shard", "1", "--json"));
-    cluster.stop(1);
-    Files.move(cluster.data(1), folder.resolve("lost"));
-    cluster.awaitVoting();
-    record("cluster replace", 0, cluster.run(1, "cluster", "replace", "--json"));
+    record("cluster status", 0, cluster.machine(1).run("cluster status", "--wait", "60", "--json"));
+    record(
+        "cluster handover",
+        0,
+        cluster.machine(1).run("cluster handover", "--shard", "1", "--json"));
+    cluster.machine(1).tryStop();
+    Files.move(cluster.machine(1).file("data"), folder.resolve("lost"));
+    cluster.awaitReady();
+    record("cluster replace", 0, cluster.machine(1).run("cluster replace", "--json"));
 
     Path fresh = folder.resolve("fresh");
     CommandRun.runJson(0, "committee", "create", "--dir", fresh.toString(), "--authorities", "1");
@@ -141,7 +149,7 @@ final class ReleasedClusterIT {
   /** Release 7f9eca79 left no high-water mark, so only the checkpoint and the journal can tell. */
   @Test
   void aLogThatLostItsEndIsRefused() throws Exception {
-    for (Path file : RecordedCluster.walk(cluster.epoch(3).resolve("raft"))) {
+    for (Path file : FileTrees.walk(epoch(cluster.machine(3)).resolve("raft"))) {
       if (file.toFile().getName().startsWith("log_inprogress")) {
         byte[] intact = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(intact, intact.length * 3 / 4));
@@ -153,29 +161,29 @@ final class ReleasedClusterIT {
 
   @Test
   void editedRaftAddressesAreRefused() throws Exception {
-    Path file = cluster.home(1).resolve("cluster.toml");
+    Path file = cluster.machine(1).file("cluster.toml");
     String intact = Files.readString(file);
     for (String port : List.of(":15312", ":15322")) {
       Files.writeString(file, intact.replace(port, ":15342"));
       assertRefused(1, "if you have edited them, put them back");
-      assertThrows(OperatorException.class, () -> cluster.start(1));
+      assertThrows(OperatorException.class, () -> cluster.launchMachines(1));
     }
     Files.writeString(file, intact);
-    assertEquals(ExitCode.DONE, cluster.run(1, "authority", "check").exitCode());
+    assertEquals(ExitCode.DONE, cluster.machine(1).run("authority check").exitCode());
   }
 
   /** Such a machine would look like one that has never run, whose vote counts in an election. */
   @Test
   void aMachineWhoseReplicasWereWipedIsRefused() throws Exception {
     for (String name : List.of("raft", "shards", "started")) {
-      RecordedCluster.delete(cluster.epoch(3).resolve(name));
+      FileTrees.delete(epoch(cluster.machine(3)).resolve(name));
     }
     assertRefused(3, "its data is missing");
-    assertThrows(OperatorException.class, () -> cluster.start(3));
+    assertThrows(OperatorException.class, () -> cluster.launchMachines(3));
   }
 
   private void assertRefused(int machine, String reason) {
-    CommandRun check = cluster.run(machine, "authority", "check");
+    CommandRun check = cluster.machine(machine).run("authority check");
     assertNotEquals(ExitCode.DONE, check.exitCode());
     assertTrue(
         check.out().contains(reason) && check.out().contains("cluster replace"), check::toString);

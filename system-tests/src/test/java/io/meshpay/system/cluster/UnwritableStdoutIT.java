@@ -3,13 +3,12 @@ package io.meshpay.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.committee.local.JavaCommand;
-import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.load.report.SampleRun;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,23 +31,23 @@ final class UnwritableStdoutIT {
   private static final String LOST = "meshpay: cannot write to standard output";
 
   @TempDir private Path folder;
-  private CommitteeFixture committee;
+  private TestSite committee;
 
   static boolean hasFullDevice() {
     return Files.exists(FULL);
   }
 
   @BeforeEach
-  void found() throws IOException {
-    committee = CommitteeFixture.create(folder.resolve("committee"), 1);
+  void createCommittee() throws Exception {
+    committee = TestSite.committee(folder.resolve("committee")).wallets(1).create();
   }
 
-  private void assertReportsWriteFailure(Object... arguments)
+  private void assertReportsWriteFailure(String command, Object... options)
       throws IOException, InterruptedException {
-    List<String> words = Arrays.stream(arguments).map(Object::toString).toList();
+    List<String> words = Commands.words(command, options);
     Path err = folder.resolve("err");
     Process process =
-        new ProcessBuilder(JavaCommand.of(words))
+        Commands.process(command, options)
             .redirectOutput(FULL.toFile())
             .redirectError(err.toFile())
             .start();
@@ -67,8 +66,7 @@ final class UnwritableStdoutIT {
 
   @Test
   void auditCommandsFail() throws Exception {
-    List<LocalAuthority> one = committee.members().subList(0, 1);
-    EmbeddedAuthorities.start(one).close();
+    committee.authority(1).start().stop();
     Path data = committee.files().authorityData(1);
     Path file = committee.files().committee();
     assertReportsWriteFailure("audit", "verify", "--json", "--data", data, "--committee", file);

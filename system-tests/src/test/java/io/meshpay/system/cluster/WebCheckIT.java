@@ -3,8 +3,7 @@ package io.meshpay.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.committee.local.LocalCluster;
-import io.meshpay.mesh.FreePorts;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -37,16 +36,14 @@ final class WebCheckIT {
 
   @Test
   void reportsAWrongTokenAndALostQuorum() throws Exception {
-    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("c"), 0, 1);
-    int port = FreePorts.onLoopback(1).getFirst();
+
     String token = "c/gateway-1/token";
     Files.writeString(folder.resolve("wrong"), "0".repeat(64));
-    try (LocalCluster cluster = committee.start(folder.resolve("logs"))) {
-      committee.startGateway(cluster, 1, folder.resolve("logs"), "--port=" + port);
+    try (TestSite site = TestSite.committee(folder.resolve("c")).gateways(1).start()) {
+      int port = site.gateway().statusOrigin().getPort();
       assertEquals("authorities ok, withdrawals ok, desk ok", check(port, token, 120));
       assertEquals("authorities ok, withdrawals ok, desk error", check(port, "wrong", 120));
-      cluster.authority("authority-1").kill();
-      cluster.authority("authority-2").kill();
+      site.stop(site.machines(1, 2));
       assertEquals("authorities error, withdrawals ok, desk ok", check(port, token, 1));
     }
   }

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.server.Pages;
-import io.meshpay.web.server.RunningWebNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,15 +18,16 @@ final class WebNodeBenchIT {
 
   @Test
   void paysWithEitherSetting() throws Exception {
-    CommitteeFixture site = CommitteeFixture.createSite(folder.resolve("c"), 20);
-    Path toml = site.files().webConfig(1);
-    try (EmbeddedAuthorities _ = EmbeddedAuthorities.start(site.members())) {
+    try (TestSite site =
+        TestSite.committee(folder.resolve("c"))
+            .wallets(20)
+            .webNode()
+            .start(TestSite::authorities)) {
       for (WebConfig.Reads reads : WebConfig.Reads.values()) {
-        String setting = "reads = \"" + reads.text() + "\"";
-        Files.writeString(toml, Files.readString(toml).replaceFirst("reads = \"\\w+\"", setting));
-        WebConfig config = WebConfig.read(toml);
+        WebConfig config =
+            WebConfig.read(site.web().set("reads", "'" + reads.text() + "'").config());
         assertEquals(reads, config.reads());
-        try (RunningWebNode _ = RunningWebNode.start(config, new Pages(Map.of()))) {
+        try (var _ = site.web().start()) {
           CommandRun run =
               CommandRun.of(
                   "bench",

@@ -3,7 +3,7 @@ package io.meshpay.system.demo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.system.cluster.StartupCaches;
+import io.meshpay.system.harness.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -20,19 +20,18 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code meshpay demo}, the README's first command, through the launcher. */
 final class DemoIT {
-  private static final Path ROOT =
-      Path.of(System.getProperty("meshpay.root", "..")).toAbsolutePath();
 
   @TempDir private Path folder;
 
   @BeforeAll
   static void prepare() {
-    StartupCaches.prepare();
+    Launcher.prepare();
   }
 
   private Process demo(String... options) throws Exception {
     List<String> command =
-        Stream.concat(Stream.of(ROOT.resolve("meshpay").toString(), "demo"), Stream.of(options))
+        Stream.concat(
+                Stream.of(Launcher.ROOT.resolve("meshpay").toString(), "demo"), Stream.of(options))
             .toList();
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -1,28 +1,25 @@
 package io.meshpay.system.event;
 
-import static io.meshpay.system.event.EventSite.GATEWAY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.request.QrCode;
-import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.setup.bundle.MachineManifest;
-import io.meshpay.web.config.WebConfig;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -53,9 +50,9 @@ final class AidIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
-  private EventSite site;
+  @AutoClose private TestSite site;
   private CustodialKeys keys;
-  private GatewayConnection gateway;
+  private Server gateway;
 
   @BeforeEach
   void startSite() throws Exception {
@@ -74,20 +71,10 @@ final class AidIT {
         name = "Bakery"
         feePercent = 0
         """;
-    site = new EventSite(directory, event, List.of("north", "desk"));
+    site = TestSite.event(directory, event, "north");
     keys = CustodialKeys.read(directory.resolve("keys/site.secret"));
-    site.setClock(Instant.now());
+    gateway = site.gateway();
     start();
-    int port = GatewayConfig.read(site.file(GATEWAY + "/gateway.toml")).http().port();
-    URI url = URI.create("http://127.0.0.1:" + port);
-    gateway =
-        GatewayConnection.open(new WebConfig.Gateway(url, site.file(GATEWAY + "/token"), null));
-  }
-
-  @AfterEach
-  void stopSite() {
-    site.close();
-    gateway.close();
   }
 
   @Test
@@ -106,13 +93,14 @@ final class AidIT {
     assertFalse(Files.readString(directory.resolve("report.csv")).contains(first.stubCode()));
     Map<String, ?> sale =
         Map.of("card", first.digits(), "orderId", UUID.randomUUID().toString(), "units", "1500");
-    JsonNode paid = site.call("till/card-pay", site.login("till/bakery/1", "code"), sale);
+    JsonNode paid =
+        site.web().api().call("/till/card-pay", site.login("till/bakery/1", "code"), sale);
     assertEquals("2500", paid.path("balanceUnits").asString());
 
     aListIsSavedAgainAndCorrected(sheet);
     assertBalances(serials, 2_500, 6_000, 3_000);
     Path backup = directory.resolve("january.books");
-    CommandRun.runJson(0, "gateway", "backup", "--to=" + backup, gatewayConfig());
+    gateway.json(0, "gateway backup", "--to", backup);
 
     // The second month: one card is lost, one would exceed the cap, and one recipient is new.
     call("/desk/card-block", Map.of("key", "1".repeat(32), "serial", first.serial()));
@@ -135,7 +123,7 @@ final class AidIT {
     assertBalances(current, 6_500, 10_000, 6_000, 500);
     theGatewayIsKilledDuringALongList();
 
-    EventSite.poll(() -> report().exitCode() == 0);
+    Poll.until(() -> report().exitCode() == 0);
     JsonNode cameIn = JsonMapper.shared().readTree(report().out()).at("/sections/0");
     for (JsonNode row : cameIn.path("rows")) {
       long cents = row.path("id").asString().equals("aid") ? 13_000 + 11_500 + 100 * OTHERS : 0;
@@ -147,7 +135,7 @@ final class AidIT {
     twoIdsGiveOneSerial();
   }
 
-  private void theOrganiserActsWithoutADesk(String serial) throws IOException {
+  private void theOrganiserActsWithoutADesk(String serial) throws Exception {
     call("/desk/card-pin", Map.of("key", "3".repeat(32), "serial", serial, "pin", "2468"));
     assertEquals("6500 active true", summary(card(0, "--recipient=007")));
     assertEquals("Household A", card(0, "--recipient=7").path("recipientName").asString());
@@ -177,10 +165,7 @@ final class AidIT {
   }
 
   private JsonNode card(int exitCode, String... options) {
-    return CommandRun.runJson(
-        exitCode,
-        Stream.concat(Stream.of("site", "card", "--dir=" + site.file("")), Stream.of(options))
-            .toArray(String[]::new));
+    return Commands.json(exitCode, "site card", "--dir", site.file(""), options);
   }
 
   private static String summary(JsonNode card) {
@@ -229,8 +214,9 @@ final class AidIT {
   }
 
   private void theLedgerIsRestored(Path backup) throws Exception {
-    site.kill(GATEWAY);
-    CommandRun.runJson(0, "gateway", "restore", "--from=" + backup, gatewayConfig());
+    gateway.stop();
+    gateway.json(0, "gateway restore", "--from", backup);
+    gateway.asProcess(); // It is killed in the next step.
     start();
     assertEquals("RESTORE_UNCONFIRMED", cards(1, "2027-03", "--pay").path("code").asString());
     call("/console/confirm-restore", Map.of());
@@ -252,9 +238,10 @@ final class AidIT {
             .toArray(String[]::new));
     String period = FEBRUARY + "-winter";
     CompletableFuture<CommandRun> killed =
-        CompletableFuture.supplyAsync(() -> CommandRun.of(command(period, "--pay")));
-    EventSite.poll(() -> call("/console/aid-periods", Map.of()).path("periods").size() == 3);
-    site.kill(GATEWAY);
+        CompletableFuture.supplyAsync(
+            () -> Commands.run("site cards", listOptions(period), "--pay"));
+    Poll.until(() -> call("/console/aid-periods", Map.of()).path("periods").size() == 3);
+    gateway.kill();
     assertTrue(Set.of(0, 3).contains(killed.join().exitCode()), killed.join()::toString);
     start();
 
@@ -273,21 +260,18 @@ final class AidIT {
 
   /** A gateway that has just started refuses aid until it has checked its ledger. */
   private void start() throws Exception {
-    site.startAll();
+    site.start();
     Path list = directory.resolve("recipients.csv");
     if (!Files.exists(list)) {
       list("id,amount", "1,1");
     }
-    EventSite.poll(() -> CommandRun.of(command(JANUARY)).exitCode() != ExitCode.NO_QUORUM);
+    Poll.until(
+        () -> Commands.run("site cards", listOptions(JANUARY)).exitCode() != ExitCode.NO_QUORUM);
   }
 
   private void assertUnconfirmed(String period, String remedy, String... options) throws Exception {
     JsonNode before = call("/console/aid-periods", Map.of());
-    JsonNode refusal =
-        cards(
-            1,
-            period,
-            Stream.concat(Stream.of("--pay"), Stream.of(options)).toArray(String[]::new));
+    JsonNode refusal = cards(1, period, "--pay", options);
     assertEquals("UNCONFIRMED", refusal.path("code").asString());
     assertTrue(refusal.path("message").asString().contains(remedy), refusal::toString);
     assertEquals(before, call("/console/aid-periods", Map.of()));
@@ -306,7 +290,7 @@ final class AidIT {
     return Pattern.compile("<svg").matcher(Files.readString(sheet)).results().count();
   }
 
-  private void assertBalances(List<String> serials, long... cents) throws IOException {
+  private void assertBalances(List<String> serials, long... cents) throws Exception {
     for (int i = 0; i < cents.length; i++) {
       String address = Address.format(CardCode.of(keys, serials.get(i)).account());
       assertEquals(
@@ -322,35 +306,23 @@ final class AidIT {
     return run.path("recipients").findValuesAsString("result");
   }
 
-  private JsonNode cards(int exitCode, String period, String... options) {
-    return CommandRun.runJson(exitCode, command(period, options));
+  private JsonNode cards(int exitCode, String period, Object... options) {
+    return Commands.json(exitCode, "site cards", listOptions(period), options);
   }
 
-  private String[] command(String period, String... options) {
-    return Stream.concat(
-            Stream.of(
-                "site",
-                "cards",
-                "--dir=" + site.file(""),
-                "--list=" + directory.resolve("recipients.csv"),
-                "--period=" + period,
-                "--out=" + directory.resolve("cards.html")),
-            Stream.of(options))
-        .toArray(String[]::new);
+  private List<String> listOptions(String period) {
+    return List.of(
+        "--dir=" + site.file(""),
+        "--list=" + directory.resolve("recipients.csv"),
+        "--period=" + period,
+        "--out=" + directory.resolve("cards.html"));
   }
 
   private CommandRun report() {
     return CommandRun.of("site", "report", "--json", "--dir=" + site.file(""));
   }
 
-  private String gatewayConfig() {
-    return "--config=" + site.file(GATEWAY + "/gateway.toml");
-  }
-
-  private JsonNode call(String path, Map<String, ?> body) throws IOException {
-    String json = JsonMapper.shared().writeValueAsString(body);
-    GatewayConnection.Reply reply = gateway.call(path, "cashier-1", json, Duration.ofMinutes(1));
-    assertEquals(200, reply.status(), path + ": " + reply.json());
-    return reply.json();
+  private JsonNode call(String path, Map<String, ?> body) throws Exception {
+    return gateway.api().call(path, "cashier-1", body);
   }
 }

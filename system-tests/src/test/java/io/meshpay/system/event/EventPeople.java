@@ -7,15 +7,16 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.system.cluster.RelayPhone;
-import io.meshpay.system.event.EventSite.Response;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
-import java.security.MessageDigest;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.RelayPhone;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.SiteApi;
+import io.meshpay.system.harness.TestSite;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
@@ -44,7 +45,8 @@ final class EventPeople {
   /** A till's login code and PIN. */
   record TillLogin(String code, String pin) {}
 
-  private final EventSite site;
+  private final TestSite site;
+  private final SiteApi api;
   private final ExpectedBooks books;
   private final RandomGenerator random;
   private final Map<String, PublicKey> stickers = new HashMap<>();
@@ -52,8 +54,9 @@ final class EventPeople {
   /** The business day under which sales must appear. */
   String day = "";
 
-  EventPeople(EventSite site, ExpectedBooks books, RandomGenerator random) throws Exception {
+  EventPeople(TestSite site, ExpectedBooks books, RandomGenerator random) throws Exception {
     this.site = site;
+    api = site.web().api();
     this.books = books;
     this.random = random;
     for (JsonNode each : console("stalls", Map.of()).path("stalls")) {
@@ -70,11 +73,11 @@ final class EventPeople {
   }
 
   JsonNode console(String operation, Map<String, ?> request) throws Exception {
-    return site.call("console/" + operation, organiserLogin(), request);
+    return api.call("/console/" + operation, organiserLogin(), request);
   }
 
   private JsonNode desk(String cashier, String operation, Map<String, ?> request) throws Exception {
-    return site.call("desk/" + operation, site.login("cashier/" + cashier, "code"), request);
+    return api.call("/desk/" + operation, site.login("cashier/" + cashier, "code"), request);
   }
 
   void topUp(String cashier, Visitor visitor, long cents) throws Exception {
@@ -84,7 +87,7 @@ final class EventPeople {
 
   void topUp(String cashier, String address, long cents) throws Exception {
     Map<String, ?> request = Map.of("key", newKey(), "address", address, "units", "" + cents);
-    EventSite.poll(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
+    Poll.until(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
     books.topUp(cashier, cents);
   }
 
@@ -100,8 +103,8 @@ final class EventPeople {
   }
 
   void buy(CardCode card, StallBook stall, long cents) throws Exception {
-    site.call(
-        "till/card-pay",
+    api.call(
+        "/till/card-pay",
         site.login("till/" + stall.id + "/1", "code"),
         Map.of("card", card.digits(), "orderId", newKey(), "units", "" + cents));
     books.sale(day, stall, cents);
@@ -118,13 +121,13 @@ final class EventPeople {
             card.stubCode(),
             "address",
             visitor.address);
-    visitor.cents += site.call("card/move", "", request).path("units").asLong();
+    visitor.cents += api.call("/card/move", "", request).path("units").asLong();
   }
 
   Response refund(TillLogin till, Sale sale, long cents) throws Exception {
     Response response =
-        site.attempt(
-            "till/refund",
+        api.attempt(
+            "/till/refund",
             till.code(),
             Map.of(
                 "payer",
@@ -147,11 +150,11 @@ final class EventPeople {
   /** The pickup code is described in docs/reference/site-api.md. */
   void cashOut(String cashier, Visitor visitor) throws Exception {
     String secret = newKey();
-    byte[] hash = MessageDigest.getInstance("SHA-256").digest(HexFormat.of().parseHex(secret));
+
     String number = "" + visitor.nextNumber;
-    long cents = withdrawAll(visitor, "cash:" + HexFormat.of().formatHex(hash, 0, 16));
+    long cents = withdrawAll(visitor, SiteApi.cashRecipient(secret));
     Map<String, ?> pickup = Map.of("address", visitor.address, "secret", secret);
-    EventSite.poll(
+    Poll.until(
         () ->
             desk(cashier, "visitor", pickup)
                 .at("/withdrawals/0/status")
@@ -184,7 +187,7 @@ final class EventPeople {
 
   /** Connects a visitor's phone, and waits until a quorum shows the balance that they expect. */
   RelayPhone openWallet(Visitor visitor) throws Exception {
-    RelayPhone phone = site.newPhone();
+    RelayPhone phone = site.phone();
     phone.awaitBalance(visitor.key, visitor.cents);
     return phone;
   }

@@ -9,9 +9,7 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.MeshPayCommand;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.mesh.FreePorts;
-import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -26,13 +24,14 @@ import io.meshpay.site.setup.close.RefundHost;
 import io.meshpay.site.setup.close.ServiceControl;
 import io.meshpay.system.event.EventPeople.Visitor;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +45,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A site that has lost an authority moves to a refund host, where a visitor gets their money back.
- * The test starts the processes itself; {@code cli/packages/test-site.sh} does so with systemd.
+ * The test starts the servers itself; {@code cli/packages/test-site.sh} does so with systemd.
  */
 final class SiteCloseIT {
   private static final String EVENT =
@@ -81,9 +80,8 @@ final class SiteCloseIT {
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void movesTheMoneyToOneHostAndRetiresTheOldKeys() throws Exception {
-    try (EventSite site = new EventSite(directory, EVENT)) {
-      site.setClock(Instant.now());
-      site.startAll();
+    try (TestSite site = TestSite.event(directory, EVENT, "north", "east", "south", "west")) {
+      site.start();
       EventPeople people = new EventPeople(site, books, Seed.random());
       Visitor early = new Visitor(Duration.ZERO);
       Visitor late = new Visitor(Duration.ZERO);
@@ -91,7 +89,7 @@ final class SiteCloseIT {
       people.topUp("cashier-1", late, 3_000);
       CardCode card = CardCode.random(CustodialKeys.read(site.file("gateway-1/site.secret")));
       people.topUp("cashier-1", Address.format(card.account()), 2_000);
-      site.kill("authority-4");
+      site.authority(4).stop();
       people.buy(late, tea, 1_000);
       people.buy(card, tea, 250);
       people.withdrawToBank(early, EventBank.iban(200));
@@ -102,7 +100,7 @@ final class SiteCloseIT {
       closeMachines(site, disk, host);
       MachineManifest manifest = open(host, disk, "west");
       site.moveTo(host);
-      site.startAll();
+      site.start();
       Committee rotated = rotate(host, manifest);
 
       assertEquals(3, rotated.members().size());
@@ -113,9 +111,9 @@ final class SiteCloseIT {
       assertEquals(rotated.id(), rotate(host, manifest).id());
       assertRefused(
           "ALREADY_OPENED", Files.createDirectory(directory.resolve("rival")), disk, "west");
-      assertNeverVotes("north", "authority-1");
+      assertNeverVotes(site, "north", "authority-1");
 
-      EventSite.poll(
+      Poll.until(
           () -> CommitteeFile.read(site.file("web-1/committee.json")).epoch() == rotated.epoch());
       people.moveToPhone(card, late);
       people.withdrawToBank(late, EventBank.iban(201));
@@ -123,18 +121,8 @@ final class SiteCloseIT {
     }
   }
 
-  private void closeMachines(EventSite site, HandoverDisk disk, Path host) throws Exception {
-    site.stopAll();
-    for (String machine : List.of("north", "east", "south", "desk")) {
-      Path data = directory.resolve(machine);
-      Bundle bundle = Bundle.read(directory.resolve("bundles/" + machine + ".zip"));
-      bundle.unpack(data);
-      for (MachineManifest.Service service : bundle.manifest().machine().services()) {
-        Files.move(
-            data.resolve(service.directory()), data.resolve("unused-" + service.directory()));
-        Files.move(site.file(service.directory()), data.resolve(service.directory()));
-      }
-    }
+  private void closeMachines(TestSite site, HandoverDisk disk, Path host) throws Exception {
+    site.stop(site.servers());
     assertEquals(
         "GATEWAY_FIRST", assertThrows(CommandFailure.class, () -> close("north", disk)).code());
     assertFalse(Files.exists(directory.resolve("north/closed")));
@@ -203,38 +191,21 @@ final class SiteCloseIT {
   }
 
   /** Starts a closed machine's authority by hand. */
-  private void assertNeverVotes(String machine, String authority) throws Exception {
+  private void assertNeverVotes(TestSite site, String machine, String authority) throws Exception {
     Path data = directory.resolve(machine);
     assertFalse(Files.exists(data.resolve(authority)));
-    String config = data.resolve("closed/" + authority + "/authority.toml").toString();
-    URI status = URI.create(MachineManifest.read(data).machine().services().getFirst().statusUrl());
-    Process process =
-        new ProcessBuilder(JavaCommand.of(List.of("authority", "run", "--config", config)))
-            .redirectErrorStream(true)
-            .redirectOutput(data.resolve("by-hand.log").toFile())
-            .start();
-    try (StatusClient http = new StatusClient(status.getHost(), status.getPort())) {
-      EventSite.poll(() -> !stateOf(http).equals("STARTING"));
-      assertEquals("RECOVERING", stateOf(http));
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
-  }
-
-  private static String stateOf(StatusClient http) throws InterruptedException {
-    try {
-      return http.status().path("state").asString();
-    } catch (IOException notListening) {
-      return "STARTING";
+    try (Server closed =
+        site.add("closed", data.resolve("closed/" + authority + "/authority.toml"))) {
+      assertEquals("RECOVERING", closed.launch().status().path("state").asString());
     }
   }
 
   /** Pays the stall and both visitors, one of whom had withdrawn before the move. */
   private void payEveryone(EventPeople people, Path host) throws Exception {
     Map<String, ?> settle = Map.of("key", people.newKey());
-    EventSite.poll(() -> people.console("settle", settle).path("complete").asBoolean());
+    Poll.until(() -> people.console("settle", settle).path("complete").asBoolean());
     books.settle(tea);
-    EventSite.poll(() -> people.console("payouts", Map.of()).at("/forBank/payments").asInt() == 3);
+    Poll.until(() -> people.console("payouts", Map.of()).at("/forBank/payments").asInt() == 3);
     JsonNode order = people.console("bank-file", Map.of("key", people.newKey()));
     EventBank bank = new EventBank();
     bank.execute(order.at("/file/text").asString());

@@ -1,7 +1,5 @@
 package io.meshpay.system.event;
 
-import static io.meshpay.system.event.EventSite.GATEWAY;
-import static io.meshpay.system.event.EventSite.WEB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +9,11 @@ import io.meshpay.system.event.EventPeople.Sale;
 import io.meshpay.system.event.EventPeople.TillLogin;
 import io.meshpay.system.event.EventPeople.Visitor;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import java.math.BigDecimal;
@@ -30,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,13 +43,13 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A festival of two days, on which much goes wrong, closes to the cent. With {@code
- * -Dmeshpay.long=true} it has 10 stalls and 500 visitors, and the gateway is killed more often.
+ * -Dmeshpay.long=true} it has 10 stalls and 500 visitors, the gateway is killed more often, and
+ * every authority is a process.
  */
 final class TwoDayEventIT {
-  private static final boolean IS_FULL_SIZE = Boolean.getBoolean("meshpay.long");
-  private static final int STALLS = IS_FULL_SIZE ? 10 : 4;
-  private static final int VISITORS = IS_FULL_SIZE ? 500 : 16;
-  private static final int KILLS_WHILE_SETTLING = IS_FULL_SIZE ? 3 : 1;
+  private static final int STALLS = LongRun.pick(4, 10);
+  private static final int VISITORS = LongRun.pick(16, 500);
+  private static final int KILLS_WHILE_SETTLING = LongRun.pick(1, 3);
 
   private static final List<String> CASHIERS = List.of("cashier-1", "cashier-2");
   private static final List<Integer> FEES_BASIS_POINTS = List.of(250, 500, 0, 1_275, 333);
@@ -79,7 +82,7 @@ final class TwoDayEventIT {
                       i % 3 == 0 ? "" : EventBank.iban(100 + i)))
           .toList();
 
-  private EventSite site;
+  @AutoClose private TestSite site;
   private EventPeople people;
 
   @Test
@@ -91,11 +94,11 @@ final class TwoDayEventIT {
     visitorsArrive(VISITORS / 2);
     visitorsBuy();
     Path backup = directory.resolve("friday.books");
-    gateway("backup", "--to", backup.toString());
+    site.gateway().json(0, "gateway backup", "--to", backup);
 
     // Friday night: a till is stolen, and an authority loses its power. The bars stay open.
     aTillIsStolen(stalls.get(1));
-    site.kill("authority-2");
+    site.authority(2).kill();
     turnClockTo(SATURDAY + "T01:30");
     visitorsBuy();
     assertSalesByDay();
@@ -110,8 +113,8 @@ final class TwoDayEventIT {
     bank.execute(fridayOrder.at("/file/text").asString());
 
     // Saturday: the ledger is lost. Its backup lacks the theft, the night and all payouts.
-    site.kill(GATEWAY);
-    site.kill(WEB);
+    site.gateway().kill();
+    site.web().kill();
     restoreLedger(backup);
     turnClockTo(SATURDAY + "T12:00");
     people.day = SATURDAY;
@@ -175,18 +178,13 @@ final class TwoDayEventIT {
                   BigDecimal.valueOf(each.feeBasisPoints, 2),
                   each.iban.isEmpty() ? "cash" : each.iban));
     }
-    site = new EventSite(directory, toml.toString());
+    site = TestSite.event(directory, toml.toString(), "north", "east", "south", "west");
+    (LongRun.IS_ON ? site.servers() : List.of(site.authority(2), site.gateway(), site.web()))
+        .forEach(Server::asProcess);
     stalls.forEach(each -> tills.put(each.id, printedTill(each)));
     site.setClock(localTime(FRIDAY + "T16:00"));
-    site.startAll();
+    site.start();
     people = new EventPeople(site, books, random);
-  }
-
-  @AfterEach
-  void stopSite() {
-    if (site != null) {
-      site.close();
-    }
   }
 
   private static Instant localTime(String text) {
@@ -198,8 +196,7 @@ final class TwoDayEventIT {
     assertSalesByDay();
     Instant time = localTime(text);
     site.setClock(time);
-    EventSite.poll(
-        () -> statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
+    Poll.until(() -> statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
   }
 
   private TillLogin printedTill(StallBook stall) {
@@ -293,7 +290,7 @@ final class TwoDayEventIT {
     assertEquals("WRONG_PIN", people.refund(new TillLogin(stolen.code(), guess), sale, 900).code());
 
     String terminal =
-        site.call("till/login", stolen.code(), Map.of()).at("/terminal/id").asString();
+        site.web().api().call("/till/login", stolen.code(), Map.of()).at("/terminal/id").asString();
     people.console("revoke-terminal", Map.of("terminalId", terminal));
     assertStolenTillIsRefused(stall);
     JsonNode added =
@@ -310,10 +307,10 @@ final class TwoDayEventIT {
   /** Follows docs/operate/gateway-recovery.md. Nothing that was paid may become payable again. */
   private void restoreLedger(Path backup) throws Exception {
     for (String suffix : List.of("", "-wal", "-shm")) {
-      Files.deleteIfExists(site.file(GATEWAY + "/gateway.books" + suffix));
+      Files.deleteIfExists(site.gateway().file("gateway.books" + suffix));
     }
-    gateway("restore", "--from", backup.toString());
-    site.startAll();
+    site.gateway().json(0, "gateway restore", "--from", backup);
+    site.start();
     assertEquals("RESTORE_UNCONFIRMED", siteCommand(1, "settle").path("code").asString());
     people.console("confirm-restore", Map.of());
     assertEquals("[]", people.console("replay-desk", Map.of()).path("problems").toString());
@@ -333,7 +330,7 @@ final class TwoDayEventIT {
 
   /** A withdrawal is payable only when a quorum has acknowledged its receipt. */
   private void awaitReceipts() throws Exception {
-    EventSite.poll(
+    Poll.until(
         () ->
             !people.console("payouts", Map.of()).findValuesAsString("status").contains("pending"));
   }
@@ -350,18 +347,18 @@ final class TwoDayEventIT {
       List<CompletableFuture<?>> runs = List.of(settleInBackground(), settleInBackground());
       Await.until(
           () -> settlementsBegun() > begun || runs.stream().allMatch(CompletableFuture::isDone));
-      site.kill(GATEWAY);
+      site.gateway().kill();
       runs.forEach(CompletableFuture::join);
-      site.startAll();
+      site.start();
     }
     Map<String, ?> request = Map.of("key", people.newKey());
-    EventSite.poll(() -> people.console("settle", request).path("complete").asBoolean());
+    Poll.until(() -> people.console("settle", request).path("complete").asBoolean());
     awaitReceipts();
   }
 
-  private CompletableFuture<?> settleInBackground() {
+  private CompletableFuture<?> settleInBackground() throws Exception {
     Map<String, ?> request = Map.of("key", people.newKey());
-    return site.post("console/settle", people.organiserLogin(), request);
+    return site.web().api().send("/console/settle", people.organiserLogin(), request);
   }
 
   private long settlementsBegun() throws Exception {
@@ -389,18 +386,19 @@ final class TwoDayEventIT {
     people.console("pay-cash", Map.of("key", people.newKey(), "stall", stall.id, "period", period));
     Map<String, ?> second = Map.of("key", people.newKey(), "stall", stall.id, "period", period);
     assertEquals(
-        "NOT_PAYABLE", site.attempt("console/pay-cash", people.organiserLogin(), second).code());
+        "NOT_PAYABLE",
+        site.web().api().attempt("/console/pay-cash", people.organiserLogin(), second).code());
   }
 
   private void importBankStatement() throws Exception {
     Path file = Files.writeString(directory.resolve("statement.xml"), bank.statement());
-    gateway("credit", "--file", file.toString());
+    site.gateway().json(0, "gateway credit", "--file", file);
   }
 
   private void assertSalesByDay() throws Exception {
     Map<String, Long> shown = new TreeMap<>();
     long total = books.netByDay.values().stream().mapToLong(each -> each).sum();
-    EventSite.poll(
+    Poll.until(
         () -> {
           JsonNode sales = people.console("sales", Map.of("day", "all"));
           shown.clear();
@@ -477,17 +475,6 @@ final class TwoDayEventIT {
   }
 
   private JsonNode siteCommand(int exitCode, String... words) {
-    return run(exitCode, "site", words, "--dir=" + site.file(""));
-  }
-
-  private void gateway(String... words) {
-    run(0, "gateway", words, "--config=" + site.file(GATEWAY + "/gateway.toml"));
-  }
-
-  private static JsonNode run(int exitCode, String group, String[] words, String place) {
-    List<String> line = new ArrayList<>(List.of(words));
-    line.addFirst(group);
-    line.add(place);
-    return CommandRun.runJson(exitCode, line.toArray(String[]::new));
+    return Commands.json(exitCode, "site", words, "--dir", site.file(""));
   }
 }

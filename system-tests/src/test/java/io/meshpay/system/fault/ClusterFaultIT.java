@@ -3,10 +3,14 @@ package io.meshpay.system.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.CommandRun;
+import io.meshpay.cluster.config.ClusterFile;
+import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
-import io.meshpay.protocol.file.CommitteeReader;
+import io.meshpay.system.harness.FileTrees;
+import io.meshpay.system.harness.NamespaceNetwork;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,8 +44,10 @@ final class ClusterFaultIT {
   private static final int LIGHT_PAYMENTS = 12;
 
   private static final int SHARDS = 2;
+
+  /** Where the cluster's machines are on the network. */
   private static final List<Integer> MACHINES = List.of(1, 5, 6);
-  private static final List<Integer> OTHER_MEMBERS = List.of(2, 3, 4);
+
   private static final int HONEST_WALLETS = 2;
 
   /** Enough that each shard has some, although the keys are random. */
@@ -62,25 +68,18 @@ final class ClusterFaultIT {
   void failoversCauseNoDoubleVoteAndLoseNothing(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
     System.out.println("files and logs: " + folder);
-    try (NamespaceNetwork network = new NamespaceNetwork(MACHINES.size() + OTHER_MEMBERS.size());
-        NamespaceCommittee processes =
-            NamespaceCommittee.withCluster(
-                folder.resolve("committee"),
-                network,
-                1 + OTHER_MEMBERS.size(),
-                WALLETS,
-                OPENING,
-                SHARDS);
+    try (NamespaceNetwork network = new NamespaceNetwork(MACHINES.getLast());
+        TestSite site = create(folder, network).start();
         PaymentWorkload payers =
-            new PaymentWorkload(processes.files, HONEST_WALLETS, WALLETS, OPENING, random.split());
-        ConflictWorkload spenders = doubleSpenders(processes)) {
+            new PaymentWorkload(site, HONEST_WALLETS, OPENING, random.split());
+        ConflictWorkload spenders = doubleSpenders(site)) {
       startUnlessLight(payers);
       settle(spenders);
       List<Long> failoverMillis = new ArrayList<>();
       for (int i = 0; i < FAULTS; i++) {
         Fault fault = Fault.values()[i % Fault.values().length];
-        failoverMillis.add(inject(fault, network, processes, payers, spenders));
-        awaitHealthy(processes);
+        failoverMillis.add(inject(fault, network, site, payers, spenders));
+        site.machine(1).expect(0, "cluster status", "--wait=120");
         settle(spenders);
       }
       if (IS_LIGHT) {
@@ -90,7 +89,7 @@ final class ClusterFaultIT {
       spenders.stop();
       payers.stop();
 
-      processes.awaitInSyncNanos();
+      site.awaitEqualDigests();
       spenders.awaitAnswers();
       spenders.assertConsistent();
       ClientHistory history = payers.history();
@@ -109,6 +108,27 @@ final class ClusterFaultIT {
     }
   }
 
+  private static TestSite create(Path folder, NamespaceNetwork network) throws Exception {
+    TestSite site =
+        TestSite.committee(folder)
+            .wallets(WALLETS)
+            .openingCents(OPENING)
+            .on(network)
+            .clusters(new ClusterShape(MACHINES.size(), SHARDS, MACHINES.size()))
+            .create();
+    // The long runs have the machine to themselves, and time failovers as in production.
+    if (System.getProperty("meshpay.clusterFaults") != null) {
+      for (Server machine : site.machines(1)) {
+        machine.set("segmentBytes", 32 << 20);
+        FileTrees.set(
+            machine.file("cluster.toml"),
+            "electionTimeoutMillis",
+            ClusterFile.ELECTION_TIMEOUT_MILLIS_DEFAULT);
+      }
+    }
+    return site;
+  }
+
   private static void startUnlessLight(PaymentWorkload payers) {
     if (!IS_LIGHT) {
       payers.start();
@@ -121,19 +141,17 @@ final class ClusterFaultIT {
     }
   }
 
-  private static ConflictWorkload doubleSpenders(NamespaceCommittee processes) throws Exception {
-    Committee committee = CommitteeReader.readCommittee(processes.files.committee());
+  private static ConflictWorkload doubleSpenders(TestSite site) throws Exception {
+    Committee committee = site.committee();
     List<Path> wallets =
-        IntStream.rangeClosed(HONEST_WALLETS + 1, WALLETS)
-            .mapToObj(number -> processes.files.wallet(number, WALLETS))
-            .toList();
+        IntStream.rangeClosed(HONEST_WALLETS + 1, WALLETS).mapToObj(site::wallet).toList();
     return new ConflictWorkload(
         committee,
         ShardMap.of(committee, SHARDS),
         wallets,
         SPENDERS_PER_SHARD,
-        MACHINES,
-        OTHER_MEMBERS);
+        site.machines(1),
+        site.machines(2, 3, 4));
   }
 
   /**
@@ -142,7 +160,7 @@ final class ClusterFaultIT {
   private long inject(
       Fault fault,
       NamespaceNetwork network,
-      NamespaceCommittee processes,
+      TestSite site,
       PaymentWorkload payers,
       ConflictWorkload spenders)
       throws Exception {
@@ -150,15 +168,16 @@ final class ClusterFaultIT {
     int leader = leaders.get(random.nextInt(SHARDS));
     List<Integer> shards =
         IntStream.range(0, SHARDS).filter(k -> leaders.get(k) == leader).boxed().toList();
-    int victim = MACHINES.get(leader);
+    Server victim = site.machine(leader + 1);
+    int host = MACHINES.get(leader);
 
     long startNanos = System.nanoTime();
     switch (fault) {
-      case KILL -> processes.kill(victim);
-      case PAUSE -> processes.signal(victim, "STOP");
+      case KILL -> victim.kill();
+      case PAUSE -> victim.signal("STOP");
       case PARTITION ->
           network.partition(
-              List.of(List.of(victim), MACHINES.stream().filter(m -> m != victim).toList()));
+              List.of(List.of(host), MACHINES.stream().filter(m -> m != host).toList()));
     }
     long injectionMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     long millis = TimeUnit.NANOSECONDS.toMillis(spenders.awaitSignedNanos(shards) - startNanos);
@@ -175,23 +194,15 @@ final class ClusterFaultIT {
         // On two cores, the load would slow a starting JVM down severalfold.
         spenders.stop();
         payers.stop();
-        processes.start(victim);
-        processes.awaitVoting(victim);
+        victim.start();
         startUnlessLight(payers);
         spenders.resume();
       }
-      case PAUSE -> processes.signal(victim, "CONT");
+      case PAUSE -> victim.signal("CONT");
       case PARTITION -> network.heal();
     }
-    processes.awaitVoting(victim);
+    victim.awaitReady();
     return millis;
-  }
-
-  private static void awaitHealthy(NamespaceCommittee processes) {
-    CommandRun status =
-        CommandRun.of(
-            "cluster", "status", "--config", processes.config(1).toString(), "--wait", "120");
-    assertEquals(0, status.exitCode(), status::toString);
   }
 
   /** Returns the nearest-rank percentile. */

@@ -8,6 +8,7 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.ShardMapRequest;
 import io.meshpay.protocol.message.ShardMapResponse;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.system.harness.Server;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,8 +49,6 @@ final class ConflictWorkload implements AutoCloseable {
 
   /**
    * @param wallets funded wallets, of which {@code spendersPerShard} in each shard are used
-   * @param machines the numbers of the cluster's processes
-   * @param otherMembers the numbers of the other processes
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The task records its failure.
   ConflictWorkload(
@@ -57,8 +56,8 @@ final class ConflictWorkload implements AutoCloseable {
       ShardMap map,
       List<Path> wallets,
       int spendersPerShard,
-      List<Integer> machines,
-      List<Integer> otherMembers)
+      List<Server> machines,
+      List<Server> otherMembers)
       throws Exception {
     this.machines = machines.stream().map(this::link).toList();
     this.otherMembers = otherMembers.stream().map(this::link).toList();
@@ -84,9 +83,9 @@ final class ConflictWorkload implements AutoCloseable {
         () -> check(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private RawLink link(int process) {
+  private RawLink link(Server server) {
     return new RawLink(
-        NamespaceCommittee.endpoint(process),
+        server.endpoint(),
         task -> {
           try {
             thread.execute(() -> check(task));

@@ -3,13 +3,12 @@ package io.meshpay.system.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.MeshPayCommand;
+import io.meshpay.cli.CommandRun;
 import io.meshpay.mesh.FreePorts;
-import io.meshpay.protocol.error.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.NamespaceNetwork;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,73 +33,56 @@ final class DiscoveryIT {
 
   @TempDir private static Path folder;
   private static NamespaceNetwork machines;
-  private static NamespaceCommittee committee;
+  private static TestSite site;
 
   @BeforeAll
   static void start() throws Exception {
     machines = new NamespaceNetwork(AUTHORITIES);
-    committee =
-        new NamespaceCommittee(
-            folder.resolve("committee"),
-            machines,
-            AUTHORITIES,
-            WALLETS,
-            OPENING,
-            NamespaceCommittee::announced);
-    committee.awaitContact("CONNECTED");
+    site =
+        TestSite.committee(folder)
+            .wallets(WALLETS)
+            .openingCents(OPENING)
+            .on(machines)
+            .withDiscovery()
+            .start();
+    site.authorities().forEach(each -> each.awaitStatus("contact", "CONNECTED"));
   }
 
   @AfterAll
   static void stop() throws Exception {
-    if (committee != null) {
-      committee.close();
+    if (site != null) {
+      site.close();
     }
     if (machines != null) {
       machines.close();
     }
   }
 
-  private static String call(List<String> arguments) {
-    StringWriter out = new StringWriter();
-    String[] words = arguments.toArray(String[]::new);
-    CommandLine meshpay = MeshPayCommand.commandLine(words);
-    meshpay.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(out, true));
-    assertEquals(ExitCode.DONE, meshpay.execute(words), out::toString);
-    return out.toString().strip();
-  }
-
-  private static String file(int wallet) {
-    return committee.files.wallet(wallet, WALLETS).toString();
-  }
-
-  private static String address(int wallet) {
-    return call(List.of("wallet", "address", "--wallet", file(wallet)));
-  }
-
-  private static String wallet(int wallet, String command, String... more) {
-    List<String> arguments = new ArrayList<>(List.of("wallet", command, "--wallet", file(wallet)));
-    arguments.addAll(committeeOn(NamespaceNetwork.device(0)));
-    arguments.addAll(List.of(more));
-    return call(arguments);
-  }
-
-  private static List<String> committeeOn(String device) {
-    return List.of("--committee", committee.files.committee().toString(), "--interface", device);
+  /** Runs a command that finds the authorities on the network. */
+  private static String onNetwork(String command, Object... options) {
+    return Commands.expect(
+            0,
+            command,
+            "--committee",
+            site.files().committee(),
+            "--interface",
+            NamespaceNetwork.device(0),
+            options)
+        .out();
   }
 
   @Test
   void committeeWorksWithoutConfiguredAddresses() {
-    wallet(1, "pay", "--to", address(2), "--amount", "12.50");
-    String balance = wallet(2, "balance");
+    onNetwork(
+        "wallet pay", "--wallet", site.wallet(1), "--to", site.address(2), "--amount", "12.50");
+    String balance = onNetwork("wallet balance", "--wallet", site.wallet(2));
     assertTrue(balance.contains("112.50"), balance);
   }
 
   @Test
   void wiredNetworkIsOverlayWithMeasuredCosts() {
-    List<String> arguments =
-        new ArrayList<>(List.of("mesh", "authorities", "--seconds=6", "--json"));
-    arguments.addAll(committeeOn(NamespaceNetwork.device(0)));
-    JsonNode found = JsonMapper.shared().readTree(call(arguments));
+    JsonNode found =
+        JsonMapper.shared().readTree(onNetwork("mesh authorities", "--seconds=6", "--json"));
     assertEquals("overlay", found.path("network").asString());
     List<Long> costs = found.findValues("roundTripMicros").stream().map(JsonNode::asLong).toList();
     assertEquals(AUTHORITIES, costs.size(), found::toString);
@@ -113,34 +94,39 @@ final class DiscoveryIT {
   void paysByStoreAndForwardWithoutRouteToAuthorities() throws Exception {
     List<Integer> ports = FreePorts.onLoopback(3);
     String helper = "127.0.0.1:" + ports.get(0);
-    List<String> helps = new ArrayList<>(List.of("carry", "--port=" + ports.get(0)));
-    helps.add("--neighbour=127.0.0.1:%d,127.0.0.1:%d".formatted(ports.get(1), ports.get(2)));
-    helps.addAll(committeeOn(NamespaceNetwork.device(0)));
+    String neighbours =
+        "--neighbour=127.0.0.1:%d,127.0.0.1:%d".formatted(ports.get(1), ports.get(2));
     Executor ownThread = task -> Thread.ofPlatform().daemon().start(task);
-    Thread help = Thread.ofPlatform().daemon().start(() -> call(helps));
+    Thread help =
+        Thread.ofPlatform()
+            .daemon()
+            .start(() -> onNetwork("carry", "--port=" + ports.get(0), neighbours));
     CompletableFuture<String> sale =
         CompletableFuture.supplyAsync(
             () -> carry(ports.get(2), helper, 4, "--for=60", "--until-paid"), ownThread);
-    String to = address(4);
+    String to = site.address(4);
     String paid = carry(ports.get(1), helper, 3, "--for=40", "--to=" + to, "--amount=1.50");
     assertTrue(paid.contains("Paid 1.50 USD to " + to), paid);
     String received = sale.get(60, TimeUnit.SECONDS);
-    assertTrue(received.contains("Received 1.50 USD from " + address(3)), received);
-    String balance = wallet(4, "balance");
+    assertTrue(received.contains("Received 1.50 USD from " + site.address(3)), received);
+    String balance = onNetwork("wallet balance", "--wallet", site.wallet(4));
     assertTrue(balance.contains("101.50"), balance);
     help.interrupt();
     help.join();
   }
 
   private static String carry(int port, String helper, int wallet, String... more) {
-    List<String> arguments = new ArrayList<>(List.of("carry", "--wallet", file(wallet)));
-    arguments.addAll(
-        List.of(
+    CommandRun run =
+        Commands.expect(
+            0,
+            "carry",
+            "--wallet",
+            site.wallet(wallet),
             "--committee",
-            committee.files.committee().toString(),
+            site.files().committee(),
             "--port=" + port,
-            "--neighbour=" + helper));
-    arguments.addAll(List.of(more));
-    return call(arguments);
+            "--neighbour=" + helper,
+            more);
+    return run.out() + run.err();
   }
 }

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.wallet.WalletCommand;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.system.harness.LongRun;
+import io.meshpay.system.harness.NamespaceNetwork;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Seed;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import picocli.CommandLine;
 
 /**
  * Injects crashes, pauses and network partitions into a committee of four under continuous payment
@@ -38,7 +37,7 @@ final class FaultInjectionIT {
   private static final int AUTHORITIES = 4;
   private static final int WALLETS = 4;
   private static final long OPENING = 1_000_000;
-  private static final int FAULTS = Integer.getInteger("meshpay.faults", 3);
+  private static final int FAULTS = Integer.getInteger("meshpay.faults", LongRun.pick(1, 3));
   private static final int KILLS = Integer.getInteger("meshpay.kills", 1);
   private static final int CLIENTS = 0;
 
@@ -60,16 +59,20 @@ final class FaultInjectionIT {
 
   private final SplittableRandom random = Seed.splittable();
   private NamespaceNetwork machines;
-  private NamespaceCommittee committee;
+  private TestSite site;
   private PaymentWorkload payers;
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
     machines = new NamespaceNetwork(AUTHORITIES);
-    committee =
-        new NamespaceCommittee(
-            folder.resolve("committee"), machines, AUTHORITIES, WALLETS + 1, OPENING);
-    payers = new PaymentWorkload(committee.files, WALLETS, OPENING, random.split());
+    site =
+        TestSite.committee(folder)
+            .wallets(WALLETS + 1)
+            .openingCents(OPENING)
+            .gateways(1)
+            .on(machines)
+            .start(TestSite::authorities);
+    payers = new PaymentWorkload(site, WALLETS, OPENING, random.split());
   }
 
   @AfterAll
@@ -77,8 +80,8 @@ final class FaultInjectionIT {
     if (payers != null) {
       payers.close();
     }
-    if (committee != null) {
-      committee.close();
+    if (site != null) {
+      site.close();
     }
     if (machines != null) {
       machines.close();
@@ -88,12 +91,13 @@ final class FaultInjectionIT {
   @AfterEach
   void assertConsistentAndInSync() throws Exception {
     machines.heal(); // A failed test may leave the network partitioned.
-    long syncNanos = committee.awaitInSyncNanos();
+    long startNanos = System.nanoTime();
+    site.awaitEqualDigests();
     System.out.printf(
         "  all have the same %,d ms after the last payment%n",
-        TimeUnit.NANOSECONDS.toMillis(syncNanos));
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
     assertEquals(List.of(), payers.history().contradictions());
-    committee.awaitContact("CONNECTED");
+    awaitContact("CONNECTED");
   }
 
   @Test
@@ -101,8 +105,8 @@ final class FaultInjectionIT {
     payers.start();
     payers.awaitMore(20);
     machines.partition(List.of(List.of(CLIENTS, 1, 2, 3), List.of(4)));
-    committee.awaitContact(4, "PARTITIONED");
-    committee.awaitContact(1, "DEGRADED");
+    site.authority(4).awaitStatus("contact", "PARTITIONED");
+    site.authority(1).awaitStatus("contact", "DEGRADED");
     payers.awaitMore(20);
     machines.heal();
     payers.stop();
@@ -119,41 +123,36 @@ final class FaultInjectionIT {
         }
       }
     }
-    committee.awaitContact("PARTITIONED");
+    awaitContact("PARTITIONED");
     String refused =
         withdraw(
             ExitCode.NO_QUORUM, "withdraw", "--to", "bank", "--amount", "20", "--timeout", "1");
     assertTrue(refused.contains("PARTITIONED"), refused);
     payers.awaitMore(20);
     machines.heal();
-    committee.awaitContact("CONNECTED");
-    Process gateway = committee.startGateway();
-    try {
+    awaitContact("CONNECTED");
+    try (var _ = site.gateway().start()) {
       String resumed = withdraw(ExitCode.DONE, "resume");
       assertTrue(resumed.contains("nothing_pending"), "nothing was signed: " + resumed);
       String paidOut =
           withdraw(ExitCode.DONE, "withdraw", "--to", "bank", "--amount", "20", "--timeout", "60");
       assertTrue(paidOut.contains("\"status\":\"paid_out\""), paidOut);
       assertFalse(withdraw(ExitCode.DONE, "balance").contains("\"lockedUnits\":\"2000\""));
-    } finally {
-      gateway.destroyForcibly().onExit().join();
     }
     payers.stop();
   }
 
   /** Runs a command with a wallet that is separate from the payers'. */
-  private String withdraw(int exitCode, String command, String... options) {
-    List<String> arguments = new ArrayList<>(List.of(command, "--json", "--wallet"));
-    arguments.add(committee.files.wallet(WALLETS + 1, WALLETS + 1).toString());
-    arguments.addAll(List.of("--committee", committee.files.committee().toString()));
-    arguments.addAll(List.of(options));
-    StringWriter said = new StringWriter();
-    int code =
-        new CommandLine(new WalletCommand())
-            .setOut(new PrintWriter(said))
-            .execute(arguments.toArray(String[]::new));
-    assertEquals(exitCode, code, said::toString);
-    return said.toString();
+  private String withdraw(int exitCode, String command, Object... options) {
+    return site.runWallet(exitCode, WALLETS + 1, command, options).toString();
+  }
+
+  private void awaitContact(String contact) {
+    site.authorities().forEach(each -> each.awaitStatus("contact", contact));
+  }
+
+  private long executions() {
+    return site.authority(1).status().required("executions").asLong();
   }
 
   @Test
@@ -162,15 +161,15 @@ final class FaultInjectionIT {
     payers.awaitMore(20);
     long partedNanos = System.nanoTime();
     machines.partition(List.of(List.of(CLIENTS, 1, 2), List.of(3, 4)));
-    committee.awaitContact("PARTITIONED");
-    long executed = committee.executions(1);
+    awaitContact("PARTITIONED");
+    long executed = executions();
     payers.awaitUnanswered(UNANSWERED);
-    assertEquals(executed, committee.executions(1));
+    assertEquals(executed, executions());
     machines.heal();
     long healedNanos = System.nanoTime();
     payers.awaitMore(20);
     long paidNanos = System.nanoTime();
-    committee.awaitContact("CONNECTED");
+    awaitContact("CONNECTED");
     System.out.printf(
         "parted for %d s: payments go on after %,d ms, all are in contact after %,d ms%n",
         TimeUnit.NANOSECONDS.toSeconds(healedNanos - partedNanos),
@@ -188,13 +187,13 @@ final class FaultInjectionIT {
       payers.start();
       payers.awaitMore(20);
       long killedNanos = System.nanoTime();
-      committee.kill(authority);
+      site.authority(authority).kill();
       payers.awaitMore(100);
       payers.stop();
       waits.add(payers.longestNanosSince(killedNanos));
       long startedNanos = System.nanoTime();
-      committee.start(authority);
-      committee.awaitInSyncNanos();
+      site.authority(authority).start();
+      site.awaitEqualDigests();
       returns.add(System.nanoTime() - startedNanos);
     }
     System.out.printf(
@@ -236,15 +235,14 @@ final class FaultInjectionIT {
     int last = 1 + third % AUTHORITIES;
     switch (fault) {
       case KILL -> {
-        committee.kill(authority);
+        site.authority(authority).kill();
         payers.awaitMore(20);
-        committee.start(authority);
-        committee.awaitVoting(authority);
+        site.authority(authority).start();
       }
       case STANDSTILL -> {
-        committee.signal(authority, "STOP");
+        site.authority(authority).signal("STOP");
         payers.awaitMore(20);
-        committee.signal(authority, "CONT");
+        site.authority(authority).signal("CONT");
       }
       case ONE_WAY -> {
         for (int other = 0; other <= AUTHORITIES; other++) {
@@ -265,13 +263,13 @@ final class FaultInjectionIT {
       }
       case TWO_AND_TWO -> {
         machines.partition(List.of(List.of(CLIENTS, authority, next), List.of(third, last)));
-        committee.awaitContact("PARTITIONED");
+        awaitContact("PARTITIONED");
         machines.heal();
       }
       case TWO_ONE_AND_ONE -> {
         machines.partition(
             List.of(List.of(CLIENTS, authority, next), List.of(third), List.of(last)));
-        committee.awaitContact("PARTITIONED");
+        awaitContact("PARTITIONED");
         machines.heal();
       }
     }

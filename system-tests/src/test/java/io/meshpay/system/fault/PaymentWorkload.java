@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.system.fault.ClientHistory.BalanceRead;
 import io.meshpay.system.fault.ClientHistory.CompletedPayment;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -47,21 +47,16 @@ final class PaymentWorkload implements AutoCloseable {
   private volatile boolean isStopping;
 
   /**
+   * Uses the site's first {@code count} wallets.
+   *
    * @param opening each wallet's opening balance, in cents
    */
-  PaymentWorkload(CommitteeLayout files, int count, long opening, SplittableRandom random)
-      throws Exception {
-    this(files, count, count, opening, random);
-  }
-
-  /** Uses the first {@code count} of the committee's {@code total} wallets. */
-  PaymentWorkload(
-      CommitteeLayout files, int count, int total, long opening, SplittableRandom random)
+  PaymentWorkload(TestSite site, int count, long opening, SplittableRandom random)
       throws Exception {
     this.opening = opening;
     this.random = random;
     for (int i = 1; i <= count; i++) {
-      wallets.add(MeshPay.open(files.wallet(i, total), files.committee()));
+      wallets.add(site.open(i));
       addresses.add(wallets.getLast().address());
     }
   }

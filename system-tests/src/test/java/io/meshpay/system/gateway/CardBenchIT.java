@@ -2,18 +2,14 @@ package io.meshpay.system.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.meshpay.committee.local.LocalCluster;
-import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.SiteApi;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.ConnectException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,19 +43,24 @@ final class CardBenchIT {
 
   @Test
   void measuresCardPayments() throws Exception {
-    CommitteeFixture fixture = CommitteeFixture.create(folder.resolve("committee"), 1, 1);
+
     String secret = CustodialKeys.generateSecret();
     CustodialKeys keys = CustodialKeys.parse(secret);
-    var _ = SiteApiClient.configure(fixture, secret);
+
     List<CardCode> cards = Stream.generate(() -> CardCode.random(keys)).limit(CARDS).toList();
-    int port = FreePorts.onLoopback(1).getFirst();
-    try (LocalCluster cluster = fixture.start(folder.resolve("logs"));
-        SiteApiClient api = new SiteApiClient(port)) {
-      fixture.startGateway(cluster, 1, folder.resolve("logs"), "--port=" + port);
-      Await.until(() -> isListening(api));
+    try (TestSite site =
+        TestSite.committee(folder)
+            .gateways(1)
+            .set("segmentBytes", 32 << 20)
+            .asProcesses(true)
+            .create()) {
+      site.installPlan(CustodySession.plan(keys), secret);
+      site.start();
+      SiteApi api = site.gateway().api();
       for (CardCode card : cards) {
         String address = Address.format(card.account());
-        api.post("/credits", "", Map.of("id", card.serial(), "address", address, "amount", "100"));
+        api.attempt(
+            "/credits", "", Map.of("id", card.serial(), "address", address, "amount", "100"));
       }
       for (CardCode card : cards) {
         Await.until(() -> balance(api, Address.format(card.account())) > 0);
@@ -67,8 +68,8 @@ final class CardBenchIT {
 
       List<String> codes = cards.stream().map(CardCode::digits).toList();
       var _ = pay(api, codes, WARM_UP_PAYMENTS);
-      Duration gatewayBefore = cpuTime("gateway");
-      Duration authoritiesBefore = cpuTime("authority");
+      Duration gatewayBefore = cpuTime(List.of(site.gateway()));
+      Duration authoritiesBefore = cpuTime(site.authorities());
       long startNanos = System.nanoTime();
       List<Long> nanos = pay(api, codes, PAYMENTS);
       double seconds = (System.nanoTime() - startNanos) / 1e9;
@@ -81,18 +82,17 @@ final class CardBenchIT {
           TILLS,
           nanos.get(PAYMENTS / 2) / 1e6,
           nanos.get(PAYMENTS * 99 / 100) / 1e6,
-          millisEach(cpuTime("gateway").minus(gatewayBefore)),
-          millisEach(cpuTime("authority").minus(authoritiesBefore)),
+          millisEach(cpuTime(List.of(site.gateway())).minus(gatewayBefore)),
+          millisEach(cpuTime(site.authorities()).minus(authoritiesBefore)),
           ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
           Runtime.getRuntime().availableProcessors());
-      String stall = Address.format(keys.stallAccount(HeldSiteFixture.STALL));
+      String stall = Address.format(keys.stallAccount(CustodySession.STALL));
       assertEquals(WARM_UP_PAYMENTS + PAYMENTS, balance(api, stall));
     }
   }
 
   /** Lets the cards pay in turn, and returns the sorted latencies in nanoseconds. */
-  private static List<Long> pay(SiteApiClient api, List<String> codes, int payments)
-      throws Exception {
+  private static List<Long> pay(SiteApi api, List<String> codes, int payments) throws Exception {
     AtomicInteger next = new AtomicInteger();
     Callable<List<Long>> till =
         () -> {
@@ -101,7 +101,7 @@ final class CardBenchIT {
             Map<String, ?> sale =
                 Map.of("card", codes.get(n % CARDS), "orderId", UUID.randomUUID(), "units", "1");
             long startNanos = System.nanoTime();
-            JsonNode paid = api.post("/till/card-pay", HeldSiteFixture.LOGIN, sale);
+            JsonNode paid = api.call("/till/card-pay", CustodySession.LOGIN, sale);
             nanos.add(System.nanoTime() - startNanos);
             assertEquals("paid", paid.path("status").asString(""), paid.toString());
           }
@@ -116,35 +116,14 @@ final class CardBenchIT {
     return all.stream().sorted().toList();
   }
 
-  private static boolean isListening(SiteApiClient api) throws Exception {
-    try {
-      return api.post("/till/stall-names", "", Map.of()).has("stalls");
-    } catch (ConnectException notYet) {
-      return false;
-    }
+  private static long balance(SiteApi api, String address) throws Exception {
+    return api.call("/console/balance", "", Map.of("address", address)).path("units").asLong();
   }
 
-  private static long balance(SiteApiClient api, String address) throws Exception {
-    return api.post("/console/balance", "", Map.of("address", address)).path("units").asLong();
-  }
-
-  /** Sums the CPU time of the child processes that run this command. */
-  private static Duration cpuTime(String command) {
-    return ProcessHandle.current()
-        .children()
-        .filter(each -> arguments(each).contains(command))
-        .map(each -> each.info().totalCpuDuration().orElseThrow())
+  private static Duration cpuTime(List<Server> servers) {
+    return servers.stream()
+        .map(each -> each.handle().info().totalCpuDuration().orElseThrow())
         .reduce(Duration.ZERO, Duration::plus);
-  }
-
-  /** ProcessHandle.Info truncates a command line to one page, which the class path fills. */
-  private static List<String> arguments(ProcessHandle process) {
-    try {
-      return List.of(
-          Files.readString(Path.of("/proc/" + process.pid(), "cmdline")).split("\0", -1));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static double millisEach(Duration total) {

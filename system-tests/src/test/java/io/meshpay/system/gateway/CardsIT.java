@@ -1,8 +1,9 @@
 package io.meshpay.system.gateway;
 
-import static io.meshpay.system.gateway.HeldSiteFixture.LOGIN;
-import static io.meshpay.system.gateway.HeldSiteFixture.STALL;
-import static io.meshpay.system.gateway.PayoutSite.newKey;
+import static io.meshpay.system.gateway.CustodySession.LOGIN;
+import static io.meshpay.system.gateway.CustodySession.STALL;
+import static io.meshpay.system.gateway.CustodySession.with;
+import static io.meshpay.system.harness.SiteApi.newKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -18,12 +19,9 @@ import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.net.QueryListener;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -35,8 +33,8 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.aid.AidCard;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.system.harness.SiteApi;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.PostgresProcess;
 import java.io.IOException;
@@ -47,7 +45,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +57,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,11 +75,10 @@ final class CardsIT {
   private static final String CASHIER = "cashier-1";
 
   @TempDir private static Path shared;
-  private static CommitteeFixture fixture;
-  private static EmbeddedAuthorities authorities;
+  @AutoClose private static TestSite committee;
   private static CommitteeClient client;
   private static ClientCalls calls;
-  private static MeshPay visitor;
+  @AutoClose private static MeshPay visitor;
 
   @TempDir private Path folder;
   private final String secret = CustodialKeys.generateSecret();
@@ -92,25 +88,17 @@ final class CardsIT {
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = CommitteeFixture.create(shared.resolve("committee"), 1, 1);
-    authorities = EmbeddedAuthorities.start(fixture.members());
-    client = CommitteeClient.open(fixture.committee(), ClientOptions.ofThisMachine());
-    calls = callsWithin(FlowSettings.DEFAULT.deadlineMicros());
-    visitor = MeshPay.open(fixture.files().wallet(1, 1), fixture.files().committee());
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    visitor.close();
-    client.close();
-    authorities.close();
+    committee = TestSite.committee(shared).wallets(1).gateways(1).start(TestSite::authorities);
+    client = committee.client();
+    calls = CustodySession.calls(client, FlowSettings.DEFAULT.deadlineMicros());
+    visitor = committee.open(1);
   }
 
   @Test
   void paysOnceWithinTheLimitsAndAnswersARepeatAfterABlock() throws Exception {
     CardCode card = funded("170");
     Map<String, ?> sale = sale(card, 5_000);
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       Map<String, ?> late = with(sale, "attempt", newKey());
       assertEquals("none", outcome(site, late));
       site.assertRefused("ATTEMPT_ENDED", PAY, LOGIN, late);
@@ -153,7 +141,7 @@ final class CardsIT {
   void concurrentRequestsPayASaleOnceAndNeverOverdrawACard() throws Exception {
     CardCode card = funded("10");
     Map<String, ?> contested = sale(funded("1"), 100);
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       List<Map<String, ?>> sales = List.of(sale(card, 400), sale(card, 400), sale(card, 400));
       assertEquals(List.of("", "", "INSUFFICIENT_BALANCE"), race(site, sales));
       Map<String, ?> rival = with(contested, "card", funded("1").digits());
@@ -176,7 +164,7 @@ final class CardsIT {
             "stubCode", card.stubCode(),
             "pin", "97531864",
             "address", Address.format(phone));
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       desk(site, "pin", Map.of("serial", card.serial(), "pin", "97531864"));
       site.assertRefused("PIN_REQUIRED", PAY, LOGIN, with(sale, "pin", ""));
       List<String> codes = race(site, Collections.nCopies(8, with(sale, "pin", "0000")));
@@ -186,7 +174,7 @@ final class CardsIT {
         assertEquals("WRONG_STUB_CODE", codeOf(() -> site.call(MOVE, "", wrong)));
       }
     }
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       for (String change : List.of("block", "block", "unblock")) {
         desk(site, change, Map.of("serial", card.serial()));
       }
@@ -218,7 +206,7 @@ final class CardsIT {
     CardCode second = CardCode.random(keys);
     CardCode third = CardCode.random(keys);
     String replace = "/desk/card-replace";
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       site.assertRefused("UNKNOWN_CARD", "/desk/card", "", Map.of("serial", second.serial()));
       Map<String, ?> setPin = Map.of("key", newKey(), "serial", lost.serial(), "pin", "1111");
       desk(site, "pin", setPin);
@@ -242,10 +230,10 @@ final class CardsIT {
       assertEquals(third.serial(), found.path("serial").asString());
       assertEquals(List.of(CASHIER, CASHIER), site.callersOf("replace-card"));
     }
-    try (HeldSiteFixture site = open("restored")) {
-      site.site.restore();
+    try (CustodySession site = open("restored")) {
+      site.custody.restore();
       desk(site, "replace", Map.of("serial", second.serial(), "newCard", third.digits()));
-      assertEquals(third.serial(), site.site.cards().current(second.serial()).serial());
+      assertEquals(third.serial(), site.custody.cards().current(second.serial()).serial());
     }
   }
 
@@ -254,7 +242,7 @@ final class CardsIT {
     CardCode card = funded("9");
     UUID guess = CreditOrderId.of("held\0card-" + card.serial() + "\0forward:1");
     CardCode next = CardCode.random(keys);
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       pay(site, with(sale(card, 100), "orderId", guess));
       desk(site, "replace", Map.of("serial", card.serial(), "newCard", next.digits()));
       assertEquals(800, balance(next.account()));
@@ -268,25 +256,25 @@ final class CardsIT {
         Map.of("key", newKey(), "serial", card.serial(), "address", visitor.address());
     Map<String, ?> replace =
         Map.of("serial", card.serial(), "newCard", CardCode.random(keys).digits());
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       desk(site, "move", made);
     }
-    try (HeldSiteFixture site = open("site", withoutQuorum())) {
+    try (CustodySession site = open("site", withoutQuorum())) {
       site.assertRefused("NOT_SIGNED", WITHDRAW, CASHIER, cashOut(card, 1, 1));
       site.assertRefused("NOT_SIGNED", "/desk/card-move", CASHIER, with(made, "key", newKey()));
       site.assertRefused("NOT_SIGNED", "/desk/card-replace", CASHIER, replace);
       assertThrows(IOException.class, () -> desk(site, "move", made));
       assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 0, 1)));
-      assertThrows(IOException.class, site.site::restore); // It records the restore first.
+      assertThrows(IOException.class, site.custody::restore); // It records the restore first.
       assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
       assertThrows(IOException.class, () -> desk(site, "replace", replace));
     }
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       assertEquals("none", outcome(site, with(sale(card, 1), "serial", card.serial())));
       site.console("confirm-restore", Map.of());
     }
     // A look at the card before the confirmation is no proof that no order was lost.
-    try (HeldSiteFixture site = open("site", withoutQuorum())) {
+    try (CustodySession site = open("site", withoutQuorum())) {
       assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
     }
   }
@@ -298,7 +286,7 @@ final class CardsIT {
     try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> sale = sale(card, 10);
-        try (HeldSiteFixture site = open("site")) {
+        try (CustodySession site = open("site")) {
           var _ = driver.crashAt(paid.size());
           pay(site, sale);
         } catch (LedgerException | IOException e) {
@@ -306,7 +294,7 @@ final class CardsIT {
         }
         hasCrashed = driver.recover();
         long expected = 10L * paid.size();
-        try (HeldSiteFixture site = open("site")) {
+        try (CustodySession site = open("site")) {
           Await.until(() -> balance(stall) == expected); // Without a request.
           paid.add(isPaidDespiteABlock(site, card, sale));
         }
@@ -323,13 +311,13 @@ final class CardsIT {
     boolean hasTimedOut = true;
     for (long micros = 500; hasTimedOut; micros += micros / 2) {
       Map<String, ?> sale = sale(card, 10);
-      try (HeldSiteFixture site = open("site", callsWithin(micros))) {
+      try (CustodySession site = open("site", CustodySession.calls(client, micros))) {
         pay(site, sale);
         hasTimedOut = false;
       } catch (IOException e) {
         assertTrue(String.valueOf(e.getMessage()).contains("try again"), e.getMessage());
       }
-      try (HeldSiteFixture site = open("site")) {
+      try (CustodySession site = open("site")) {
         paidUnits += isPaidDespiteABlock(site, card, sale) ? 10 : 0;
       }
       assertEquals(paidUnits, balance(stall));
@@ -337,7 +325,7 @@ final class CardsIT {
   }
 
   private static boolean isPaidDespiteABlock(
-      HeldSiteFixture site, CardCode card, Map<String, ?> sale) throws Exception {
+      CustodySession site, CardCode card, Map<String, ?> sale) throws Exception {
     desk(site, "block", Map.of("serial", card.serial()));
     String code = codeOf(() -> pay(site, sale));
     desk(site, "unblock", Map.of("serial", card.serial()));
@@ -349,12 +337,12 @@ final class CardsIT {
   void aRollbackThatNobodyAnnouncedPausesCardsAndKeepsTheDaysSpending() throws Exception {
     CardCode card = funded("200");
     Map<String, ?> sale = sale(card, 5_000);
-    try (HeldSiteFixture site = open("lost")) {
+    try (CustodySession site = open("lost")) {
       for (Map<String, ?> each : List.of(sale, sale(card, 5_000), sale(card, 4_000))) {
         pay(site, each);
       }
     }
-    try (HeldSiteFixture site = open("old")) {
+    try (CustodySession site = open("old")) {
       assertEquals("paid", outcome(site, with(sale, "serial", card.serial())));
       assertTrue(pay(site, sale).path("repeated").asBoolean());
       site.assertRefused("RESTORE_UNCONFIRMED", PAY, LOGIN, sale(funded("1"), 1));
@@ -371,12 +359,12 @@ final class CardsIT {
     for (int member = 0; member < 4; member++) {
       vote(member, rivals.get(member / 2));
     }
-    try (HeldSiteFixture site = open("site")) {
-      site.site.restore();
+    try (CustodySession site = open("site")) {
+      site.custody.restore();
       site.console("confirm-restore", Map.of());
       Map<String, ?> earlier = sale(funded("1"), 100);
       pay(site, earlier);
-      var _ = CommitteeSteps.change(fixture, folder.resolve("change"));
+      committee.changeCommittee(folder.resolve("change"));
       assertEquals(550, units(pay(site, sale(frozen, 50))));
       assertTrue(pay(site, earlier).path("repeated").asBoolean());
 
@@ -395,58 +383,55 @@ final class CardsIT {
     CardCode lost = funded("5");
     Map<String, ?> sale = sale(card, 500);
     Map<String, ?> cashOut = cashOut(card, 2, 700);
-    try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst());
-        GatewayOperator operator =
-            new GatewayOperator(SiteApiClient.configure(fixture, secret), postgres)) {
-      try (GatewayOperator.Service gateway = operator.new Service();
-          SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
-        assertEquals(1_900, units(api.post(PAY, LOGIN, sale(card, 100))));
+    committee.installPlan(CustodySession.plan(keys), secret);
+    SiteApi api = committee.gateway().api();
+    try (PostgresProcess postgres = PostgresProcess.start(TestSite.freePort());
+        GatewayOperator operator = new GatewayOperator(committee.gateway(), postgres)) {
+      try (var _ = operator.start()) {
+        assertEquals(1_900, units(api.call(PAY, LOGIN, sale(card, 100))));
         operator.run("backup", "--to=" + backup);
-        api.post(PAY, LOGIN, sale);
-        api.post("/desk/card-block", CASHIER, Map.of("key", newKey(), "serial", lost.serial()));
-        assertEquals("{}", api.post(WITHDRAW, CASHIER, cashOut).toString());
+        api.call(PAY, LOGIN, sale);
+        api.call("/desk/card-block", CASHIER, Map.of("key", newKey(), "serial", lost.serial()));
+        assertEquals("{}", api.call(WITHDRAW, CASHIER, cashOut).toString());
       }
       operator.rollBack(backup);
       JsonNode restored = operator.run("restore", "--payer=" + Address.format(card.account()));
       assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
-      try (GatewayOperator.Service gateway = operator.new Service();
-          SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
-        assertTrue(api.post(PAY, LOGIN, sale).path("repeated").asBoolean());
-        assertEquals("{}", api.post(WITHDRAW, "cashier-2", cashOut).toString());
-        assertEquals(
-            "RESTORE_UNCONFIRMED", api.post(PAY, LOGIN, sale(card, 1)).path("code").asString());
-        api.post("/console/confirm-restore", "organiser-1", Map.of());
-        assertEquals("CARD_BLOCKED", api.post(PAY, LOGIN, sale(lost, 1)).path("code").asString());
-        assertEquals(600, units(api.post(PAY, LOGIN, sale(card, 100))));
+      try (var _ = operator.start()) {
+        assertTrue(api.call(PAY, LOGIN, sale).path("repeated").asBoolean());
+        assertEquals("{}", api.call(WITHDRAW, "cashier-2", cashOut).toString());
+        assertEquals("RESTORE_UNCONFIRMED", api.attempt(PAY, LOGIN, sale(card, 1)).code());
+        api.call("/console/confirm-restore", "organiser-1", Map.of());
+        assertEquals("CARD_BLOCKED", api.attempt(PAY, LOGIN, sale(lost, 1)).code());
+        assertEquals(600, units(api.call(PAY, LOGIN, sale(card, 100))));
         creditAid(api);
         cashOutWithACrashAtEachCommit(operator.driver(), api);
       }
     }
   }
 
-  private static void creditAid(SiteApiClient api) throws Exception {
+  private static void creditAid(SiteApi api) throws Exception {
     Map<String, ?> line = Map.of("id", "A-1", "name", "", "units", "300");
     JsonNode booked =
-        api.post(
+        api.call(
             "/console/aid", "", Map.of("period", "2027-01", "pay", true, "lines", List.of(line)));
     assertEquals("CREDITED", booked.at("/lines/0/status").asString(), booked.toString());
-    JsonNode period = api.post("/console/aid-periods", "", Map.of()).at("/periods/0");
+    JsonNode period = api.call("/console/aid-periods", "", Map.of()).at("/periods/0");
     assertEquals("2027-01", period.path("period").asString());
     assertEquals("300", period.path("units").asString());
     JsonNode found =
-        api.post("/desk/card", CASHIER, Map.of("recipient", "A-1", "withoutBalance", true));
+        api.call("/desk/card", CASHIER, Map.of("recipient", "A-1", "withoutBalance", true));
     assertEquals(booked.at("/lines/0/serial"), found.path("serial"));
   }
 
-  private void cashOutWithACrashAtEachCommit(CrashingDriver driver, SiteApiClient api)
-      throws Exception {
+  private void cashOutWithACrashAtEachCommit(CrashingDriver driver, SiteApi api) throws Exception {
     CardCode card = funded("1");
     int number = 0;
     try (ExecutorService desk = Executors.newVirtualThreadPerTaskExecutor()) {
       for (boolean hasCrashed = true; hasCrashed; number++) {
         Map<String, ?> request = cashOut(card, number, 1);
         Future<Boolean> crash = driver.crashAt(number);
-        Future<JsonNode> done = desk.submit(() -> api.post(WITHDRAW, CASHIER, request));
+        Future<JsonNode> done = desk.submit(() -> api.call(WITHDRAW, CASHIER, request));
         Await.until(() -> crash.isDone() || done.isDone());
         hasCrashed = driver.recover();
         assertEquals("{}", done.get().toString());
@@ -464,23 +449,13 @@ final class CardsIT {
         "recipient", "cash:" + "f".repeat(32));
   }
 
-  private HeldSiteFixture open(String directory) throws Exception {
+  private CustodySession open(String directory) throws Exception {
     return open(directory, calls);
   }
 
-  private HeldSiteFixture open(String directory, ClientCalls mesh) throws Exception {
-    try (DiskWalletStorage storage = new DiskWalletStorage(fixture.files().gatewayWallet(1))) {
-      SigningKey gateway = Wallet.view(storage).unlock(null);
-      return new HeldSiteFixture(folder.resolve(directory), keys, mesh, gateway, clockMillis::get);
-    }
-  }
-
-  private static ClientCalls callsWithin(long micros) {
-    return new ClientCalls(
-        client,
-        FlowSettings.DEFAULT.withDeadlineMicros(micros),
-        ClientOptions.ofThisMachine().microClock(),
-        ClientCalls.ProgressDisplay.NONE);
+  private CustodySession open(String directory, ClientCalls mesh) throws Exception {
+    SigningKey gateway = TestSite.key(committee.files().gatewayWallet(1));
+    return new CustodySession(folder.resolve(directory), keys, mesh, gateway, clockMillis::get);
   }
 
   /** Loses the answers to all account queries. Even the shortest deadline lets some through. */
@@ -514,22 +489,15 @@ final class CardsIT {
         "card", card.digits(), "orderId", UUID.randomUUID(), "units", Long.toString(units));
   }
 
-  private static Map<String, ?> with(Map<String, ?> request, String field, Object value) {
-    Map<String, Object> changed = new HashMap<>(request);
-    changed.put(field, value);
-    return changed;
-  }
-
-  private static JsonNode pay(HeldSiteFixture site, Map<String, ?> sale) throws Exception {
+  private static JsonNode pay(CustodySession site, Map<String, ?> sale) throws Exception {
     return site.call(PAY, LOGIN, sale);
   }
 
-  private static String outcome(HeldSiteFixture site, Map<String, ?> sale) throws Exception {
+  private static String outcome(CustodySession site, Map<String, ?> sale) throws Exception {
     return site.call("/till/card-sale", LOGIN, sale).path("status").asString();
   }
 
-  private static void desk(HeldSiteFixture site, String name, Map<String, ?> body)
-      throws Exception {
+  private static void desk(CustodySession site, String name, Map<String, ?> body) throws Exception {
     site.call(
         "/desk/card-" + name,
         CASHIER,
@@ -537,7 +505,7 @@ final class CardsIT {
   }
 
   /** Sends all sales at once, and returns the sorted codes of their outcomes. */
-  private static List<String> race(HeldSiteFixture site, List<Map<String, ?>> sales)
+  private static List<String> race(CustodySession site, List<Map<String, ?>> sales)
       throws Exception {
     List<Callable<String>> requests = new ArrayList<>();
     sales.forEach(each -> requests.add(() -> codeOf(() -> pay(site, each))));
@@ -590,8 +558,7 @@ final class CardsIT {
   /** Repeats the request until the authority has executed the top-up that funds the order. */
   private static void vote(int member, TransferOrder order) {
     TransferRequest request = new TransferRequest(1, calls.committee().epoch(), order);
-    Await.until(
-        () -> CommitteeSteps.ask(calls.committee(), member, request) instanceof TransferResponse);
+    committee.authority(member + 1).askUntil(TransferResponse.class, request);
   }
 
   private static long balance(PublicKey account) throws IOException {

@@ -1,8 +1,10 @@
 package io.meshpay.system.gateway;
 
-import static io.meshpay.system.gateway.HeldSiteFixture.LOGIN;
-import static io.meshpay.system.gateway.HeldSiteFixture.PIN;
-import static io.meshpay.system.gateway.HeldSiteFixture.STALL;
+import static io.meshpay.system.gateway.CustodySession.LOGIN;
+import static io.meshpay.system.gateway.CustodySession.PIN;
+import static io.meshpay.system.gateway.CustodySession.STALL;
+import static io.meshpay.system.gateway.CustodySession.with;
+import static io.meshpay.system.harness.SiteApi.newKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,7 +15,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
@@ -34,8 +35,8 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.system.harness.SiteApi;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,18 +62,17 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 
-/** Tests held stall accounts against real authorities. Each test has its own site secret. */
+/** Tests custodial stall accounts against real authorities. Each test has its own site secret. */
 @Execution(ExecutionMode.SAME_THREAD)
 final class CustodialStallsIT {
   private static final int USD = 1;
   private static final String RETURN = "/till/return";
 
   @TempDir private static Path shared;
-  private static CommitteeFixture fixture;
-  private static EmbeddedAuthorities authorities;
+  @AutoClose private static TestSite committee;
   private static CommitteeClient client;
   private static ClientCalls calls;
-  private static MeshPay visitor;
+  @AutoClose private static MeshPay visitor;
 
   @TempDir private Path folder;
   private final String secret = CustodialKeys.generateSecret();
@@ -82,30 +82,19 @@ final class CustodialStallsIT {
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = CommitteeFixture.create(shared.resolve("committee"), 1, 2);
-    authorities = EmbeddedAuthorities.start(fixture.members());
-    ClientOptions options = ClientOptions.ofThisMachine();
-    client = CommitteeClient.open(fixture.committee(), options);
-    calls =
-        new ClientCalls(
-            client, FlowSettings.DEFAULT, options.microClock(), ClientCalls.ProgressDisplay.NONE);
-    visitor = MeshPay.open(fixture.files().wallet(1, 1), fixture.files().committee());
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    visitor.close();
-    client.close();
-    authorities.close();
+    committee = TestSite.committee(shared).wallets(1).gateways(2).start(TestSite::authorities);
+    client = committee.client();
+    calls = CustodySession.calls(client, FlowSettings.DEFAULT.deadlineMicros());
+    visitor = committee.open(1);
   }
 
   @Test
   void refundsOnceWithinThePaymentAndTheDailyLimit() throws Exception {
     Order small = sell(stall, "6");
     Order large = sell(stall, "20");
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       assertFalse(site.refund(refund(small, 400, 1)).path("repeated").asBoolean());
-      JsonNode repeat = site.refund(withPin(refund(small, 400, 1), "0000"));
+      JsonNode repeat = site.refund(with(refund(small, 400, 1), "pin", "0000"));
       assertTrue(repeat.path("repeated").asBoolean());
       assertEquals("600", repeat.path("refundRemainingUnits").asString());
       site.assertRefundRefused("OTHER_REFUND", refund(small, 100, 1));
@@ -117,11 +106,11 @@ final class CustodialStallsIT {
 
       clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
       site.refund(refund(large, 601, 1));
-      List<Order> sent = site.site.accounts().withStall(STALL, CustodialAccount::sent);
+      List<Order> sent = site.custody.accounts().withStall(STALL, CustodialAccount::sent);
       assertTrue(RefundId.isRefund(sent.get(0), small) && RefundId.isRefund(sent.get(1), large));
       assertEquals(List.of("Coffee, Till 1", "Coffee, Till 1"), site.callersOf("refund"));
 
-      site.site.accounts().withStall(STALL, a -> a.transfer("all", keys.feeAccount(), 1_599));
+      site.custody.accounts().withStall(STALL, a -> a.transfer("all", keys.feeAccount(), 1_599));
       site.assertRefundRefused("INSUFFICIENT_BALANCE", refund(small, 100, 2));
     }
   }
@@ -133,11 +122,11 @@ final class CustodialStallsIT {
     Map<String, ?> request = cups(2, 200, "address", Address.format(wallet));
     Map<String, ?> query = Map.of("orderId", request.get("orderId"));
     CardCode card = CardCode.random(keys);
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       Map<String, ?> delayed = cups(1, 200, "card", card.digits());
       site.assertRefused("NOT_PAID", RETURN, LOGIN, Map.of("orderId", delayed.get("orderId")));
       site.assertRefused("NOT_PAID", RETURN, LOGIN, delayed);
-      Map<String, ?> guess = withPin(request, "0000");
+      Map<String, ?> guess = with(request, "pin", "0000");
       assertEquals(
           "WRONG_PIN",
           assertThrows(SiteRefusal.class, () -> site.call(RETURN, LOGIN, guess)).code());
@@ -160,7 +149,7 @@ final class CustodialStallsIT {
       site.console("edit-product", Map.of("stallId", STALL, "before", espresso));
       site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 200, "card", card.digits()));
     }
-    try (HeldSiteFixture site = open("restored")) {
+    try (CustodySession site = open("restored")) {
       JsonNode repeat = site.call(RETURN, LOGIN, request);
       assertTrue(repeat.path("repeated").asBoolean());
       assertEquals("400", repeat.path("refundRemainingUnits").asString());
@@ -181,7 +170,7 @@ final class CustodialStallsIT {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> request = cups(1, 200, "address", Address.format(wallet));
         clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
-        try (HeldSiteFixture site = open("site")) {
+        try (CustodySession site = open("site")) {
           var _ = driver.crashAt(round++);
           try {
             site.call(RETURN, LOGIN, request);
@@ -190,7 +179,7 @@ final class CustodialStallsIT {
           }
         }
         hasCrashed = driver.recover();
-        try (HeldSiteFixture site = open("site")) {
+        try (CustodySession site = open("site")) {
           JsonNode result = site.call(RETURN, LOGIN, request);
           assertEquals(200L * round, balance(wallet));
           assertEquals(800, result.path("refundRemainingUnits").asLong());
@@ -221,7 +210,7 @@ final class CustodialStallsIT {
   @Test
   void concurrentRefundsStayWithinTheLimit() throws Exception {
     Order payment = sell(stall, "50");
-    try (HeldSiteFixture site = open("site");
+    try (CustodySession site = open("site");
         ExecutorService tills = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Callable<Boolean>> requests = new ArrayList<>();
       for (int number : List.of(1, 1, 2, 2, 3, 3)) {
@@ -236,7 +225,7 @@ final class CustodialStallsIT {
     }
   }
 
-  private static boolean isPaidNow(HeldSiteFixture site, Map<String, ?> request) throws Exception {
+  private static boolean isPaidNow(CustodySession site, Map<String, ?> request) throws Exception {
     while (true) {
       try {
         return !site.refund(request).path("repeated").asBoolean();
@@ -252,13 +241,13 @@ final class CustodialStallsIT {
   @Test
   void wrongPinsLockTheTillAcrossARestart() throws Exception {
     Map<String, ?> request = refund(sell(stall, "5"), 100, 1);
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       for (int guess = 0; guess < 5; guess++) {
-        Map<String, ?> wrong = withPin(request, "00000" + guess);
+        Map<String, ?> wrong = with(request, "pin", "00000" + guess);
         assertEquals("WRONG_PIN", assertThrows(SiteRefusal.class, () -> site.refund(wrong)).code());
       }
     }
-    try (HeldSiteFixture site = open("site")) {
+    try (CustodySession site = open("site")) {
       site.assertRefundRefused("PIN_LOCKED", request);
       assertEquals(500, balance(stall));
       clockMillis.addAndGet(TimeUnit.MINUTES.toMillis(16));
@@ -274,7 +263,7 @@ final class CustodialStallsIT {
     try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> request = refund(payment, 10, ++number);
-        try (HeldSiteFixture site = open("site")) {
+        try (CustodySession site = open("site")) {
           var _ = driver.crashAt(number - 1);
           try {
             site.refund(request);
@@ -283,7 +272,7 @@ final class CustodialStallsIT {
           }
         }
         hasCrashed = driver.recover();
-        try (HeldSiteFixture site = open("site")) {
+        try (CustodySession site = open("site")) {
           JsonNode result = site.refund(request);
           assertEquals(900 - 10L * number, balance(stall));
           assertEquals(1_000 - 10L * number, result.path("refundRemainingUnits").asLong());
@@ -298,14 +287,14 @@ final class CustodialStallsIT {
   void aStoredOrderIsFinishedAtTheNextStartWithoutARequest() throws Exception {
     sell(stall, "9");
     try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder);
-        HeldSiteFixture site = open("site")) {
+        CustodySession site = open("site")) {
       var _ = driver.crashAt(1); // Just after the intent is committed.
       assertThrows(
           LedgerException.class,
-          () -> site.site.accounts().withStall(STALL, a -> a.transfer("fee", stall, 100)));
+          () -> site.custody.accounts().withStall(STALL, a -> a.transfer("fee", stall, 100)));
     }
     try (Wallet wallet =
-        Wallet.open(new DiskWalletStorage(folder.resolve("site/held/stall-coffee.wallet")))) {
+        Wallet.open(new DiskWalletStorage(folder.resolve("site/wallets/stall-coffee.wallet")))) {
       wallet.sign(
           wallet.unlock(null),
           calls.committee(),
@@ -326,10 +315,10 @@ final class CustodialStallsIT {
     sell(stall, "9");
     TransferOrder lost = signAsStall("lost", 100);
     vote(3, lost);
-    try (HeldSiteFixture site = open("restored")) {
-      site.site.restore();
+    try (CustodySession site = open("restored")) {
+      site.custody.restore();
       Await.until(() -> balance(stall) == 800);
-      assertEquals(List.of(lost), site.site.accounts().withStall(STALL, CustodialAccount::sent));
+      assertEquals(List.of(lost), site.custody.accounts().withStall(STALL, CustodialAccount::sent));
     }
   }
 
@@ -340,8 +329,8 @@ final class CustodialStallsIT {
     for (int member = 0; member < 4; member++) {
       vote(member, rivals.get(member / 2));
     }
-    try (HeldSiteFixture site = open("site")) {
-      var _ = CommitteeSteps.change(fixture, folder.resolve("change"));
+    try (CustodySession site = open("site")) {
+      committee.changeCommittee(folder.resolve("change"));
       site.refund(refund(payment, 50, 1));
       assertEquals(550, balance(stall));
     }
@@ -350,10 +339,10 @@ final class CustodialStallsIT {
   @Test
   void aRollbackThatNobodyAnnouncedSuspendsRefunds() throws Exception {
     Order payment = sell(stall, "20");
-    try (HeldSiteFixture site = open("lost")) {
+    try (CustodySession site = open("lost")) {
       site.refund(refund(payment, 700, 1));
     }
-    try (HeldSiteFixture site = open("old")) {
+    try (CustodySession site = open("old")) {
       assertTrue(site.refund(refund(payment, 700, 1)).path("repeated").asBoolean());
       site.assertRefundRefused("RESTORE_UNCONFIRMED", refund(payment, 100, 2));
       site.console("confirm-restore", Map.of());
@@ -365,42 +354,42 @@ final class CustodialStallsIT {
   @Test
   void stallsFromTheConsoleAreFoundAgainAndTheirAccountsAreNotReused() throws Exception {
     String unsold;
-    try (HeldSiteFixture site = open("lost")) {
+    try (CustodySession site = open("lost")) {
       sell(keys.stallAccount(addStall(site, "Tea").path("stallId").asString()), "3");
       unsold = addStall(site, "Soup").path("stallId").asString();
     }
-    try (HeldSiteFixture site = open("old")) {
-      Await.until(() -> site.site.stalls().size() == 2);
+    try (CustodySession site = open("old")) {
+      Await.until(() -> site.custody.stalls().size() == 2);
       JsonNode listed = site.console("stalls", Map.of());
       assertTrue(listed.path("restoreUnconfirmed").asBoolean());
       assertEquals("recovered", listed.at("/stalls/1/status").asString());
       String found = listed.at("/stalls/1/id").asString();
-      assertEquals(300, site.site.accounts().withStall(found, CustodialAccount::balanceUnits));
+      assertEquals(300, site.custody.accounts().withStall(found, CustodialAccount::balanceUnits));
       assertNotEquals(unsold, addStall(site, "Cake").path("stallId").asString());
       JsonNode edited = site.console("edit-stall", Map.of("stallId", found, "name", "Tea"));
       assertEquals("open", edited.path("status").asString());
     }
     sell(keys.stallAccount(unsold), "1");
-    try (HeldSiteFixture site = open("old")) {
-      Await.until(() -> site.site.state().find(unsold) != null);
+    try (CustodySession site = open("old")) {
+      Await.until(() -> site.custody.state().find(unsold) != null);
     }
   }
 
   @Test
   void theConsoleAddsAndRevokesOnce() throws Exception {
-    try (HeldSiteFixture site = open("site")) {
-      Map<String, ?> request = Map.of("key", key(), "name", " Tea ");
+    try (CustodySession site = open("site")) {
+      Map<String, ?> request = Map.of("key", newKey(), "name", " Tea ");
       JsonNode added = site.console("add-stall", request);
       assertEquals(added, site.console("add-stall", request));
       String login = added.path("login").asString();
       assertEquals("Tea", site.call("/till/login", login, Map.of()).at("/stall/name").asString());
       String add = "/console/add-stall";
       site.assertRefused("KEY_REUSED", add, "o", Map.of("key", request.get("key"), "name", "Bar"));
-      site.assertRefused("NAME_TAKEN", add, "o", Map.of("key", key(), "name", "COFFEE"));
+      site.assertRefused("NAME_TAKEN", add, "o", Map.of("key", newKey(), "name", "COFFEE"));
       assertThrows(IllegalArgumentException.class, () -> addStall(site, "Coffee\u200b"));
 
       String id = added.path("stallId").asString();
-      JsonNode second = site.console("add-terminal", Map.of("key", key(), "stallId", id));
+      JsonNode second = site.console("add-terminal", Map.of("key", newKey(), "stallId", id));
       site.console("revoke-terminal", Map.of("terminalId", added.path("terminalId")));
       assertEquals(added, site.console("add-stall", request));
       site.assertRefused("UNAUTHORIZED", "/till/login", login, Map.of());
@@ -410,7 +399,7 @@ final class CustodialStallsIT {
 
       site.console("end-sales", Map.of());
       site.console("end-sales", Map.of());
-      site.assertRefused("SALES_ENDED", add, "o", Map.of("key", key(), "name", "Bar"));
+      site.assertRefused("SALES_ENDED", add, "o", Map.of("key", newKey(), "name", "Bar"));
       JsonNode names = site.call("/till/stall-names", "", Map.of());
       assertEquals(List.of("Coffee"), names.path("stalls").findValuesAsString("name"));
       assertEquals(Address.format(keys.stallAccount(id)), names.at("/withdrawn/0").asString());
@@ -421,11 +410,11 @@ final class CustodialStallsIT {
 
   @Test
   void onlyTheFirstActiveGatewayHoldsTheAccounts() throws Exception {
-    SigningKey second = keyOf(fixture.files().gatewayWallet(2));
+    SigningKey second = TestSite.key(committee.files().gatewayWallet(2));
     String message =
         assertThrows(
                 OperatorException.class,
-                () -> new HeldSiteFixture(folder, keys, calls, second, clockMillis::get))
+                () -> new CustodySession(folder, keys, calls, second, clockMillis::get))
             .getMessage();
     assertTrue(String.valueOf(message).startsWith("only gateway-1 may hold"), message);
     assertFalse(Files.exists(folder.resolve("log")));
@@ -433,18 +422,19 @@ final class CustodialStallsIT {
 
   @Test
   void aGatewayKeepsItsSiteThroughABackupAndARestore() throws Exception {
-    Path config = SiteApiClient.configure(fixture, secret);
-    Path secretFile = config.resolveSibling("site.secret");
+    committee.installPlan(CustodySession.plan(keys), secret);
+    SiteApi api = committee.gateway().api();
+    Path secretFile = committee.gateway().file("site.secret");
     Path backup = folder.resolve("backup");
     Map<String, ?> refund = refund(sell(stall, "20"), 700, 1);
     JsonNode added;
-    try (GatewayOperator operator = new GatewayOperator(config, null)) {
-      try (GatewayOperator.Service gateway = operator.new Service()) {
+    try (GatewayOperator operator = new GatewayOperator(committee.gateway(), null)) {
+      try (var _ = operator.start()) {
         operator.run("backup", "--to=" + backup);
-        added = post(gateway, "/console/add-stall", "o", Map.of("key", key(), "name", "Tea"));
-        post(gateway, "/till/refund", LOGIN, refund);
-        JsonNode till = post(gateway, "/till/login", LOGIN, Map.of()).at("/terminal/id");
-        post(gateway, "/console/revoke-terminal", "o", Map.of("terminalId", till));
+        added = api.call("/console/add-stall", "o", Map.of("key", newKey(), "name", "Tea"));
+        api.call("/till/refund", LOGIN, refund);
+        JsonNode till = api.call("/till/login", LOGIN, Map.of()).at("/terminal/id");
+        api.call("/console/revoke-terminal", "o", Map.of("terminalId", till));
         // The second directory is empty, so only the mesh knows of the first one's payout.
         assertEquals(payOut("first"), payOut("second"));
         assertEquals(List.of(100L, 200L), List.of(balance(stall), balance(keys.feeAccount())));
@@ -460,12 +450,11 @@ final class CustodialStallsIT {
       JsonNode restored = operator.run("restore", "--from=" + backup);
       assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
 
-      try (GatewayOperator.Service gateway = operator.new Service()) {
-        assertEquals(
-            "UNAUTHORIZED", post(gateway, "/till/login", LOGIN, Map.of()).path("code").asString());
-        JsonNode tea = post(gateway, "/till/login", added.path("login").asString(), Map.of());
+      try (var _ = operator.start()) {
+        assertEquals("UNAUTHORIZED", api.attempt("/till/login", LOGIN, Map.of()).code());
+        JsonNode tea = api.call("/till/login", added.path("login").asString(), Map.of());
         assertEquals("Tea", tea.at("/stall/name").asString());
-        JsonNode stalls = post(gateway, "/console/stalls", "o", Map.of());
+        JsonNode stalls = api.call("/console/stalls", "o", Map.of());
         assertTrue(stalls.path("restoreUnconfirmed").asBoolean());
         assertEquals("300", stalls.at("/stalls/0/refundRemainingUnits").asString());
       }
@@ -473,10 +462,10 @@ final class CustodialStallsIT {
   }
 
   private List<Order> payOut(String directory) throws Exception {
-    try (HeldSiteFixture site = open(directory)) {
-      site.site.accounts().withStall(STALL, CustodialAccount::sent);
+    try (CustodySession site = open(directory)) {
+      site.custody.accounts().withStall(STALL, CustodialAccount::sent);
       site.console("confirm-restore", Map.of());
-      return site.site
+      return site.custody
           .accounts()
           .withStall(
               STALL,
@@ -489,32 +478,18 @@ final class CustodialStallsIT {
     }
   }
 
-  private static JsonNode post(
-      GatewayOperator.Service gateway, String path, String caller, Map<String, ?> body)
-      throws Exception {
-    try (SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
-      return api.post(path, caller, body);
-    }
-  }
-
-  private HeldSiteFixture open(String directory) throws Exception {
-    SigningKey gateway = keyOf(fixture.files().gatewayWallet(1));
-    return new HeldSiteFixture(folder.resolve(directory), keys, calls, gateway, clockMillis::get);
-  }
-
-  private static SigningKey keyOf(Path wallet) throws Exception {
-    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
-      return Wallet.view(storage).unlock(null);
-    }
+  private CustodySession open(String directory) throws Exception {
+    SigningKey gateway = TestSite.key(committee.files().gatewayWallet(1));
+    return new CustodySession(folder.resolve(directory), keys, calls, gateway, clockMillis::get);
   }
 
   /** Signs the stall's first order with the key in the wallet of a site directory. */
   private TransferOrder signAsStall(String directory, long units) throws Exception {
-    try (HeldSiteFixture site = open(directory)) {
-      site.site.accounts().withStall(STALL, CustodialAccount::sent);
+    try (CustodySession site = open(directory)) {
+      site.custody.accounts().withStall(STALL, CustodialAccount::sent);
     }
     return TransferOrder.sign(
-        keyOf(folder.resolve(directory).resolve("held/stall-coffee.wallet")),
+        TestSite.key(folder.resolve(directory).resolve("wallets/stall-coffee.wallet")),
         calls.committee().signingContext(),
         UUID.randomUUID(),
         keys.feeAccount(),
@@ -527,8 +502,7 @@ final class CustodialStallsIT {
   /** Repeats the request until the authority has executed the sale that funds the order. */
   private static void vote(int member, TransferOrder order) {
     TransferRequest request = new TransferRequest(1, calls.committee().epoch(), order);
-    Await.until(
-        () -> CommitteeSteps.ask(calls.committee(), member, request) instanceof TransferResponse);
+    committee.authority(member + 1).askUntil(TransferResponse.class, request);
   }
 
   private static Order sell(PublicKey payee, String amount) throws Exception {
@@ -552,17 +526,7 @@ final class CustodialStallsIT {
         "pin", PIN);
   }
 
-  private static Map<String, ?> withPin(Map<String, ?> request, String pin) {
-    Map<String, Object> changed = new HashMap<>(request);
-    changed.put("pin", pin);
-    return changed;
-  }
-
-  private static JsonNode addStall(HeldSiteFixture site, String name) throws Exception {
-    return site.console("add-stall", Map.of("key", key(), "name", name));
-  }
-
-  private static String key() {
-    return UUID.randomUUID().toString().replace("-", "");
+  private static JsonNode addStall(CustodySession site, String name) throws Exception {
+    return site.console("add-stall", Map.of("key", newKey(), "name", name));
   }
 }

@@ -1,6 +1,5 @@
 package io.meshpay.system.gateway;
 
-import static io.meshpay.cli.CommandRun.runJson;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -16,7 +15,6 @@ import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
-import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
@@ -25,8 +23,9 @@ import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +34,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,161 +60,131 @@ final class EpochWalletsIT {
   private static final long WAIT_SECONDS = 90;
 
   @TempDir private Path folder;
-  private final ExecutorService gateways = Executors.newCachedThreadPool();
-  private CommitteeFixture fixture;
+  @AutoClose private TestSite site;
   private String genesisFile;
   private String payee;
   private int copies;
 
-  @AfterEach
-  void stopGateways() {
-    gateways.shutdownNow();
-    gateways.close();
-  }
-
   @BeforeEach
-  void createCommittee() throws IOException {
-    fixture = CommitteeFixture.create(folder.resolve("c"), ACCOUNTS, 1);
-    genesisFile = Files.readString(fixture.files().committee());
-    payee = CommandRun.of("wallet", "address", "--wallet=" + wallet(PAYEE)).out().strip();
+  void startCommittee() throws Exception {
+    site =
+        TestSite.committee(folder.resolve("c"))
+            .wallets(ACCOUNTS)
+            .gateways(1)
+            .start(TestSite::authorities);
+    genesisFile = Files.readString(site.files().committee());
+    payee = site.address(PAYEE);
   }
 
   @Test
   void everythingCarriesOver() throws Exception {
-    try (var _ = EmbeddedAuthorities.start(fixture.members())) {
-      Path device = Files.copy(wallet(FROZEN), folder.resolve("device.wallet"));
-      leaveUnfinishedWork(device);
-      Path first = fixture.files().gatewayConfig(1);
-      String ledger = "--database=" + fixture.files().gatewayLedger(1);
-      Future<CommandRun> revoked = runGateway(first, ledger);
+    Path device = Files.copy(site.wallet(FROZEN), folder.resolve("device.wallet"));
+    leaveUnfinishedWork(device);
 
-      apply(plan("one", "--add-token=EUR:2"));
-      runJson(
-          0,
-          "gateway",
-          "credit",
-          "--config=" + first,
-          "--to=" + payee,
-          "--amount=9",
-          "--token=EUR");
-      assertEquals(
-          "paid_out",
-          wallet(0, wallet(LATE), "withdraw", "--to=desk", "--amount=1").path("status").asString());
+    String ledger = "--database=" + site.files().gatewayLedger(1);
+    Server first = site.gateway().launch(ledger);
+    site.applyChange(plan("one", "--add-token=EUR:2"));
+    first.json(0, "gateway credit", "--to=" + payee, "--amount=9", "--token=EUR");
+    assertEquals(
+        "paid_out",
+        wallet(0, site.wallet(LATE), "withdraw", "--to=desk", "--amount=1")
+            .path("status")
+            .asString());
 
-      Path change =
-          plan(
-              "two",
-              "--revoke-gateway=gateway-1",
-              "--add-gateway=gateway-2=127.0.0.1:" + FreePorts.onLoopback(1).getFirst());
-      Path second = change.resolve("gateway-2/gateway.toml");
-      Future<CommandRun> added = runGateway(second, ledger);
-      apply(change);
-      CommandRun stopped = revoked.get(WAIT_SECONDS, TimeUnit.SECONDS);
-      assertEquals(2, stopped.exitCode(), stopped.err());
-      assertTrue(stopped.err().contains("has revoked gateway-1"), stopped.err());
+    Path change =
+        plan(
+            "two",
+            "--revoke-gateway=gateway-1",
+            "--add-gateway=gateway-2=127.0.0.1:" + TestSite.freePort());
+    Server second = site.add(change.resolve("gateway-2/gateway.toml")).launch(ledger, "--port=0");
+    site.applyChange(change);
+    CommandRun stopped = first.awaitExit();
+    assertEquals(2, stopped.exitCode(), stopped.err());
+    assertTrue(stopped.err().contains("has revoked gateway-1"), stopped.err());
 
-      finishWork();
-      unfreeze(device);
-      assertFalse(added.isDone());
-      assertEquals(
-          "GATEWAY_REVOKED",
-          runJson(2, "gateway", "resume", "--config=" + first).path("code").asString());
-      runJson(
-          0,
-          "gateway",
-          "credit",
-          "--config=" + second,
-          ledger,
-          "--to=" + payee,
-          "--amount=1",
-          "--token=EUR");
-      for (Path config : List.of(first, second)) {
-        assertEquals(
-            "right",
-            runJson(0, "gateway", "status", "--config=" + config, ledger)
-                .path("status")
-                .asString());
-        assertEquals(
-            2,
-            runJson(0, "gateway", "withdrawals", "--config=" + config, ledger)
-                .path("payable")
-                .size());
-      }
-      checkPayee();
-      gateways.shutdownNow();
+    finishWork();
+    unfreeze(device);
+    assertTrue(second.isAlive());
+    assertEquals("GATEWAY_REVOKED", first.json(2, "gateway resume").path("code").asString());
+    second.json(0, "gateway credit", ledger, "--to=" + payee, "--amount=1", "--token=EUR");
+    for (Server each : List.of(first, second)) {
+      assertEquals("right", each.json(0, "gateway status", ledger).path("status").asString());
+      assertEquals(2, each.json(0, "gateway withdrawals", ledger).path("payable").size());
     }
+    checkPayee();
   }
 
   private void leaveUnfinishedWork(Path device) throws Exception {
     wallet(
         0,
-        wallet(EARLY),
+        site.wallet(EARLY),
         "pay",
         "--to=" + payee,
         "--amount=5",
         "--receipt=" + folder.resolve("early"));
     UnansweredWithdrawal.lock(
-        () -> wallet(3, wallet(WITHDRAWING), "withdraw", "--to=desk", "--amount=4", "--timeout=4"));
-    var _ = sign(wallet(SIGNED), 200);
+        () ->
+            wallet(
+                3, site.wallet(WITHDRAWING), "withdraw", "--to=desk", "--amount=4", "--timeout=1"));
+    var _ = sign(site.wallet(SIGNED), 200);
 
     Certificate hidden =
-        Objects.requireNonNull(requestVotes(sign(wallet(CERTIFIED), 300), 0, 1, 2, 3).get());
-    try (Wallet payer = Wallet.open(new DiskWalletStorage(wallet(CERTIFIED)));
-        Wallet offline = Wallet.open(new DiskWalletStorage(wallet(PAYEE)))) {
+        Objects.requireNonNull(requestVotes(sign(site.wallet(CERTIFIED), 300), 0, 1, 2, 3).get());
+    try (Wallet payer = Wallet.open(new DiskWalletStorage(site.wallet(CERTIFIED)));
+        Wallet offline = Wallet.open(new DiskWalletStorage(site.wallet(PAYEE)))) {
       payer.certified(hidden);
-      assertTrue(offline.receive(fixture.committee(), hidden, "offline", 1).isAccepted());
+      assertTrue(offline.receive(site.committee(), hidden, "offline", 1).isAccepted());
     }
     Files.writeString(folder.resolve("offline"), new Receipt(hidden).text());
 
-    Future<@Nullable Certificate> one = requestVotes(sign(wallet(FROZEN), 100), 0, 1);
+    Future<@Nullable Certificate> one = requestVotes(sign(site.wallet(FROZEN), 100), 0, 1);
     Future<@Nullable Certificate> other = requestVotes(sign(device, 1_000), 2, 3);
     assertNull(one.get());
     assertNull(other.get());
     assertEquals(
         "UNFREEZE_DISABLED",
-        wallet(1, wallet(FROZEN), "unfreeze", "--yes").path("code").asString());
+        wallet(1, site.wallet(FROZEN), "unfreeze", "--yes").path("code").asString());
   }
 
   private void finishWork() throws Exception {
     assertEquals(
         "confirmed",
-        wallet(0, wallet(SIGNED), "resume", "--receipt=" + folder.resolve("later"))
+        wallet(0, site.wallet(SIGNED), "resume", "--receipt=" + folder.resolve("later"))
             .path("status")
             .asString());
-    assertEquals("confirmed", wallet(0, wallet(CERTIFIED), "resume").path("status").asString());
-    JsonNode withdrawal = wallet(0, wallet(WITHDRAWING), "resume", "--timeout=" + WAIT_SECONDS);
+    assertEquals(
+        "confirmed", wallet(0, site.wallet(CERTIFIED), "resume").path("status").asString());
+    JsonNode withdrawal =
+        wallet(0, site.wallet(WITHDRAWING), "resume", "--timeout=" + WAIT_SECONDS);
     assertEquals("gateway-2", withdrawal.path("gateway").asString());
 
     JsonNode later =
-        runJson(
-            0,
-            "wallet",
-            "verify",
-            "--committee=" + oldFile(),
-            "--receipt=" + folder.resolve("later"));
+        Commands.json(
+            0, "wallet verify", "--committee=" + oldFile(), "--receipt=" + folder.resolve("later"));
     assertFalse(later.has("needsOnlineCheck"));
     JsonNode early =
-        runJson(
+        Commands.json(
             0,
-            "wallet",
-            "verify",
+            "wallet verify",
             "--committee=" + folder.resolve("two/committee.json"),
             "--receipt=" + folder.resolve("early"));
     assertTrue(early.path("needsOnlineCheck").asBoolean());
     for (String sale : List.of("later", "early", "offline")) {
       String receipt = "--receipt=" + folder.resolve(sale);
-      wallet(0, wallet(PAYEE), "receive", receipt, "--sale=" + sale);
+      wallet(0, site.wallet(PAYEE), "receive", receipt, "--sale=" + sale);
       assertEquals(
           "ALREADY_RECEIVED",
-          wallet(1, wallet(PAYEE), "receive", receipt, "--sale=again").path("code").asString());
+          wallet(1, site.wallet(PAYEE), "receive", receipt, "--sale=again")
+              .path("code")
+              .asString());
     }
     for (int i = 0; i < 2; i++) {
-      wallet(0, wallet(PAYEE), "refund", "--receipt=" + folder.resolve("early"), "--amount=2");
+      wallet(0, site.wallet(PAYEE), "refund", "--receipt=" + folder.resolve("early"), "--amount=2");
     }
   }
 
   private void unfreeze(Path device) throws Exception {
-    Path wallet = wallet(FROZEN);
+    Path wallet = site.wallet(FROZEN);
     JsonNode frozen = wallet(1, wallet, "resume");
     assertEquals("ACCOUNT_FROZEN", frozen.path("code").asString());
     assertTrue(
@@ -244,24 +210,20 @@ final class EpochWalletsIT {
 
   /** The payee has 5 + 2 + 3 + 1 + 10 + 0.50 USD less a refund of 2, and 10 EUR. */
   private void checkPayee() throws Exception {
-    JsonNode balances = wallet(0, wallet(PAYEE), "balance").path("balances");
+    JsonNode balances = wallet(0, site.wallet(PAYEE), "balance").path("balances");
     assertEquals(List.of("10019.50", "10.00"), balances.findValuesAsString("amount"));
     assertEquals(
         0,
-        wallet(0, wallet(PAYEE), "history", "--from-committee", "--all", "--save")
+        wallet(0, site.wallet(PAYEE), "history", "--from-committee", "--all", "--save")
             .path("restored")
             .asInt());
-    assertEquals(8, wallet(0, wallet(PAYEE), "history", "--received").path("payments").size());
-    assertTrue(wallet(0, wallet(PAYEE), "takings").path("complete").asBoolean());
-    try (MeshPay library = MeshPay.open(wallet(EARLY), oldFile())) {
+    assertEquals(8, wallet(0, site.wallet(PAYEE), "history", "--received").path("payments").size());
+    assertTrue(wallet(0, site.wallet(PAYEE), "takings").path("complete").asBoolean());
+    try (MeshPay library = MeshPay.open(site.wallet(EARLY), oldFile())) {
       assertEquals(0, library.balance("EUR").signum());
       assertEquals("USD", library.pay(payee, "1").token());
       assertEquals(List.of(), library.unfreeze(_ -> false));
     }
-  }
-
-  private Path wallet(int number) {
-    return fixture.files().wallet(number, ACCOUNTS);
   }
 
   /** Returns a fresh copy of the first committee file, because commands update the one they get. */
@@ -269,46 +231,16 @@ final class EpochWalletsIT {
     return Files.writeString(folder.resolve("old-" + ++copies + ".json"), genesisFile);
   }
 
-  private JsonNode wallet(int exitCode, Path wallet, String... command) throws IOException {
-    return runJson(
-        exitCode,
-        Stream.of(
-                Stream.of("wallet"),
-                Stream.of(command),
-                Stream.of("--wallet=" + wallet, "--committee=" + oldFile()))
-            .flatMap(each -> each)
-            .toArray(String[]::new));
-  }
-
-  private Future<CommandRun> runGateway(Path config, String ledger) {
-    return gateways.submit(
-        () -> CommandRun.of("gateway", "run", "--config=" + config, ledger, "--port=0"));
+  private JsonNode wallet(int exitCode, Path wallet, String command, String... options)
+      throws IOException {
+    return Commands.json(
+        exitCode, "wallet " + command, options, "--wallet", wallet, "--committee", oldFile());
   }
 
   private Path plan(String name, String... options) throws IOException {
     Path change = folder.resolve(name);
-    runJson(
-        0,
-        Stream.concat(
-                Stream.of(
-                    "committee", "change", "plan", "--committee=" + oldFile(), "--dir=" + change),
-                Stream.of(options))
-            .toArray(String[]::new));
+    Commands.json(0, "committee change plan", "--committee", oldFile(), "--dir", change, options);
     return change;
-  }
-
-  private void apply(Path change) {
-    for (LocalAuthority member : fixture.members()) {
-      runJson(
-          0,
-          "committee",
-          "change",
-          "approve",
-          "--plan=" + change.resolve("plan.json"),
-          "--config=" + member.config(),
-          "--yes");
-    }
-    runJson(0, "committee", "change", "apply", "--dir=" + change, "--yes");
   }
 
   /** Leaves a signed payment in a wallet, as an interrupted command would. */
@@ -316,7 +248,7 @@ final class EpochWalletsIT {
     try (Wallet wallet = Wallet.open(new DiskWalletStorage(file))) {
       return wallet.sign(
           wallet.unlock(null),
-          fixture.committee(),
+          site.committee(),
           0,
           UUID.randomUUID(),
           Address.parse(payee),
@@ -329,7 +261,7 @@ final class EpochWalletsIT {
   /** Asks only some authorities for votes, and keeps a resulting certificate from all of them. */
   private Future<@Nullable Certificate> requestVotes(TransferOrder order, Integer... voters)
       throws IOException {
-    Committee committee = fixture.committee();
+    Committee committee = site.committee();
     List<Integer> unused = FreePorts.onLoopback(committee.members().size());
     List<AuthorityMember> members = new ArrayList<>();
     for (AuthorityMember member : committee.members()) {

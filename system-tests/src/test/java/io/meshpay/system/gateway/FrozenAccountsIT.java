@@ -1,6 +1,5 @@
 package io.meshpay.system.gateway;
 
-import static io.meshpay.cli.CommandRun.runJson;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,17 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.RequestId;
 import io.meshpay.client.session.Wording;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
-import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
@@ -28,15 +25,12 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
-import io.meshpay.testing.Await;
-import java.io.IOException;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,59 +43,63 @@ final class FrozenAccountsIT {
   private static final int USD = 1;
 
   @TempDir private Path folder;
-  private CommitteeFixture fixture;
+  @AutoClose private TestSite site;
   private Committee committee;
 
   @BeforeEach
-  void createCommittee() throws IOException {
-    fixture = CommitteeFixture.create(folder.resolve("c"), ACCOUNTS, 1);
-    committee = fixture.committee();
+  void startCommittee() throws Exception {
+    site =
+        TestSite.committee(folder.resolve("c"))
+            .wallets(ACCOUNTS)
+            .gateways(1)
+            .start(TestSite::authorities);
+    committee = site.committee();
   }
 
   @Test
   void everyAccountIsThawedAndEveryPaymentIsSeenOnce() throws Exception {
-    try (var _ = EmbeddedAuthorities.start(fixture.members())) {
-      split(transfer(1, request("1"), 0), withdrawal(1, 200));
-      split(withdrawal(2, 100), withdrawal(2, 200));
-      assertTrue(
-          wallet(1, 1, "unfreeze", "--yes")
-              .path("message")
-              .asString()
-              .contains("committee change"));
-      committee = CommitteeSteps.change(fixture, folder.resolve("change"));
-      assertEquals(1, wallet(1, 1, "unfreeze").path("cancelled").size());
-      for (int payer : List.of(1, 2)) {
-        assertEquals("unfrozen", wallet(0, payer, "unfreeze", "--yes").path("status").asString());
-      }
-      wallet(0, 2, "pay", "--to=" + Address.format(key(1).publicKey()), "--amount=10000");
-      assertEquals("19999.00", balance(1));
 
-      PaymentRequest signedTwice = request("10");
-      split(transfer(3, signedTwice, 0), transfer(3, signedTwice, 1));
-      assertEquals(1, wallet(0, 3, "unfreeze", "--yes").path("payments").size());
-      assertEquals("10.00", check(0, signedTwice).path("amount").asString());
+    split(transfer(1, request("1"), 0), withdrawal(1, 200));
+    split(withdrawal(2, 100), withdrawal(2, 200));
+    assertTrue(
+        site.runWallet(1, 1, "unfreeze", "--yes")
+            .path("message")
+            .asString()
+            .contains("committee change"));
+    committee = site.changeCommittee(folder.resolve("change"));
+    assertEquals(1, site.runWallet(1, 1, "unfreeze").path("cancelled").size());
+    for (int payer : List.of(1, 2)) {
       assertEquals(
-          "PAID_WITHOUT_RECEIPT",
-          wallet(1, 3, "pay", "--request=" + signedTwice.text()).path("code").asString());
-
-      PaymentRequest unreceipted = request("30");
-      thawWithoutReceipts(transfer(4, unreceipted, 0), transfer(4, request("100"), 0));
-      assertTrue(check(0, unreceipted).has("receipt"));
-      assertEquals("NOT_PAID", check(1, request("30")).path("code").asString());
-      JsonNode takings =
-          wallet(
-              0,
-              TILL,
-              "takings",
-              "--zone=UTC",
-              "--day="
-                  + Wording.time(transfer(3, signedTwice, 0).timestampMicros())
-                      .toString()
-                      .substring(0, 10));
-      assertTrue(takings.path("complete").asBoolean());
-      assertEquals("141.00", takings.path("takings").path(0).path("amount").asString());
-      assertEquals("10141.00", balance(TILL));
+          "unfrozen", site.runWallet(0, payer, "unfreeze", "--yes").path("status").asString());
     }
+    site.runWallet(0, 2, "pay", "--to=" + Address.format(key(1).publicKey()), "--amount=10000");
+    assertEquals("19999.00", balance(1));
+
+    PaymentRequest signedTwice = request("10");
+    split(transfer(3, signedTwice, 0), transfer(3, signedTwice, 1));
+    assertEquals(1, site.runWallet(0, 3, "unfreeze", "--yes").path("payments").size());
+    assertEquals("10.00", check(0, signedTwice).path("amount").asString());
+    assertEquals(
+        "PAID_WITHOUT_RECEIPT",
+        site.runWallet(1, 3, "pay", "--request=" + signedTwice.text()).path("code").asString());
+
+    PaymentRequest unreceipted = request("30");
+    thawWithoutReceipts(transfer(4, unreceipted, 0), transfer(4, request("100"), 0));
+    assertTrue(check(0, unreceipted).has("receipt"));
+    assertEquals("NOT_PAID", check(1, request("30")).path("code").asString());
+    JsonNode takings =
+        site.runWallet(
+            0,
+            TILL,
+            "takings",
+            "--zone=UTC",
+            "--day="
+                + Wording.time(transfer(3, signedTwice, 0).timestampMicros())
+                    .toString()
+                    .substring(0, 10));
+    assertTrue(takings.path("complete").asBoolean());
+    assertEquals("141.00", takings.path("takings").path(0).path("amount").asString());
+    assertEquals("10141.00", balance(TILL));
   }
 
   private PaymentRequest request(String amount) throws Exception {
@@ -111,18 +109,15 @@ final class FrozenAccountsIT {
   }
 
   private JsonNode check(int exitCode, PaymentRequest request) {
-    return wallet(exitCode, TILL, "request", "--check=" + request.text());
+    return site.runWallet(exitCode, TILL, "request", "--check=" + request.text());
   }
 
   private String balance(int account) {
-    return wallet(0, account, "balance").path("balances").path(0).path("amount").asString();
+    return site.runWallet(0, account, "balance").path("balances").path(0).path("amount").asString();
   }
 
   private SigningKey key(int account) throws Exception {
-    try (Wallet wallet =
-        Wallet.open(new DiskWalletStorage(fixture.files().wallet(account, ACCOUNTS)))) {
-      return wallet.unlock(null);
-    }
+    return TestSite.key(site.wallet(account));
   }
 
   private TransferOrder transfer(int payer, PaymentRequest request, long laterMicros)
@@ -154,14 +149,13 @@ final class FrozenAccountsIT {
 
   /** Gets two votes for each order. An authority refuses withdrawals until it hears a quorum. */
   private void split(Order first, Order second) throws Exception {
-    for (int member = 0; member < 4; member++) {
-      Order order = member < 2 ? first : second;
+    for (int member = 1; member <= 4; member++) {
+      Order order = member <= 2 ? first : second;
       Message request =
           order instanceof TransferOrder transfer
               ? new TransferRequest(1, committee.epoch(), transfer)
               : new WithdrawalRequest(1, committee.epoch(), (WithdrawalOrder) order);
-      int asked = member;
-      Await.until(() -> !(ask(asked, request) instanceof ErrorMessage));
+      site.authority(member).askDespite(request, ErrorCode.values());
     }
   }
 
@@ -169,32 +163,18 @@ final class FrozenAccountsIT {
     split(first, second);
     ThawOrder thaw = ThawOrder.sign(key(4), committee.signingContext(), List.of(first, second));
     List<SignedLeaf> votes = new ArrayList<>();
-    for (int member = 0; member < 3; member++) {
+    for (int member = 1; member <= 3; member++) {
       votes.add(
           assertInstanceOf(
-                  TransferResponse.class, ask(member, new ThawRequest(1, committee.epoch(), thaw)))
+                  TransferResponse.class,
+                  site.authority(member).ask(new ThawRequest(1, committee.epoch(), thaw)))
               .vote());
     }
-    for (int member = 0; member < 4; member++) {
+    for (int member = 1; member <= 4; member++) {
       assertInstanceOf(
           ConfirmationResponse.class,
-          ask(member, new ConfirmationRequest(1, Certificate.of(committee, thaw, votes, 0))));
+          site.authority(member)
+              .ask(new ConfirmationRequest(1, Certificate.of(committee, thaw, votes, 0))));
     }
-  }
-
-  private Message ask(int member, Message request) {
-    return CommitteeSteps.ask(committee, member, request);
-  }
-
-  private JsonNode wallet(int exitCode, int account, String... command) {
-    Stream<String> files =
-        Stream.of(
-            "--wallet=" + fixture.files().wallet(account, ACCOUNTS),
-            "--committee=" + fixture.files().committee());
-    return runJson(
-        exitCode,
-        Stream.of(Stream.of("wallet"), Stream.of(command), files)
-            .flatMap(each -> each)
-            .toArray(String[]::new));
   }
 }

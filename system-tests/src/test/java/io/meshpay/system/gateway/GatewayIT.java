@@ -3,30 +3,28 @@ package io.meshpay.system.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.CommandRun;
 import io.meshpay.client.MeshPay;
-import io.meshpay.committee.local.LocalCluster;
-import io.meshpay.system.cluster.CommitteeFixture;
+import io.meshpay.committee.setup.CommitteeLayout;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests gateways against a committee of real processes: one credits a list at a cash desk, and one
- * settles withdrawals. {@code -Dmeshpay.withdrawals=NUMBER} sets how many withdrawals are timed,
- * and {@code -Dmeshpay.books=URL} puts the ledger in PostgreSQL.
+ * Tests gateways against a real committee: one credits a list at a cash desk, and one settles
+ * withdrawals. {@code -Dmeshpay.withdrawals=NUMBER} sets how many withdrawals are timed, with every
+ * server as a process, and {@code -Dmeshpay.books=URL} puts the ledger in PostgreSQL.
  */
 final class GatewayIT {
   private static final int RUNNING = 1;
@@ -34,21 +32,16 @@ final class GatewayIT {
   private static final int WITHDRAWALS = Integer.getInteger("meshpay.withdrawals", 3);
 
   @TempDir private static Path folder;
-  private static CommitteeFixture files;
-  @AutoClose private static LocalCluster committee;
+  @AutoClose private static TestSite site;
 
   @BeforeAll
   static void start() throws Exception {
-    files = CommitteeFixture.create(folder.resolve("committee"), 2, 2);
-    committee = files.start(folder.resolve("logs"));
-  }
-
-  private CommandRun run(String group, String command, Path wallet, String... more) {
-    List<String> words = new ArrayList<>(List.of(group, command, "--json"));
-    words.addAll(List.of("--wallet", wallet.toString()));
-    words.addAll(List.of("--committee", folder.resolve("committee/committee.json").toString()));
-    words.addAll(List.of(more));
-    return CommandRun.of(words.toArray(String[]::new));
+    site =
+        TestSite.committee(folder.resolve("committee"))
+            .wallets(2)
+            .gateways(2)
+            .asProcesses(System.getProperty("meshpay.withdrawals") != null)
+            .start(TestSite::authorities);
   }
 
   private JsonNode desk(int exitCode, String command, String... more) {
@@ -56,9 +49,15 @@ final class GatewayIT {
   }
 
   private JsonNode gateway(int number, int exitCode, String command, String... more) {
-    CommandRun run = run("gateway", command, files.files().gatewayWallet(number), more);
-    assertEquals(exitCode, run.exitCode(), run.err());
-    return JsonMapper.shared().readTree(run.out());
+    CommitteeLayout files = site.files();
+    return Commands.json(
+        exitCode,
+        "gateway " + command,
+        "--wallet",
+        files.gatewayWallet(number),
+        "--committee",
+        files.committee(),
+        more);
   }
 
   private String[] list(String text) throws IOException {
@@ -73,7 +72,7 @@ final class GatewayIT {
   @Test
   void creditsEachListEntryExactlyOnce() throws Exception {
     String[] list = list("Besucher;Betrag\nZo\u00e9;12,50\nBen;5\nEve;x\n");
-    committee.check();
+
     JsonNode first = desk(1, "credit", list);
     assertEquals("17.50", first.path("amount").asString());
     assertEquals(2, first.path("paidOut").asInt());
@@ -89,15 +88,15 @@ final class GatewayIT {
     assertEquals("18.50", status.path("paidOut").asString());
     assertEquals("0.00", status.path("owed").asString());
 
-    CommandRun balance = run("wallet", "balance", visitor("zo\u00e9"));
-    assertTrue(balance.out().contains("12.50"), balance.out() + balance.err());
+    JsonNode balance = site.runWallet(0, visitor("zo\u00e9"), "balance");
+    assertEquals("12.50", balance.at("/balances/0/amount").asString());
 
-    String stall = address(files.files().wallet(1, 2));
+    String stall = site.address(1);
     assertDailyReportBalances(stall);
 
     // Paying directly from the gateway's wallet issues money that the ledger does not record.
-    Path gateway = files.files().gatewayWallet(DESK);
-    assertEquals(0, run("wallet", "pay", gateway, "--to", stall, "--amount", "3").exitCode());
+    Path gateway = site.files().gatewayWallet(DESK);
+    site.runWallet(0, gateway, "pay", "--to", stall, "--amount", "3");
     JsonNode wrong = desk(1, "status");
     assertEquals("wrong", wrong.path("status").asString());
     assertEquals("13.00", wrong.path("tokens").path(0).path("circulating").asString());
@@ -114,26 +113,20 @@ final class GatewayIT {
     }
   }
 
-  private static String address(Path wallet) {
-    return CommandRun.of("wallet", "address", "--wallet", wallet.toString()).out().strip();
-  }
-
   /** The first visitor spends 4.00 at a stall and is refunded 8.50 at the desk. */
   private void assertDailyReportBalances(String stall) throws IOException {
-    String desk = address(files.files().gatewayWallet(DESK));
+    String desk = TestSite.address(site.files().gatewayWallet(DESK));
     Path zoe = visitor("zo\u00e9");
-    assertEquals(0, run("wallet", "pay", zoe, "--to", stall, "--amount", "4").exitCode());
-    assertEquals(0, run("wallet", "pay", zoe, "--to", desk, "--amount", "8.50").exitCode());
+    site.runWallet(0, zoe, "pay", "--to", stall, "--amount", "4");
+    site.runWallet(0, zoe, "pay", "--to", desk, "--amount", "8.50");
     Path stalls = folder.resolve("stalls.csv");
     Files.writeString(stalls, "Name;Adresse\n=Grill;" + stall + "\n");
     Path table = folder.resolve("day.csv");
-    JsonNode day;
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    do { // An authority's history index lags its journal.
-      assertTrue(System.nanoTime() - deadlineNanos < 0, "no authority told of the payment");
-      JsonNode report = desk(0, "report", "--payees", "" + stalls, "--csv", "" + table);
-      day = report.path("tokens").path(0);
-    } while (day.path("payees").path(0).path("payments").asInt() == 0);
+    // An authority's history index lags its journal.
+    JsonNode day =
+        Poll.until(
+            () -> desk(0, "report", "--payees=" + stalls, "--csv=" + table).at("/tokens/0"),
+            token -> token.at("/payees/0/payments").asInt(0) > 0);
     assertEquals("0.00", day.path("opening").asString());
     assertEquals("18.50", day.path("paidOut").asString());
     assertEquals("8.50", day.path("returned").asString());
@@ -145,18 +138,14 @@ final class GatewayIT {
     assertEquals("USAGE", refused.path("code").asString());
   }
 
-  private JsonNode withdraw(int exitCode, String... more) {
-    CommandRun run = run("wallet", "withdraw", files.files().wallet(2, 2), more);
-    assertEquals(exitCode, run.exitCode(), run.err());
-    return JsonMapper.shared().readTree(run.out());
+  private JsonNode withdraw(int exitCode, Object... more) {
+    return site.runWallet(exitCode, 2, "withdraw", more);
   }
 
   @Test
   void interruptedWithdrawalIsSettledOnce() throws Exception {
-    String[] wanted = {"--to", "DE02 1203 0000 0000 2020 51", "--amount", "5"};
-    String[] brief =
-        Stream.concat(Stream.of(wanted), Stream.of("--timeout", "3")).toArray(String[]::new);
-    JsonNode locked = UnansweredWithdrawal.lock(() -> withdraw(3, brief));
+    List<String> wanted = List.of("--to", "DE02 1203 0000 0000 2020 51", "--amount", "5");
+    JsonNode locked = UnansweredWithdrawal.lock(() -> withdraw(3, wanted, "--timeout=1"));
     assertEquals(
         "WITHDRAWAL_UNDER_WAY",
         withdraw(1, "--to", "DE03", "--amount", "5").path("code").asString());
@@ -166,7 +155,7 @@ final class GatewayIT {
         ledger == null
             ? new String[0]
             : new String[] {"--books", ledger, "--books-user", "postgres"};
-    files.startGateway(committee, RUNNING, folder.resolve("logs"), options);
+    site.gateway(RUNNING).start(List.of(options));
     JsonNode made = withdraw(0, wanted);
     assertEquals("paid_out", made.path("status").asString());
     assertEquals(locked.path("orderDigest"), made.path("orderDigest"));
@@ -183,7 +172,7 @@ final class GatewayIT {
   /** Measures, with one client, the time from the call until a quorum has the gateway's receipt. */
   private static void measureWithdrawalLatency() throws Exception {
     Histogram micros = new Histogram(3);
-    try (MeshPay wallet = MeshPay.open(files.files().wallet(2, 2), files.files().committee())) {
+    try (MeshPay wallet = site.open(2)) {
       for (int i = 0; i < WITHDRAWALS; i++) {
         long begun = System.nanoTime();
         wallet.withdraw("cash", "0.01 USD");

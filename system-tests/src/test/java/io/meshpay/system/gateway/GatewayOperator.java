@@ -1,16 +1,12 @@
 package io.meshpay.system.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.cli.MeshPayCommand;
-import io.meshpay.committee.local.JavaCommand;
-import io.meshpay.mesh.FreePorts;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Server;
 import io.meshpay.testing.PostgresProcess;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,15 +15,13 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands of one gateway, whose ledger is in SQLite or PostgreSQL, and logs them. */
 final class GatewayOperator implements AutoCloseable {
-  private final Path config;
+  private final Server gateway;
   private final @Nullable PostgresProcess postgres;
   private final CrashingDriver driver;
   private final List<String> log = new ArrayList<>();
@@ -36,13 +30,10 @@ final class GatewayOperator implements AutoCloseable {
   /**
    * @param postgres null for a ledger file
    */
-  GatewayOperator(Path config, @Nullable PostgresProcess postgres) throws Exception {
-    this.config = config;
+  GatewayOperator(Server gateway, @Nullable PostgresProcess postgres) throws Exception {
+    this.gateway = gateway;
     this.postgres = postgres;
-    ledger =
-        postgres == null
-            ? config.resolveSibling("gateway.books").toString()
-            : postgres.newDatabase();
+    ledger = postgres == null ? gateway.file("gateway.books").toString() : postgres.newDatabase();
     driver =
         CrashingDriver.install(
             postgres == null
@@ -63,14 +54,10 @@ final class GatewayOperator implements AutoCloseable {
     return String.join("\n", log);
   }
 
-  private String[] words(List<String> command) {
-    List<String> words = new ArrayList<>(List.of("gateway"));
-    words.addAll(command);
-    words.addAll(List.of("--json", "--config=" + config, "--books=" + ledger));
-    if (postgres != null) {
-      words.add("--books-user=" + PostgresProcess.USER);
-    }
-    return words.toArray(String[]::new);
+  private List<String> ledgerOptions() {
+    return postgres == null
+        ? List.of("--books=" + ledger)
+        : List.of("--books=" + ledger, "--books-user=" + PostgresProcess.USER);
   }
 
   /** Runs a command, whatever its exit code. */
@@ -98,7 +85,8 @@ final class GatewayOperator implements AutoCloseable {
   }
 
   private CommandRun execute(List<String> command) {
-    CommandRun run = CommandRun.of(words(command));
+    CommandRun run =
+        Commands.run("gateway", command, "--json", "--config", gateway.config(), ledgerOptions());
     note(String.join(" ", command) + " -> " + run.exitCode() + " " + run.out().strip());
     return run;
   }
@@ -106,50 +94,16 @@ final class GatewayOperator implements AutoCloseable {
   /** Starts a command as a process that can be killed. */
   Process spawn(List<String> command) throws IOException {
     note(String.join(" ", command) + " -> started as a process");
-    return new ProcessBuilder(JavaCommand.of(List.of(words(command))))
+    return Commands.process("gateway", command, "--config", gateway.config(), ledgerOptions())
         .redirectErrorStream(true)
         .redirectOutput(Redirect.DISCARD)
         .start();
   }
 
-  /** {@code gateway run} on a thread of this process. */
-  final class Service implements AutoCloseable {
-    private final Thread thread;
-    private final int httpPort = FreePorts.onLoopback(1).getFirst();
-
-    /** Starts the gateway and returns when it accepts withdrawals. */
-    Service() throws IOException {
-      String[] words = words(List.of("run", "--port=" + httpPort));
-      CompletableFuture<String> result = new CompletableFuture<>();
-      StringWriter out =
-          new StringWriter() {
-            @Override
-            public void flush() {
-              result.complete(toString());
-            }
-          };
-      CommandLine meshpay = MeshPayCommand.commandLine(words).setOut(new PrintWriter(out, true));
-      thread =
-          Thread.ofPlatform()
-              .daemon()
-              .start(() -> result.complete("exit code " + meshpay.execute(words)));
-      note("run -> " + result.join().strip());
-      assertTrue(result.join().contains("listening"), result.join());
-    }
-
-    int httpPort() {
-      return httpPort;
-    }
-
-    @Override
-    public void close() {
-      thread.interrupt();
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+  /** Starts the gateway, and returns when it accepts withdrawals. */
+  Server start() throws Exception {
+    note("run");
+    return gateway.launch(ledgerOptions()).awaitListening();
   }
 
   /** Replaces the ledger with a backup, or with nothing, behind the gateway's back. */
@@ -169,7 +123,7 @@ final class GatewayOperator implements AutoCloseable {
 
   void loseMarker() throws IOException {
     note("the marker is lost");
-    Files.deleteIfExists(config.resolveSibling("gateway.ledger-marker"));
+    Files.deleteIfExists(gateway.file("gateway.ledger-marker"));
   }
 
   /** The documented command that follows {@link #rollBack}. */

@@ -3,9 +3,7 @@ package io.meshpay.system.gateway;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.MeshPay;
-import io.meshpay.mesh.FreePorts;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.PostgresProcess;
 import io.meshpay.testing.Seed;
 import java.nio.file.Path;
@@ -31,7 +29,7 @@ final class GatewayPropertyIT {
 
   @Test
   void invariantsHoldWithPostgresql() throws Exception {
-    try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst())) {
+    try (PostgresProcess postgres = PostgresProcess.start(TestSite.freePort())) {
       assumeTrue(postgres != null, "PostgreSQL is not installed");
       play(postgres);
     }
@@ -39,13 +37,16 @@ final class GatewayPropertyIT {
 
   private void play(@Nullable PostgresProcess postgres) throws Exception {
     Random random = Seed.random();
-    CommitteeFixture founded = CommitteeFixture.create(folder.resolve("committee"), 2, 1);
-    Path committee = founded.files().committee();
+
     ModelBank bank = new ModelBank(random);
-    try (var _ = EmbeddedAuthorities.start(founded.members());
-        MeshPay first = MeshPay.open(founded.files().wallet(1, 2), committee);
-        MeshPay second = MeshPay.open(founded.files().wallet(2, 2), committee);
-        GatewayOperator gateway = new GatewayOperator(founded.files().gatewayConfig(1), postgres)) {
+    try (TestSite site =
+            TestSite.committee(folder.resolve("committee"))
+                .wallets(2)
+                .gateways(1)
+                .start(TestSite::authorities);
+        MeshPay first = site.open(1);
+        MeshPay second = site.open(2);
+        GatewayOperator gateway = new GatewayOperator(site.gateway(), postgres)) {
       List<ModelVisitor> visitors = List.of(new ModelVisitor(first), new ModelVisitor(second));
       try {
         new GatewayScenario(random, folder, gateway, bank, visitors).play(Seed.ROUNDS);

@@ -7,19 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.MeshPay;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests recovery from lost and restored gateway ledgers. Each test has its own gateways and
@@ -27,54 +24,41 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class GatewayRestoreIT {
   @TempDir private static Path folder;
-  private static CommitteeFixture files;
-  private static EmbeddedAuthorities authorities;
+  @AutoClose private static TestSite site;
 
   @BeforeAll
   static void start() throws Exception {
-    files = CommitteeFixture.create(folder.resolve("committee"), 6, 7);
-    authorities = EmbeddedAuthorities.start(files.members());
-  }
-
-  @AfterAll
-  static void stop() {
-    authorities.close();
+    site =
+        TestSite.committee(folder.resolve("committee"))
+            .wallets(6)
+            .gateways(7)
+            .start(TestSite::authorities);
   }
 
   private static JsonNode gateway(int number, int exitCode, String command, Object... options) {
-    List<String> words = new ArrayList<>(List.of("gateway", command, "--json"));
-    words.add("--config=" + files.files().gatewayConfig(number));
-    List.of(options).forEach(each -> words.add(each.toString()));
-    CommandRun run = CommandRun.of(words.toArray(String[]::new));
-    assertEquals(exitCode, run.exitCode(), run.out() + run.err());
-    return JsonMapper.shared().readTree(run.out());
+    return site.gateway(number).json(exitCode, "gateway " + command, options);
   }
 
   private static JsonNode credit(
       int gateway, int exitCode, int account, String id, String... more) {
-    List<String> words = new ArrayList<>(List.of(more));
-    words.addAll(List.of("--to", address(wallet(account)), "--amount=10", "--id", id));
-    return gateway(gateway, exitCode, "credit", words.toArray());
+    return gateway(
+        gateway,
+        exitCode,
+        "credit",
+        more,
+        "--to",
+        site.address(account),
+        "--amount=10",
+        "--id",
+        id);
   }
 
   private static void assertRefused(String code, JsonNode result) {
     assertEquals(code, result.path("code").asString(), result.toString());
   }
 
-  private static Path wallet(int account) {
-    return files.files().wallet(account, 6);
-  }
-
-  private static String address(Path wallet) {
-    return CommandRun.of("wallet", "address", "--wallet", wallet.toString()).out().strip();
-  }
-
-  private static Path besideWallet(int gateway, String name) {
-    return files.files().gatewayWallet(gateway).resolveSibling(name);
-  }
-
   private static void assertGain(int account, int units) throws Exception {
-    try (MeshPay wallet = MeshPay.open(wallet(account), files.files().committee())) {
+    try (MeshPay wallet = site.open(account)) {
       assertEquals(10_000 + units, wallet.balance("USD").intValueExact());
     }
   }
@@ -82,19 +66,19 @@ final class GatewayRestoreIT {
   @Test
   void aRestoredLedgerCreditsNothingTwice() throws Exception {
     Path backup = folder.resolve("monday.backup");
-    Path ledger = besideWallet(6, "gateway.books");
+    Path ledger = site.gateway(6).file("gateway.books");
     credit(6, 0, 1, "monday");
     gateway(6, 0, "backup", "--to", backup);
     credit(6, 0, 1, "tuesday");
-    byte[] key = Files.readAllBytes(files.files().gatewayWallet(6));
-    gateway(6, 2, "backup", "--to", files.files().gatewayWallet(6));
-    gateway(6, 1, "restore", "--from", files.files().gatewayWallet(6));
-    assertArrayEquals(key, Files.readAllBytes(files.files().gatewayWallet(6)));
+    byte[] key = Files.readAllBytes(site.files().gatewayWallet(6));
+    gateway(6, 2, "backup", "--to", site.files().gatewayWallet(6));
+    gateway(6, 1, "restore", "--from", site.files().gatewayWallet(6));
+    assertArrayEquals(key, Files.readAllBytes(site.files().gatewayWallet(6)));
     gateway(6, 0, "status");
 
     Files.copy(backup, ledger, StandardCopyOption.REPLACE_EXISTING);
     assertRefused("LEDGER_BEHIND", credit(6, 1, 1, "tuesday"));
-    Files.delete(besideWallet(6, "gateway.ledger-marker"));
+    Files.delete(site.gateway(6).file("gateway.ledger-marker"));
     assertRefused("LEDGER_BEHIND", credit(6, 1, 1, "tuesday"));
     JsonNode status = gateway(6, 1, "status");
     assertEquals(1, status.path("unknownPayments").asInt());
@@ -109,13 +93,12 @@ final class GatewayRestoreIT {
 
   @Test
   void lostLedgerIsRebuiltIncludingPaymentsOfEarlierVersions() throws Exception {
-    try (MeshPay earlier =
-        MeshPay.open(files.files().gatewayWallet(2), files.files().committee())) {
-      earlier.pay(0, address(wallet(2)), "10 USD");
+    try (MeshPay earlier = site.open(site.files().gatewayWallet(2))) {
+      earlier.pay(0, site.address(2), "10 USD");
     }
     assertRefused("LEDGER_MISSING", credit(2, 1, 2, "old"));
     assertRefused("LEDGER_MISSING", gateway(2, 1, "withdrawals"));
-    assertFalse(Files.exists(besideWallet(2, "gateway.books")));
+    assertFalse(Files.exists(site.gateway(2).file("gateway.books")));
     JsonNode restored = gateway(2, 0, "restore");
     assertEquals("amount", restored.path("unmatched").path(0).path("matchedBy").asString());
     assertEquals(1, credit(2, 0, 2, "old").path("creditedBefore").asInt());
@@ -141,9 +124,9 @@ final class GatewayRestoreIT {
 
   @Test
   void aRenamedListIsRecognizedAfterARestore() throws Exception {
-    String list = "name,address,amount\nAnna,%s,5\n".formatted(address(wallet(4)));
+    String list = "name,address,amount\nAnna,%s,5\n".formatted(site.address(4));
     gateway(7, 0, "credit", "--file", Files.writeString(folder.resolve("list.csv"), list));
-    Files.delete(besideWallet(7, "gateway.books"));
+    Files.delete(site.gateway(7).file("gateway.books"));
     gateway(7, 0, "restore");
     Path copy = Files.writeString(folder.resolve("copy.csv"), list);
     assertRefused("SAME_PEOPLE", gateway(7, 1, "credit", "--file", copy));
@@ -154,28 +137,27 @@ final class GatewayRestoreIT {
 
   @Test
   void deskCommandsReadTheConfigurationBesideTheWallet() throws Exception {
-    Path config = files.files().gatewayConfig(5);
+    Path config = site.files().gatewayConfig(5);
     Files.writeString(config, Files.readString(config).replace("gateway.books", "other.books"));
     CommandRun run =
-        CommandRun.of("gateway", "status", "--wallet=" + files.files().gatewayWallet(5));
-    assertEquals(0, run.exitCode(), run.err());
+        Commands.expect(0, "gateway status", "--wallet", site.files().gatewayWallet(5));
     assertTrue(run.err().contains("has no ledger yet"), run.err());
-    assertTrue(Files.exists(besideWallet(5, "other.books")));
-    assertFalse(Files.exists(besideWallet(5, "gateway.books")));
+    assertTrue(Files.exists(site.gateway(5).file("other.books")));
+    assertFalse(Files.exists(site.gateway(5).file("gateway.books")));
 
-    gateway(5, 1, "credit", "--to", address(files.files().gatewayWallet(5)), "--amount=1");
+    gateway(5, 1, "credit", "--to", TestSite.address(site.files().gatewayWallet(5)), "--amount=1");
     assertEquals("0.00", gateway(5, 0, "status").path("tokens").path(0).path("paidOut").asString());
   }
 
   @Test
   void runningGatewayPaysDeskCreditsAndHoldsLostWithdrawals() throws Exception {
     Path backup = folder.resolve("running.backup");
-    try (var _ = files.startGateway(folder.resolve("logs"))) {
+    try (var _ = site.gateway().start()) {
       assertEquals(1, credit(1, 0, 6, "desk").path("paidOut").asInt());
       assertGain(6, 10);
       assertRefused("WALLET_BUSY", gateway(1, 1, "restore"));
-      try (MeshPay visitor = MeshPay.open(wallet(6), files.files().committee());
-          MeshPay stall = MeshPay.open(wallet(5), files.files().committee())) {
+      try (MeshPay visitor = site.open(6);
+          MeshPay stall = site.open(5)) {
         visitor.withdraw("cash", "1 USD");
         gateway(1, 0, "backup", "--to", backup);
         visitor.pay(stall.address(), "2 USD");
@@ -184,25 +166,22 @@ final class GatewayRestoreIT {
     }
     // A refund that is not yet recorded is not a discrepancy, but a withdrawal missing from the
     // ledger is.
-    try (MeshPay visitor = MeshPay.open(wallet(6), files.files().committee())) {
-      visitor.pay(address(files.files().gatewayWallet(1)), "4 USD");
+    try (MeshPay visitor = site.open(6)) {
+      visitor.pay(TestSite.address(site.files().gatewayWallet(1)), "4 USD");
     }
     gateway(1, 0, "status");
     Path copy = Files.copy(backup, folder.resolve("copy.books"));
-    Path marker = besideWallet(1, "gateway.ledger-marker");
+    Path marker = site.gateway(1).file("gateway.ledger-marker");
     Path aside = Files.move(marker, folder.resolve("marker"));
-    CommandRun status =
-        CommandRun.of(
-            "gateway", "status", "--config=" + files.files().gatewayConfig(1), "--books=" + copy);
-    assertEquals(1, status.exitCode(), status.out());
+    CommandRun status = site.gateway().expect(1, "gateway status", "--books=" + copy);
     assertTrue(status.out().contains("lacks withdrawals of 2.00"), status.out());
     Files.move(aside, marker, StandardCopyOption.REPLACE_EXISTING);
 
     // The whole directory is rolled back, so only the authorities show that the ledger is behind.
     credit(1, 0, 6, "after the backup");
-    Files.copy(backup, besideWallet(1, "gateway.books"), StandardCopyOption.REPLACE_EXISTING);
-    Files.deleteIfExists(besideWallet(1, "gateway.books-wal"));
-    Files.delete(besideWallet(1, "gateway.ledger-marker"));
+    Files.copy(backup, site.gateway(1).file("gateway.books"), StandardCopyOption.REPLACE_EXISTING);
+    Files.deleteIfExists(site.gateway(1).file("gateway.books-wal"));
+    Files.delete(site.gateway(1).file("gateway.ledger-marker"));
     Path sheet = folder.resolve("payable.csv");
     assertRefused("LEDGER_BEHIND", gateway(1, 1, "withdrawals", "--csv", sheet));
     assertFalse(Files.exists(sheet));

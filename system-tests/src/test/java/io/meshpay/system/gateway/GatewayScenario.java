@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.system.gateway.ModelBank.Entry;
 import io.meshpay.system.gateway.ModelBank.Kind;
 import io.meshpay.system.gateway.ModelBank.Report;
+import io.meshpay.system.harness.LongRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -113,13 +114,13 @@ final class GatewayScenario {
     payouts.withdraw(pick(visitors));
     for (int round = 0; round < rounds; round++) {
       List<Step> steps = new ArrayList<>();
-      steps.addAll(Collections.nCopies(8, this::readBankFiles));
-      steps.addAll(Collections.nCopies(5, this::editAndCreditList));
-      steps.addAll(Collections.nCopies(3, this::creditAtDesk));
-      steps.addAll(Collections.nCopies(2, () -> payouts.withdraw(pick(visitors))));
-      steps.addAll(Collections.nCopies(3, this::payOut));
-      steps.addAll(Collections.nCopies(2, this::backUp));
-      steps.addAll(Collections.nCopies(2, this::restore));
+      steps.addAll(Collections.nCopies(LongRun.pick(3, 8), this::readBankFiles));
+      steps.addAll(Collections.nCopies(LongRun.pick(2, 5), this::editAndCreditList));
+      steps.addAll(Collections.nCopies(LongRun.pick(1, 3), this::creditAtDesk));
+      steps.addAll(Collections.nCopies(LongRun.pick(1, 2), () -> payouts.withdraw(pick(visitors))));
+      steps.addAll(Collections.nCopies(LongRun.pick(1, 3), this::payOut));
+      steps.addAll(Collections.nCopies(LongRun.pick(1, 2), this::backUp));
+      steps.addAll(Collections.nCopies(LongRun.pick(1, 2), this::restore));
       steps.add(this::killProcess);
       Collections.shuffle(steps, random);
       for (Step step : steps) {

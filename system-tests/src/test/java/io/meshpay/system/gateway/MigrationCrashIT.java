@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.mesh.FreePorts;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.PostgresProcess;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ final class MigrationCrashIT {
 
   @Test
   void aPostgresqlLedgerOpensAfterACrash() throws Exception {
-    try (PostgresProcess started = PostgresProcess.start(FreePorts.onLoopback(1).getFirst())) {
+    try (PostgresProcess started = PostgresProcess.start(TestSite.freePort())) {
       assumeTrue(started != null, "PostgreSQL is not installed");
       for (int point = 0; point < CRASH_POINTS; point++) {
         String url = Objects.requireNonNull(started).newDatabase();

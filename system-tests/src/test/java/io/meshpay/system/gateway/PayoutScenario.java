@@ -39,7 +39,7 @@ final class PayoutScenario {
     long cents = 100L * random.nextInt(1, 3);
     centsByRecipient.put(recipient, cents);
     CompletableFuture<Void> withdrawal;
-    try (var _ = gateway.new Service()) {
+    try (var _ = gateway.start()) {
       CompletableFuture<Boolean> crash = gateway.driver().crashAt(random.nextInt(CRASH_POINTS));
       withdrawal =
           CompletableFuture.runAsync(
@@ -48,7 +48,7 @@ final class PayoutScenario {
     }
     if (gateway.driver().recover()) {
       gateway.note("crashed during the withdrawal");
-      try (var _ = gateway.new Service()) {
+      try (var _ = gateway.start()) {
         withdrawal.join();
       }
     }

@@ -1,6 +1,6 @@
 package io.meshpay.system.gateway;
 
-import static io.meshpay.system.gateway.PayoutSite.newKey;
+import static io.meshpay.system.harness.SiteApi.newKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
-import io.meshpay.mesh.FreePorts;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.PostgresProcess;
 import java.nio.file.Files;
@@ -35,56 +35,58 @@ final class StallPayoutIT {
   private static final String RIGHT_IBAN = "DE02500105170137075030";
 
   @TempDir private static Path shared;
-  private static PayoutSite site;
+  private static PayoutOrganiser organiser;
   @TempDir private Path directory;
 
   @BeforeAll
   static void start() throws Exception {
-    site = new PayoutSite(shared, null);
+    organiser = new PayoutOrganiser(shared, null);
   }
 
   @AfterAll
   static void stop() throws Exception {
-    site.stop();
+    organiser.stop();
   }
 
   @Test
   void aRepeatedKeyLeavesALateSaleToTheNextPeriod() throws Exception {
-    String stall = site.addStall("Late", "");
-    assertFalse(settle(site, stall).has("settled"));
-    site.sell(stall, 9_990);
+    String stall = organiser.addStall("Late", "");
+    assertFalse(settle(organiser, stall).has("settled"));
+    organiser.sell(stall, 9_990);
     Map<String, ?> request = Map.of("key", newKey(), "stall", stall);
-    assertEquals("9990 249 9741", figures(site.call("settle", request).at("/stalls/0/settled")));
-    site.sell(stall, 39);
-    assertEquals("9990 249 9741", figures(site.call("settle", request).at("/stalls/0/settled")));
+    assertEquals(
+        "9990 249 9741", figures(organiser.call("settle", request).at("/stalls/0/settled")));
+    organiser.sell(stall, 39);
+    assertEquals(
+        "9990 249 9741", figures(organiser.call("settle", request).at("/stalls/0/settled")));
     assertEquals("39 0 39", figures(statement(stall).path("next")));
-    assertEquals("39 0 39", figures(settle(site, stall).path("settled")));
+    assertEquals("39 0 39", figures(settle(organiser, stall).path("settled")));
 
-    site.assertRefused("UNKNOWN_STALL", "settle", Map.of("key", newKey(), "stall", "none"));
-    site.assertRefused("INVALID_REQUEST", "settle", Map.of("key", "1"));
+    organiser.assertRefused("UNKNOWN_STALL", "settle", Map.of("key", newKey(), "stall", "none"));
+    organiser.assertRefused("INVALID_REQUEST", "settle", Map.of("key", "1"));
   }
 
   @Test
   void aFailureAtAnyCommitPaysOnce() throws Exception {
-    String stall = site.addStall("Crash", "");
-    long feesBefore = site.feeAccountCents();
-    CrashingDriver ledger = site.operator.driver();
+    String stall = organiser.addStall("Crash", "");
+    long feesBefore = organiser.feeAccountCents();
+    CrashingDriver ledger = organiser.operator.driver();
     int periods = 0;
     for (boolean hasCrashed = true; hasCrashed; periods++) {
-      site.sell(stall, 1_000);
+      organiser.sell(stall, 1_000);
       awaitIndexed(stall, periods + 1);
       Map<String, ?> request = Map.of("key", newKey(), "stall", stall);
       CompletableFuture<Boolean> crash = ledger.crashAt(periods);
-      CompletableFuture<JsonNode> first = site.send("settle", request);
+      CompletableFuture<JsonNode> first = organiser.send("settle", request);
       CompletableFuture.anyOf(crash, first).join();
       hasCrashed = ledger.recover();
       first.join();
-      JsonNode period = site.call("settle", request).at("/stalls/0/settled");
+      JsonNode period = organiser.call("settle", request).at("/stalls/0/settled");
       assertEquals("1000 25 975", figures(period), "point " + periods);
       assertEquals(periods + 1, period.path("period").asInt());
     }
     assertTrue(periods > 10, "settling has only " + periods + " crash points");
-    assertEquals(25L * periods, site.feeAccountCents() - feesBefore);
+    assertEquals(25L * periods, organiser.feeAccountCents() - feesBefore);
     // The gateway acknowledges an interrupted payout in the background, and other tests compare all
     // payouts.
     Await.until(
@@ -97,7 +99,8 @@ final class StallPayoutIT {
   private static void awaitIndexed(String stall, int sales) {
     Await.until(
         () ->
-            site.call("sales", Map.of("day", "all"))
+            organiser
+                .call("sales", Map.of("day", "all"))
                 .path("stalls")
                 .valueStream()
                 .anyMatch(
@@ -108,83 +111,83 @@ final class StallPayoutIT {
 
   @Test
   void aVoidedPayoutIsNotChargedASecondFee() throws Exception {
-    String stall = site.addStall("Void", "");
-    long feesBefore = site.feeAccountCents();
-    site.sell(stall, 4_000);
+    String stall = organiser.addStall("Void", "");
+    long feesBefore = organiser.feeAccountCents();
+    organiser.sell(stall, 4_000);
     // The gateway voids a withdrawal whose details it does not get.
-    try (MeshPay wallet = site.walletOf(stall)) {
-      wallet.pay(site.feeAddress(), "1.00");
+    try (MeshPay wallet = organiser.walletOf(stall)) {
+      wallet.pay(organiser.feeAddress(), "1.00");
       assertThrows(NotPaidException.class, () -> wallet.withdraw("bank:" + newKey(), "39.00"));
     }
     assertEquals("4000 100 3900", figures(statement(stall).path("next")));
-    site.sell(stall, 2_000);
-    assertEquals("6000 150 5850", figures(settle(site, stall).path("settled")));
-    assertEquals(150, site.feeAccountCents() - feesBefore);
+    organiser.sell(stall, 2_000);
+    assertEquals("6000 150 5850", figures(settle(organiser, stall).path("settled")));
+    assertEquals(150, organiser.feeAccountCents() - feesBefore);
   }
 
   @Test
   void concurrentRunsAndSalesAddUp() throws Exception {
-    String stall = site.addStall("Busy", "");
-    long feesBefore = site.feeAccountCents();
+    String stall = organiser.addStall("Busy", "");
+    long feesBefore = organiser.feeAccountCents();
     List<CompletableFuture<JsonNode>> runs = new ArrayList<>();
     for (int sale = 0; sale < 8; sale++) {
-      runs.add(site.send("settle", Map.of("key", newKey(), "stall", stall)));
-      site.sell(stall, 400);
-      runs.add(site.send("settle", Map.of("key", newKey(), "stall", stall)));
+      runs.add(organiser.send("settle", Map.of("key", newKey(), "stall", stall)));
+      organiser.sell(stall, 400);
+      runs.add(organiser.send("settle", Map.of("key", newKey(), "stall", stall)));
     }
     runs.forEach(CompletableFuture::join);
-    settle(site, stall);
+    settle(organiser, stall);
     assertEquals("3200 80 3120", figures(statement(stall)));
-    assertEquals(80, site.feeAccountCents() - feesBefore);
+    assertEquals(80, organiser.feeAccountCents() - feesBefore);
   }
 
   @Test
   void oneOfSeveralOrganisersPaysTheCash() throws Exception {
-    String stall = site.addStall("Cash", "");
-    site.sell(stall, 1_000);
-    site.assertRefused("UNKNOWN_PAYOUT", "pay-cash", cashRequest(stall));
-    settle(site, stall);
-    awaitPayable(site, stall);
+    String stall = organiser.addStall("Cash", "");
+    organiser.sell(stall, 1_000);
+    organiser.assertRefused("UNKNOWN_PAYOUT", "pay-cash", cashRequest(stall));
+    settle(organiser, stall);
+    awaitPayable(organiser, stall);
     List<Map<String, ?>> requests = List.of(cashRequest(stall), cashRequest(stall));
     List<CompletableFuture<JsonNode>> sent =
-        requests.stream().map(each -> site.send("pay-cash", each)).toList();
+        requests.stream().map(each -> organiser.send("pay-cash", each)).toList();
     int winner = sent.getFirst().join().has("code") ? 1 : 0;
     assertEquals("NOT_PAYABLE", sent.get(1 - winner).join().path("code").asString());
     assertFalse(sent.get(winner).join().path("repeat").asBoolean());
-    JsonNode repeat = site.call("pay-cash", requests.get(winner));
+    JsonNode repeat = organiser.call("pay-cash", requests.get(winner));
     assertTrue(repeat.path("repeat").asBoolean());
     assertEquals("organiser-1", repeat.path("paidBy").asString());
-    site.assertRefused("NOT_PAYABLE", "pay-cash", cashRequest(stall));
+    organiser.assertRefused("NOT_PAYABLE", "pay-cash", cashRequest(stall));
   }
 
   @Test
   void aPayoutOfARejectedOrderCanBePaidInCash() throws Exception {
-    String stall = site.addStall("Rejected", WRONG_IBAN);
-    site.sell(stall, 1_000);
-    settle(site, stall);
-    awaitPayable(site, stall);
-    String order = id(site.call("bank-file", Map.of("key", newKey())));
-    site.call("edit-stall", Map.of("stallId", stall, "iban", ""));
-    site.assertRefused("NOT_PAYABLE", "pay-cash", cashRequest(stall));
-    assertFalse(site.call("bank-file", Map.of("key", newKey(), "again", order)).has("file"));
-    assertEquals("paid", site.call("pay-cash", cashRequest(stall)).path("status").asString());
-    site.assertRefused("ORDER_CLOSED", "bank-file", Map.of("order", order));
+    String stall = organiser.addStall("Rejected", WRONG_IBAN);
+    organiser.sell(stall, 1_000);
+    settle(organiser, stall);
+    awaitPayable(organiser, stall);
+    String order = id(organiser.call("bank-file", Map.of("key", newKey())));
+    organiser.call("edit-stall", Map.of("stallId", stall, "iban", ""));
+    organiser.assertRefused("NOT_PAYABLE", "pay-cash", cashRequest(stall));
+    assertFalse(organiser.call("bank-file", Map.of("key", newKey(), "again", order)).has("file"));
+    assertEquals("paid", organiser.call("pay-cash", cashRequest(stall)).path("status").asString());
+    organiser.assertRefused("ORDER_CLOSED", "bank-file", Map.of("order", order));
   }
 
   @Test
   void uncollectedCashIsListedWhenSalesHaveEnded() throws Exception {
     String recipient = "cash:" + newKey();
-    site.visitor.withdraw(recipient, "2.00");
-    assertFalse(site.call("payouts", Map.of()).findValuesAsString("to").contains(recipient));
-    site.call("end-sales", Map.of());
-    List<String> listed = site.call("payouts", Map.of()).findValuesAsString("to");
-    site.call("end-sales", Map.of("ended", false));
+    organiser.visitor.withdraw(recipient, "2.00");
+    assertFalse(organiser.call("payouts", Map.of()).findValuesAsString("to").contains(recipient));
+    organiser.call("end-sales", Map.of());
+    List<String> listed = organiser.call("payouts", Map.of()).findValuesAsString("to");
+    organiser.call("end-sales", Map.of("ended", false));
     assertTrue(listed.contains(recipient), listed.toString());
   }
 
   @Test
   void anOrganiserResolvesTheHoldsOfARestore() throws Exception {
-    PayoutSite other = new PayoutSite(directory, null);
+    PayoutOrganiser other = new PayoutOrganiser(directory, null);
     try {
       resolveHolds(other);
     } finally {
@@ -192,7 +195,7 @@ final class StallPayoutIT {
     }
   }
 
-  private static void resolveHolds(PayoutSite at) throws Exception {
+  private static void resolveHolds(PayoutOrganiser at) throws Exception {
     for (String iban : List.of("", RIGHT_IBAN)) {
       String stall = at.addStall(iban.isEmpty() ? "Cash" : "Bank", iban);
       at.sell(stall, 1_000);
@@ -247,14 +250,14 @@ final class StallPayoutIT {
 
   @Test
   void theBankPaysEachWithdrawalOnce() throws Exception {
-    payByBank(site);
+    payByBank(organiser);
   }
 
   @Test
   void theBankPaysEachWithdrawalOnceWithPostgresql() throws Exception {
-    try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst())) {
+    try (PostgresProcess postgres = PostgresProcess.start(TestSite.freePort())) {
       assumeTrue(postgres != null, "PostgreSQL is not installed");
-      PayoutSite other = new PayoutSite(directory, postgres);
+      PayoutOrganiser other = new PayoutOrganiser(directory, postgres);
       try {
         payByBank(other);
       } finally {
@@ -264,7 +267,7 @@ final class StallPayoutIT {
   }
 
   /** The bank rejects the first order, returns the payout of the second, and pays the third. */
-  private void payByBank(PayoutSite at) throws Exception {
+  private void payByBank(PayoutOrganiser at) throws Exception {
     String stall = at.addStall("=Bakery", WRONG_IBAN);
     at.sell(stall, 2_000);
     settle(at, stall);
@@ -312,7 +315,7 @@ final class StallPayoutIT {
     bank.executeOrders();
   }
 
-  private void importStatement(PayoutSite at, ModelBank bank) throws Exception {
+  private void importStatement(PayoutOrganiser at, ModelBank bank) throws Exception {
     Path file = Files.writeString(directory.resolve("statement.xml"), bank.fullStatement().xml());
     at.operator.run("credit", "--file=" + file);
   }
@@ -325,18 +328,18 @@ final class StallPayoutIT {
     return Map.of("key", newKey(), "stall", stall, "period", 1);
   }
 
-  private static void awaitPayable(PayoutSite at, String stall) {
+  private static void awaitPayable(PayoutOrganiser at, String stall) {
     Map<String, ?> request = Map.of("stall", stall);
     Await.until(
         () -> at.call("statement", request).at("/periods/0/status").asString().equals("payable"));
   }
 
-  private static JsonNode settle(PayoutSite at, String stall) {
+  private static JsonNode settle(PayoutOrganiser at, String stall) {
     return at.call("settle", Map.of("key", newKey(), "stall", stall)).at("/stalls/0");
   }
 
   private static JsonNode statement(String stall) {
-    return site.call("statement", Map.of("stall", stall));
+    return organiser.call("statement", Map.of("stall", stall));
   }
 
   /** Returns the sales, fee and payout, in cents. */

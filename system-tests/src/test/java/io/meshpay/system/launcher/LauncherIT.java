@@ -3,6 +3,7 @@ package io.meshpay.system.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.system.harness.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the launcher and JVM add nothing to a command's standard output, which scripts parse.
  */
 final class LauncherIT {
-  private static final Path LAUNCHER =
-      Path.of(System.getProperty("meshpay.root", "..")).toAbsolutePath().resolve("meshpay");
+  private static final Path LAUNCHER = Launcher.ROOT.resolve("meshpay");
 
   @TempDir private Path folder;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.InstalledCopy;
-import io.meshpay.system.cluster.StartupCaches;
+import io.meshpay.system.harness.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,12 +30,12 @@ final class StartupCacheIT {
    */
   @BeforeEach
   void install() throws IOException {
-    StartupCaches.prepare();
+    Launcher.prepare();
     Path home = folder.resolve("meshpay");
     Path target = Files.createDirectories(home.resolve("cli/target"));
-    Files.createSymbolicLink(target.resolve("lib"), StartupCaches.BUILT.resolve("lib"));
-    for (String file : StartupCaches.FILES) {
-      Files.copy(StartupCaches.BUILT.resolve(file), target.resolve(file));
+    Files.createSymbolicLink(target.resolve("lib"), Launcher.BUILT.resolve("lib"));
+    for (String file : Launcher.CACHES) {
+      Files.copy(Launcher.BUILT.resolve(file), target.resolve(file));
     }
     launcher = InstalledCopy.launcherIn(home);
     cache = target.resolve("commands.aot");

@@ -10,7 +10,12 @@ import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteRestore;
-import io.meshpay.testing.Await;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.ReleasedData;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,15 +56,14 @@ final class ReleasedEventIT {
 
   @BeforeEach
   void unpack() throws IOException {
-    ReleasedArchive.unpack("47f45ad7", "site.zip", folder);
+    ReleasedData.unpack("47f45ad7/site.zip", folder);
     recorded = JsonMapper.shared().readTree(folder.resolve("facts.json"));
   }
 
   @Test
   void theEventContinues() throws Exception {
-    try (ReleasedEvent event = new ReleasedEvent(folder)) {
-      event.startAuthorities();
-      event.startDesk(folder.resolve("desk"));
+    try (TestSite event = startAuthorities()) {
+      event.start();
       assertFigures(event);
       assertRequestsAreRepeats(event);
       assertFigures(event);
@@ -93,13 +97,13 @@ final class ReleasedEventIT {
 
     // Its further steps need root and systemd, so the test takes them itself.
     Path spare = folder.resolve("spare");
-    ReleasedArchive.unpack(Files.newInputStream(folder.resolve(BACKUP)), spare);
-    try (ReleasedEvent event = new ReleasedEvent(folder)) {
-      event.startAuthorities();
-      String config = file("spare/gateway-1/gateway.toml");
-      CommandRun.runJson(
-          0, "gateway", "restore", "--config", config, "--from", file("spare/ledger"));
-      event.startDesk(spare);
+    ReleasedData.unzip(Files.newInputStream(folder.resolve(BACKUP)), spare);
+    try (TestSite event = startAuthorities()) {
+      event
+          .add(spare.resolve("gateway-1/gateway.toml"))
+          .json(0, "gateway restore", "--from", spare.resolve("ledger"));
+      event.add(spare.resolve("web-1/web.toml"));
+      event.start();
       call(event, "console/confirm-restore", ORGANISER, Map.of());
       assertRequestsAreRepeats(event);
       assertBalances(event);
@@ -141,7 +145,22 @@ final class ReleasedEventIT {
     }
   }
 
-  private void assertRequestsAreRepeats(ReleasedEvent event) throws Exception {
+  /** Each authority rebuilds its account map, in a size that suits a test. */
+  private TestSite startAuthorities() throws Exception {
+    TestSite event = ReleasedData.open(folder);
+    for (Server each : event.authorities()) {
+      each.set("accountsMax", 1_000);
+    }
+    return event.start(event.authorities());
+  }
+
+  /** Posts with a printed login, such as {@code till/tea/1}. */
+  private static Response post(TestSite event, String operation, String login, Object body)
+      throws Exception {
+    return event.web().api().attempt("/" + operation, event.login(login, "code"), body);
+  }
+
+  private void assertRequestsAreRepeats(TestSite event) throws Exception {
     for (JsonNode request : recorded.required("requests")) {
       String operation = request.path("path").asString();
       String usual =
@@ -162,14 +181,10 @@ final class ReleasedEventIT {
   }
 
   /** Waits for the gateway, which compares its ledger with the authorities in the background. */
-  private static JsonNode awaitBalanced(ReleasedEvent event) throws Exception {
-    List<JsonNode> money = new ArrayList<>();
-    Await.until(
-        () ->
-            money.add(event.post(200, "console/money", ORGANISER, Map.of()))
-                && money.getLast().path("status").asString().equals("balanced"),
-        () -> money.getLast().toString());
-    return money.getLast();
+  private static JsonNode awaitBalanced(TestSite event) throws Exception {
+    return Poll.until(
+        () -> post(event, "console/money", ORGANISER, Map.of()).ok().json(),
+        money -> money.path("status").asString().equals("balanced"));
   }
 
   /**
@@ -177,16 +192,16 @@ final class ReleasedEventIT {
    *
    * @param part a JSON pointer into {@code facts.json}, which starts with the operation's name
    */
-  private void assertAsRecorded(ReleasedEvent event, String part) throws Exception {
+  private void assertAsRecorded(TestSite event, String part) throws Exception {
     String operation = part.split("/")[1];
     JsonNode response = call(event, "console/" + operation, ORGANISER, Map.of());
     JsonNode actual = response.at(part.substring(1 + operation.length()));
     assertEquals(List.of(), differences(recorded.requiredAt(part), actual), part);
   }
 
-  private void assertBalances(ReleasedEvent event) throws Exception {
-    assertEquals(
-        "CARD_BLOCKED", event.post(409, "till/card-pay", TILL, sale("c")).path("code").asString());
+  private void assertBalances(TestSite event) throws Exception {
+    Response blocked = post(event, "till/card-pay", TILL, sale("c"));
+    assertEquals("409 CARD_BLOCKED", blocked.status() + " " + blocked.code());
     assertCard(event, "a", "active", "0");
     assertCard(event, "b", "active", "3500");
     assertCard(event, "c", "blocked", "3000");
@@ -202,7 +217,7 @@ final class ReleasedEventIT {
     assertEquals("18.00", wallet.at("/balances/0/amount").asString());
   }
 
-  private void assertFigures(ReleasedEvent event) throws Exception {
+  private void assertFigures(TestSite event) throws Exception {
     var _ = awaitBalanced(event);
     for (String part : List.of("/money", "/drawers", "/final-report")) {
       assertAsRecorded(event, part);
@@ -221,7 +236,7 @@ final class ReleasedEventIT {
     assertEquals(recorded.required("transfers"), JsonMapper.shared().valueToTree(transfers));
   }
 
-  private void assertCard(ReleasedEvent event, String name, String state, String units)
+  private void assertCard(TestSite event, String name, String state, String units)
       throws Exception {
     Map<String, String> proof = Map.of("card", card(name, "code"), "stubCode", card(name, "stub"));
     JsonNode card = call(event, "desk/card", CASHIER, proof);
@@ -266,18 +281,16 @@ final class ReleasedEventIT {
   }
 
   /** Makes a request that must succeed, and records the fields of its response. */
-  private JsonNode call(ReleasedEvent event, String operation, String login, Object body)
+  private JsonNode call(TestSite event, String operation, String login, Object body)
       throws Exception {
-    JsonNode response = event.post(200, operation, login, body);
+    JsonNode response = post(event, operation, login, body).ok().json();
     JsonFields.add("POST /api/" + operation, response, outputs);
     return response;
   }
 
   /** Runs a command that must succeed, and records the fields of its output. */
   private void run(String command, String... options) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.addAll(List.of(options));
-    JsonFields.add(command, CommandRun.runJson(0, words.toArray(String[]::new)), outputs);
+    JsonFields.add(command, Commands.json(0, command, List.of(options)), outputs);
   }
 
   private String file(String name) {

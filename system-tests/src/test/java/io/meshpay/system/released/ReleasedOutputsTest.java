@@ -1,26 +1,20 @@
 package io.meshpay.system.released;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.meshpay.cli.CommandRun;
-import io.meshpay.committee.local.GatewayProcess;
-import io.meshpay.system.released.ReleasedCommittee.Running;
-import java.net.URI;
-import java.net.http.HttpClient;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -29,32 +23,31 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Tag("slow")
 final class ReleasedOutputsTest {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   @TempDir private Path folder;
   private final Facts json = new Facts();
   private final Facts routes = new Facts();
   private final Facts metrics = new Facts();
-  private ReleasedCommittee committee;
+  @AutoClose private TestSite site;
 
   @BeforeEach
   void unpack() throws Exception {
-    committee = ReleasedCommittee.unpack("8e50caa", folder);
+    site = TestSite.released(folder, "8e50caa/committee.zip");
   }
 
   @Test
   void everyFieldRouteAndMetricIsStillThere() throws Exception {
-    try (Running running = committee.start()) {
-      useWallets();
-      askOverHttp(running.authorities().getFirst().httpPort());
-    }
+    site.start(site.authorities());
+    useWallets();
+    askOverHttp(site.authority(1));
+    site.stop(site.servers());
     auditJournal();
-    committee = ReleasedCommittee.unpack("a68d1f16", folder.resolve("with-gateway"));
-    try (Running _ = committee.start()) {
-      useTill();
-      useDesk();
-      useRunningGateway();
-    }
+    site = TestSite.released(folder.resolve("with-gateway"), "a68d1f16/committee.zip");
+    site.start(site.authorities());
+    useTill();
+    useDesk();
+    useRunningGateway();
+    site.stop(site.servers());
     ReleasedList.JSON.check("", json);
     ReleasedList.ROUTES.check("", routes);
     ReleasedList.METRICS.check("", metrics);
@@ -126,11 +119,10 @@ final class ReleasedOutputsTest {
   }
 
   private void useRunningGateway() throws Exception {
-    GatewayProcess gateway = committee.startGateway();
-    try (HttpClient http = HttpClient.newHttpClient()) {
+    try (Server gateway = site.gateway().start()) {
       ofCommittee("wallet withdraw", "0001", "--amount", "2", "--to", "cash");
-      int port = committee.gatewayHttpPort();
-      String token = "Bearer " + Files.readString(committee.file("gateway-1/token")).strip();
+
+      String token = "Bearer " + Files.readString(site.file("gateway-1/token")).strip();
       String credit =
           "{\"id\": \"a\", \"address\": \"" + address("0001") + "\", \"amount\": \"1\"}";
       for (String route :
@@ -142,26 +134,22 @@ final class ReleasedOutputsTest {
               "GET /status",
               "GET /metrics")) {
         String[] words = route.split(" ");
-        HttpRequest request =
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
+        HttpRequest.Builder request =
+            HttpRequest.newBuilder(gateway.statusOrigin().resolve(words[1]))
                 .header("Authorization", token)
                 .method(
                     words[0],
                     words[0].equals("POST")
                         ? BodyPublishers.ofString(credit)
-                        : BodyPublishers.noBody())
-                .build();
-        HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
-        routes.add("gateway " + route, "" + answer.statusCode());
+                        : BodyPublishers.noBody());
+        Response answer = Response.send(request).join();
+        routes.add("gateway " + route, "" + answer.status());
         if (route.endsWith("/metrics")) {
           MetricNames.add(answer.body(), metrics);
         } else {
-          JsonFields.add("gateway " + route, withoutProgress(JSON.readTree(answer.body())), json);
+          JsonFields.add("gateway " + route, withoutProgress(answer.json()), json);
         }
       }
-    } finally {
-      gateway.handle().destroyForcibly();
-      gateway.handle().onExit().join();
     }
   }
 
@@ -174,11 +162,15 @@ final class ReleasedOutputsTest {
     return document;
   }
 
-  private void ofGateway(String command, String... more) {
-    List<String> words = new ArrayList<>(List.of("--wallet", file("gateway-1/gateway.wallet")));
-    words.addAll(List.of("--committee", file("committee.json")));
-    words.addAll(List.of(more));
-    run(0, command, words.toArray(String[]::new));
+  private void ofGateway(String command, Object... more) {
+    run(
+        0,
+        command,
+        "--wallet",
+        file("gateway-1/gateway.wallet"),
+        "--committee",
+        file("committee.json"),
+        more);
   }
 
   private void auditJournal() {
@@ -198,7 +190,7 @@ final class ReleasedOutputsTest {
   }
 
   private String file(String name) {
-    return committee.file(name).toString();
+    return site.file(name).toString();
   }
 
   private String wallet(String name) {
@@ -206,49 +198,39 @@ final class ReleasedOutputsTest {
   }
 
   private String address(String name) {
-    return CommandRun.of("wallet", "address", "--wallet", wallet(name)).out().strip();
+    return site.address(Integer.parseInt(name));
   }
 
-  private void ofCommittee(String command, String wallet, String... more) {
-    List<String> words = new ArrayList<>(List.of("--wallet", wallet(wallet)));
-    words.addAll(List.of("--committee", file("committee.json")));
-    words.addAll(List.of(more));
-    run(0, command, words.toArray(String[]::new));
+  private void ofCommittee(String command, String wallet, Object... more) {
+    run(0, command, "--wallet", wallet(wallet), "--committee", file("committee.json"), more);
   }
 
   /**
    * Runs a command with {@code --json} and records its fields; those of errors are recorded
    * separately.
    */
-  private void run(int exitCode, String command, String... options) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.add("--json");
-    words.addAll(List.of(options));
-    CommandRun run = CommandRun.of(words.toArray(String[]::new));
-    assertEquals(exitCode, run.exitCode(), () -> words + run.out() + run.err());
+  private void run(int exitCode, String command, Object... options) {
+
     String subject = exitCode == 0 ? command : command + " (exit code " + exitCode + ")";
-    JsonFields.add(subject, JSON.readTree(run.out()), json);
+    JsonFields.add(subject, Commands.json(exitCode, command, options), json);
   }
 
-  private void askOverHttp(int port) throws Exception {
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      for (String path : List.of("/health", "/ready", "/status")) {
-        JsonFields.add(path, JSON.readTree(send(http, port, "GET", path)), json);
-      }
-      send(http, port, "GET", "/nothing");
-      send(http, port, "HEAD", "/ready");
-      send(http, port, "POST", "/status");
-      MetricNames.add(send(http, port, "GET", "/metrics"), metrics);
+  private void askOverHttp(Server server) {
+    for (String path : List.of("/health", "/ready", "/status")) {
+      JsonFields.add(path, send(server, "GET", path).json(), json);
     }
+    send(server, "GET", "/nothing");
+    send(server, "HEAD", "/ready");
+    send(server, "POST", "/status");
+    MetricNames.add(send(server, "GET", "/metrics").body(), metrics);
   }
 
-  private String send(HttpClient http, int port, String method, String path) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .method(method, BodyPublishers.noBody())
-            .build();
-    HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
-    routes.add(method + " " + path, "" + answer.statusCode());
-    return answer.body();
+  private Response send(Server server, String method, String path) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(server.statusOrigin().resolve(path))
+            .method(method, BodyPublishers.noBody());
+    Response answer = Response.send(request).join();
+    routes.add(method + " " + path, "" + answer.status());
+    return answer;
   }
 }

@@ -3,26 +3,19 @@ package io.meshpay.system.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.committee.local.GatewayProcess;
 import io.meshpay.gateway.config.GatewayConfig;
-import io.meshpay.system.released.ReleasedCommittee.Running;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Launcher;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.SiteApi;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.web.config.WebConfig;
-import io.meshpay.web.server.Pages;
-import io.meshpay.web.server.RunningWebNode;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,12 +36,12 @@ import tools.jackson.databind.json.JsonMapper;
 final class ReleasedSiteTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path RECORDED =
-      Path.of(System.getProperty("meshpay.root", ".."), "system-tests/src/test/resources/released");
+      Launcher.ROOT.resolve("system-tests/src/test/resources/released");
 
   @TempDir private Path folder;
   private final Facts facts = new Facts();
   private final String version;
-  private ReleasedCommittee committee;
+  @AutoClose private TestSite site;
 
   ReleasedSiteTest(String version) {
     this.version = version;
@@ -56,7 +49,7 @@ final class ReleasedSiteTest {
 
   @BeforeEach
   void unpack() throws Exception {
-    committee = ReleasedCommittee.unpack(version, folder);
+    site = TestSite.released(folder, version + "/committee.zip");
   }
 
   @Test
@@ -70,28 +63,22 @@ final class ReleasedSiteTest {
 
   @Test
   void theSiteContinuesAndKeepsItsOutputs() throws Exception {
-    try (Running _ = committee.start()) {
-      assertEuros("0001", "107.50");
-      assertEuros("0002", "117.50");
-      assertEuros("0003", "70.00");
-      assertEuros("0004", "102.00");
-      run("wallet verify", "--committee", file("committee.json"), "--receipt", file("receipt-1"));
-      GatewayProcess gateway = committee.startGateway();
-      WebConfig config = WebConfig.read(committee.file(ReleasedCommittee.WEB_CONFIG));
-      try (RunningWebNode node =
-              RunningWebNode.start(config, Pages.load(getClass().getClassLoader()));
-          HttpClient http = HttpClient.newHttpClient()) {
-        useDesk(http, node.port());
-        readPages(http, node);
-        useWebCommands();
-        assertEuros("0004", "102.00");
-      } finally {
-        gateway.handle().destroyForcibly();
-        gateway.handle().onExit().join();
-      }
-      changeCommittee();
-      assertEuros("0002", "117.50");
-    }
+    site.start(site.authorities());
+    assertEuros("0001", "107.50");
+    assertEuros("0002", "117.50");
+    assertEuros("0003", "70.00");
+    assertEuros("0004", "102.00");
+    run("wallet verify", "--committee", file("committee.json"), "--receipt", file("receipt-1"));
+    site.start();
+    useDesk();
+    readPages();
+    useWebCommands();
+    assertEuros("0004", "102.00");
+    site.web().stop();
+    site.gateway().stop();
+    changeCommittee();
+    assertEuros("0002", "117.50");
+    site.stop(site.servers());
     for (int i = 1; i <= 4; i++) {
       String data = file("authority-" + i + "/data");
       run("audit verify", "--data", data, "--committee", file("committee.json"));
@@ -99,22 +86,22 @@ final class ReleasedSiteTest {
     ReleasedList.SITE.check("", facts);
   }
 
-  private void useDesk(HttpClient http, int port) throws Exception {
-    String link = JSON.readTree(committee.file("cashier-login.json")).path("link").asString();
-    DeskClient desk = new DeskClient(http, port, link.substring(link.indexOf('=') + 1));
-    assertEquals("anna", desk.call("login", Map.of()).path("cashier").asString());
-    desk.call("top-up", Map.of("key", key(1), "address", address("0004"), "units", "700"));
-    desk.call("top-up", Map.of("key", key(1), "address", address("0004"), "units", "701"));
+  private void useDesk() throws Exception {
+    String link = JSON.readTree(site.file("cashier-login.json")).path("link").asString();
+    String login = link.substring(link.indexOf('=') + 1);
+    assertEquals("anna", desk(login, "login", Map.of()).path("cashier").asString());
+    desk(login, "top-up", Map.of("key", key(1), "address", address("0004"), "units", "700"));
+    desk(login, "top-up", Map.of("key", key(1), "address", address("0004"), "units", "701"));
 
     String secret = "ab".repeat(16);
-    byte[] hash = MessageDigest.getInstance("SHA-256").digest(HexFormat.of().parseHex(secret));
-    String recipient = "cash:" + HexFormat.of().formatHex(hash, 0, 16);
+    String recipient = SiteApi.cashRecipient(secret);
     ofWallet("withdraw", "0001", "--amount", "2", "--token", "EUR", "--to", recipient);
     Map<String, String> visitor = Map.of("address", address("0001"), "secret", secret);
     String sequenceNumber =
-        desk.call("visitor", visitor).at("/withdrawals/0/sequenceNumber").asString();
+        desk(login, "visitor", visitor).at("/withdrawals/0/sequenceNumber").asString();
     for (int key : List.of(2, 3)) {
-      desk.call(
+      desk(
+          login,
           "cash-out",
           Map.of(
               "key",
@@ -128,30 +115,32 @@ final class ReleasedSiteTest {
               "secret",
               secret));
     }
-    JsonNode totals = desk.call("shift", Map.of()).path("totals");
+    JsonNode totals = desk(login, "shift", Map.of()).path("totals");
     assertEquals("700", totals.path("topUpUnits").asString(), "the repeated key credits nothing");
     assertEquals("200", totals.path("cashOutUnits").asString());
-    desk.call("close-shift", Map.of("key", key(4)));
-    desk.call("visitor", Map.of());
-    new DeskClient(http, port, key(0)).call("login", Map.of());
+    desk(login, "close-shift", Map.of("key", key(4)));
+    desk(login, "visitor", Map.of());
+    desk(key(0), "login", Map.of());
   }
 
-  private void readPages(HttpClient http, RunningWebNode node) throws Exception {
+  private void readPages() throws Exception {
+    String pages = WebConfig.read(site.web().config()).origin();
+    String status = site.web().statusOrigin().toString();
     for (String path : List.of("/", "/till", "/desk", "/sw.js", "/nothing")) {
-      get(http, node.port(), path);
+      get(pages, path);
     }
     for (String path : List.of("/site.json", "/stalls.json")) {
-      JsonFields.add(path, JSON.readTree(get(http, node.port(), path)), facts);
+      JsonFields.add(path, JSON.readTree(get(pages, path)), facts);
     }
-    Await.until(() -> get(http, node.statusPort(), "/status").contains("SERVING"));
+    Await.until(() -> get(status, "/status").contains("SERVING"));
     for (String path : List.of("/health", "/ready", "/status")) {
-      JsonFields.add(path, JSON.readTree(get(http, node.statusPort(), path)), facts);
+      JsonFields.add(path, JSON.readTree(get(status, path)), facts);
     }
-    MetricNames.add(get(http, node.statusPort(), "/metrics"), facts);
+    MetricNames.add(get(status, "/metrics"), facts);
   }
 
   private void useWebCommands() throws Exception {
-    Path config = committee.file(ReleasedCommittee.WEB_CONFIG);
+    Path config = site.web().config();
     Files.writeString(config, Files.readString(config).replace("# url = ", "url = "));
     String gateway = file("gateway-1/gateway.wallet");
     ofNode("web cashier add", "ben", "--limit", "5", "--token", "EUR");
@@ -191,36 +180,16 @@ final class ReleasedSiteTest {
     Await.until(() -> CommandRun.of("committee", "status", "--committee", next).exitCode() == 0);
   }
 
-  /** Calls the desk API with one login, and records the statuses and fields of its responses. */
-  private final class DeskClient {
-    private final HttpClient http;
-    private final String base;
-    private final String login;
-
-    DeskClient(HttpClient http, int port, String login) {
-      this.http = http;
-      this.base = "http://127.0.0.1:" + port + "/api/desk/";
-      this.login = login;
-    }
-
-    JsonNode call(String endpoint, Map<String, String> body) throws Exception {
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(base + endpoint))
-              .header("Authorization", "Bearer " + login)
-              .POST(BodyPublishers.ofString(JSON.writeValueAsString(body)))
-              .build();
-      HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-      JsonNode json = JSON.readTree(response.body());
-      JsonFields.add("POST /api/desk/" + endpoint + " " + response.statusCode(), json, facts);
-      return json;
-    }
+  /** Calls the desk API, and records the status and fields of its response. */
+  private JsonNode desk(String login, String endpoint, Map<String, String> body) throws Exception {
+    Response response = site.web().api().send("/desk/" + endpoint, login, body).join();
+    JsonFields.add("POST /api/desk/" + endpoint + " " + response.status(), response.json(), facts);
+    return response.json();
   }
 
-  private String get(HttpClient http, int port, String path) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
-    HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-    facts.add("GET " + path, "" + response.statusCode());
+  private String get(String origin, String path) {
+    Response response = Response.get(origin + path);
+    facts.add("GET " + path, "" + response.status());
     return response.body();
   }
 
@@ -233,32 +202,20 @@ final class ReleasedSiteTest {
   }
 
   private String address(String wallet) {
-    return CommandRun.of("wallet", "address", "--wallet", file("wallets/" + wallet + ".wallet"))
-        .out()
-        .strip();
+    return site.address(Integer.parseInt(wallet));
   }
 
-  private JsonNode ofWallet(String command, String wallet, String... options) {
-    List<String> words = new ArrayList<>(List.of(options));
-    words.addAll(List.of("--wallet", file("wallets/" + wallet + ".wallet")));
-    words.addAll(List.of("--committee", file("committee.json")));
-    return run("wallet " + command, words.toArray(String[]::new));
+  private JsonNode ofWallet(String command, String wallet, Object... options) {
+    return site.runWallet(0, Integer.parseInt(wallet), command, options);
   }
 
-  private void ofNode(String command, String... options) {
-    List<String> words = new ArrayList<>(List.of(options));
-    words.addAll(List.of("--config", file(ReleasedCommittee.WEB_CONFIG)));
-    run(command, words.toArray(String[]::new));
+  private void ofNode(String command, Object... options) {
+    run(command, options, "--config", site.web().config());
   }
 
   /** Runs a command with {@code --json}, asserts that it succeeds, and records its fields. */
-  private JsonNode run(String command, String... options) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.add("--json");
-    words.addAll(List.of(options));
-    CommandRun run = CommandRun.of(words.toArray(String[]::new));
-    assertEquals(0, run.exitCode(), () -> words + run.out() + run.err());
-    JsonNode json = JSON.readTree(run.out());
+  private JsonNode run(String command, Object... options) {
+    JsonNode json = Commands.json(0, command, options);
     if (command.startsWith("web") || command.startsWith("committee")) {
       JsonFields.add(command, json, facts);
     }
@@ -266,6 +223,6 @@ final class ReleasedSiteTest {
   }
 
   private String file(String name) {
-    return committee.file(name).toString();
+    return site.file(name).toString();
   }
 }

@@ -3,7 +3,7 @@ package io.meshpay.system.walkthrough;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.system.cluster.StartupCaches;
+import io.meshpay.system.harness.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/start/first-steps.md verbatim in a temporary directory. */
+@Tag("story")
 final class WalkthroughIT {
-  private static final Path ROOT =
-      Path.of(System.getProperty("meshpay.root", "..")).toAbsolutePath();
   private static final Pattern WALKTHROUGH =
       Pattern.compile("<!-- walkthrough -->(.*)<!-- /walkthrough -->", Pattern.DOTALL);
   private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);
@@ -27,13 +27,14 @@ final class WalkthroughIT {
 
   @BeforeAll
   static void prepare() {
-    StartupCaches.prepare();
+    Launcher.prepare();
   }
 
   @Test
   void firstStepsWorkAsWritten() throws Exception {
-    Files.createSymbolicLink(folder.resolve("meshpay"), ROOT.resolve("meshpay"));
-    String commands = commands(Files.readString(ROOT.resolve("docs/start/first-steps.md")));
+    Files.createSymbolicLink(folder.resolve("meshpay"), Launcher.ROOT.resolve("meshpay"));
+    String commands =
+        commands(Files.readString(Launcher.ROOT.resolve("docs/start/first-steps.md")));
     // Whatever happens, no process is left behind.
     String script =
         "set -eu\ntrap 'kill -9 $(cat *.pid) 2>/dev/null || true' EXIT\n" + commands + "\nwait\n";

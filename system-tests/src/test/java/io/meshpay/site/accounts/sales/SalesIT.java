@@ -29,6 +29,7 @@ import io.meshpay.site.accounts.sales.MoneySummary.Code;
 import io.meshpay.site.accounts.sales.MoneySummary.Reason;
 import io.meshpay.site.accounts.sales.MoneySummary.Status;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,8 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,8 @@ final class SalesIT {
   private static final long HOUR = Duration.ofHours(1).toMillis();
   private static final long DAY = 24 * HOUR;
 
-  private static SalesMesh mesh;
+  @AutoClose private static TestSite committee;
+  private static SalesWorkload mesh;
 
   private final AtomicLong nowMillis = new AtomicLong(FRIDAY_NOON);
   private final SigningKey key = SigningKey.generate();
@@ -71,12 +73,8 @@ final class SalesIT {
 
   @BeforeAll
   static void startCommittee(@TempDir Path directory) throws Exception {
-    mesh = new SalesMesh(directory.resolve("committee"));
-  }
-
-  @AfterAll
-  static void stopCommittee() {
-    mesh.close();
+    committee = TestSite.committee(directory).wallets(1).gateways(1).start(TestSite::authorities);
+    mesh = new SalesWorkload(committee);
   }
 
   @BeforeEach
@@ -192,7 +190,7 @@ final class SalesIT {
     mesh.pay(visitor, stall.key(), 1);
     catchUp();
     mesh.pay(visitor, stall.key(), 2);
-    mesh.changeCommittee();
+    committee.changeCommittee(folder.resolve("change")); // The first epoch allows no thaws.
     TransferOrder smaller = mesh.pay(visitor, stall.key(), 10);
     assertEquals(sales(3, 13), catchUp());
 

@@ -1,14 +1,11 @@
 package io.meshpay.site.accounts.sales;
 
-import static io.meshpay.cli.CommandRun.runJson;
-
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.net.HistoryListener;
@@ -16,9 +13,6 @@ import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.net.QueryListener;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
-import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Token;
@@ -30,12 +24,10 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.system.cluster.CommitteeFixture;
-import io.meshpay.system.cluster.EmbeddedAuthorities;
+import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,8 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** Test fixture: a real committee, and a client whose view of it can be faulty. */
-final class SalesMesh implements AutoCloseable {
+/** Payers that sign their own orders, and a client whose view of the committee can be faulty. */
+final class SalesWorkload {
   private static final FlowSettings PATIENT =
       FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.MINUTES.toMicros(1));
 
@@ -60,19 +52,15 @@ final class SalesMesh implements AutoCloseable {
   final CommitteeFlows flows;
   final ClientCalls calls;
 
-  private final CommitteeFixture fixture;
-  private final EmbeddedAuthorities authorities;
   private final CommitteeClient client;
   private final SigningKey funder;
   private final Map<PublicKey, Long> ordersSigned = new HashMap<>();
 
-  SalesMesh(Path folder) throws Exception {
-    fixture = CommitteeFixture.create(folder, 1, 1);
-    token = fixture.committee().tokens().getFirst();
-    gateway = key(fixture.files().gatewayWallet(1));
-    funder = key(fixture.files().wallet(1, 1));
-    authorities = EmbeddedAuthorities.start(fixture.members());
-    client = CommitteeClient.open(fixture.committee(), ClientOptions.ofThisMachine());
+  SalesWorkload(TestSite site) throws Exception {
+    token = site.committee().tokens().getFirst();
+    gateway = TestSite.key(site.files().gatewayWallet(1));
+    funder = TestSite.key(site.wallet(1));
+    client = site.client();
     flows = faultyView();
     calls =
         new ClientCalls(
@@ -83,12 +71,6 @@ final class SalesMesh implements AutoCloseable {
             ClientCalls.ProgressDisplay.NONE);
     historyFault = (_, page) -> page;
     hasQuorum = true;
-  }
-
-  private static SigningKey key(Path file) throws Exception {
-    try (Wallet wallet = Wallet.open(new DiskWalletStorage(file))) {
-      return wallet.unlock(null);
-    }
   }
 
   private CommitteeFlows faultyView() {
@@ -245,23 +227,5 @@ final class SalesMesh implements AutoCloseable {
       default -> client.pay((TransferOrder) order, Evidence.NONE, PATIENT, listener);
     }
     return result;
-  }
-
-  /** Starts a new epoch with the same members. Committees allow thaws from their second epoch. */
-  void changeCommittee() {
-    Path change = fixture.files().root().resolve("change");
-    String committee = "--committee=" + fixture.files().committee();
-    runJson(0, "committee", "change", "plan", committee, "--dir=" + change);
-    for (LocalAuthority member : fixture.members()) {
-      String plan = "--plan=" + change.resolve("plan.json");
-      runJson(0, "committee", "change", "approve", plan, "--config=" + member.config(), "--yes");
-    }
-    runJson(0, "committee", "change", "apply", "--dir=" + change, "--yes");
-  }
-
-  @Override
-  public void close() {
-    client.close();
-    authorities.close();
   }
 }

@@ -3,6 +3,9 @@ package io.meshpay.system.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -23,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,18 +34,21 @@ import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One run of the held accounts of a site with one stall, without a gateway around them. */
-final class HeldSiteFixture implements AutoCloseable {
+/**
+ * One run of the custodial accounts of a site with one stall. It has no gateway around it, so that
+ * a test can set its clock, its directory and its view of the committee.
+ */
+final class CustodySession implements AutoCloseable {
   static final String STALL = "coffee";
   static final String LOGIN = "c".repeat(32);
   static final String PIN = "123456";
   static final long REFUND_LIMIT_UNITS = 1_000;
 
-  final Custody site;
+  final Custody custody;
   private final PrimaryLedger ledger;
   private final SiteOperations operations = new SiteOperations();
 
-  HeldSiteFixture(
+  CustodySession(
       Path directory,
       CustodialKeys keys,
       ClientCalls calls,
@@ -55,13 +62,13 @@ final class HeldSiteFixture implements AutoCloseable {
             plan(keys),
             keys,
             directory.resolve("secret"),
-            directory.resolve("held"),
+            directory.resolve("wallets"),
             directory.resolve("log"));
-    site =
+    custody =
         Custody.open(
             files, ledger.transactions(), calls, gateway.publicKey(), () -> {}, clockMillis);
-    site.serve(operations, gateway);
-    CardOperations.register(operations, site, ledger.transactions(), calls, clockMillis);
+    custody.serve(operations, gateway);
+    CardOperations.register(operations, custody, ledger.transactions(), calls, clockMillis);
   }
 
   static SitePlan plan(CustodialKeys keys) {
@@ -119,9 +126,23 @@ final class HeldSiteFixture implements AutoCloseable {
         .toList();
   }
 
+  static ClientCalls calls(CommitteeClient client, long deadlineMicros) {
+    return new ClientCalls(
+        client,
+        FlowSettings.DEFAULT.withDeadlineMicros(deadlineMicros),
+        ClientOptions.ofThisMachine().microClock(),
+        ClientCalls.ProgressDisplay.NONE);
+  }
+
+  static Map<String, ?> with(Map<String, ?> request, String field, Object value) {
+    Map<String, Object> changed = new HashMap<>(request);
+    changed.put(field, value);
+    return changed;
+  }
+
   @Override
   public void close() {
-    site.close();
+    custody.close();
     ledger.close();
   }
 }

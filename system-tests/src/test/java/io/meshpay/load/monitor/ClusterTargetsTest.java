@@ -3,7 +3,8 @@ package io.meshpay.load.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.system.cluster.ClusterMemberFixture;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,8 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClusterTargetsTest {
   @Test
   void scrapesTheMachinesOfAClusterInsteadOfItsOldDirectory(@TempDir Path folder) throws Exception {
-    ClusterMemberFixture cluster =
-        ClusterMemberFixture.create(folder.resolve("c"), 2, ClusterShape.DEMO);
-    assertEquals(cluster.all(), ScrapeTargets.authoritiesIn(folder.resolve("c")));
+    TestSite site =
+        TestSite.committee(folder.resolve("c")).wallets(2).clusters(ClusterShape.DEMO).create();
+    assertEquals(
+        site.authorities().stream().map(Server::local).toList(),
+        ScrapeTargets.authoritiesIn(folder.resolve("c")));
   }
 }

@@ -1,4 +1,4 @@
-package io.meshpay.system.cluster;
+package io.meshpay.system.harness;
 
 import io.meshpay.client.relay.ReadMessage.ChallengeRequest;
 import io.meshpay.client.relay.ReadMessage.ChallengeResponse;
@@ -70,7 +70,7 @@ public final class RelayPhone implements AutoCloseable {
   private static final long BACKOFF_MILLIS = 100;
 
   /** The votes that authorities have deferred because of the payer's quota. */
-  final AtomicLong deferrals = new AtomicLong();
+  public final AtomicLong deferrals = new AtomicLong();
 
   private final Committee committee;
   private final String origin;
@@ -88,12 +88,12 @@ public final class RelayPhone implements AutoCloseable {
   }
 
   /** Stops asking an authority that is down, for which every request would wait in vain. */
-  public void skip(String authority) {
+  void skip(String authority) {
     authorities.removeIf(each -> committee.members().get(each).name().equals(authority));
   }
 
   /** Returns how many WebSockets the phone has tried to open. */
-  int connections() {
+  public int connections() {
     return connections;
   }
 
@@ -115,7 +115,7 @@ public final class RelayPhone implements AutoCloseable {
   }
 
   /** Sends any bytes under a fresh request id, if they are long enough to have one. */
-  CompletableFuture<byte[]> send(int node, byte[] message)
+  public CompletableFuture<byte[]> send(int node, byte[] message)
       throws IOException, InterruptedException {
     ByteBuffer frame =
         ByteBuffer.allocate(NODE_BYTES + message.length).order(ByteOrder.LITTLE_ENDIAN);
@@ -190,7 +190,7 @@ public final class RelayPhone implements AutoCloseable {
   }
 
   /** Proves an account on the current WebSocket, and returns the proof. */
-  byte[] prove(Signer owner) throws InterruptedException {
+  public byte[] prove(Signer owner) throws InterruptedException {
     byte[] request = ReadMessageCodec.encode(new ChallengeRequest(0));
     while (true) {
       ChallengeResponse issued =
@@ -229,7 +229,7 @@ public final class RelayPhone implements AutoCloseable {
                 : null);
   }
 
-  Certificate pay(Signer payer, long number, PublicKey payee, long units)
+  public Certificate pay(Signer payer, long number, PublicKey payee, long units)
       throws InterruptedException {
     return pay(payer, number, payee, units, 0);
   }
@@ -251,7 +251,8 @@ public final class RelayPhone implements AutoCloseable {
   }
 
   /** Withdraws, and has the gateway settle or void the withdrawal. */
-  Settlement withdraw(Signer payer, long number, long units, String recipient, boolean cancels)
+  public Settlement withdraw(
+      Signer payer, long number, long units, String recipient, boolean cancels)
       throws InterruptedException {
     long nowMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
     Certificate certificate = lock(payer, number, units, recipient, nowMicros);

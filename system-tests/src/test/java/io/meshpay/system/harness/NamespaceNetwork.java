@@ -1,4 +1,4 @@
-package io.meshpay.system.fault;
+package io.meshpay.system.harness;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Assumptions;
  *
  * <p>Each machine has a second address for monitoring, which is always reachable.
  */
-final class NamespaceNetwork implements AutoCloseable {
+public final class NamespaceNetwork implements AutoCloseable {
   /** The {@code @ResourceLock} key: only one test class can use the bridge at a time. */
-  static final String LOCK = "machines";
+  public static final String LOCK = "machines";
 
   /** The address range reserved for network tests by RFC 2544. */
   private static final String MESH = "198.18.0.";
@@ -33,7 +33,7 @@ final class NamespaceNetwork implements AutoCloseable {
    *
    * @param count the number of machines besides machine 0
    */
-  NamespaceNetwork(int count) throws IOException {
+  public NamespaceNetwork(int count) throws IOException {
     this.count = count;
     close(); // The call above removes what a killed run left behind.
     Assumptions.assumeTrue(succeeds("ip", "netns", "add", hub()), "needs root, ip and namespaces");
@@ -54,7 +54,7 @@ final class NamespaceNetwork implements AutoCloseable {
   }
 
   /** Returns a machine's interface on the bridge. */
-  static String device(int machine) {
+  public static String device(int machine) {
     return machine == HERE ? NAME : "mesh0";
   }
 
@@ -120,12 +120,12 @@ final class NamespaceNetwork implements AutoCloseable {
   }
 
   /** Drops all traffic in one direction between two machines. */
-  void cut(int from, int to) throws IOException {
+  public void cut(int from, int to) throws IOException {
     setNeighbourEntry(from, to, UNUSED_MAC);
   }
 
   /** Partitions the network so that only machines in the same group reach each other. */
-  void partition(List<List<Integer>> groups) throws IOException {
+  public void partition(List<List<Integer>> groups) throws IOException {
     for (List<Integer> group : groups) {
       for (int from : group) {
         for (List<Integer> other : groups) {
@@ -138,7 +138,7 @@ final class NamespaceNetwork implements AutoCloseable {
   }
 
   /** Restores all links. */
-  void heal() throws IOException {
+  public void heal() throws IOException {
     for (int from = 0; from <= count; from++) {
       for (int to = 0; to <= count; to++) {
         if (from != to) {

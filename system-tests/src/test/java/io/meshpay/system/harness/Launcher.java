@@ -1,7 +1,9 @@
-package io.meshpay.system.cluster;
+package io.meshpay.system.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.meshpay.committee.local.JavaCommand;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -10,24 +12,56 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Builds the JVM startup caches of {@code meshpay prepare} once, for all tests that start
- * processes.
- */
-public final class StartupCaches {
-  static final Path ROOT = Path.of(System.getProperty("meshpay.root", "..")).toAbsolutePath();
+/** The {@code ./meshpay} launcher of this checkout, for tests that start processes. */
+public final class Launcher {
+  public static final Path ROOT =
+      Path.of(System.getProperty("meshpay.root", "..")).toAbsolutePath();
 
   /** The build output directory, which holds the launcher's libraries and the caches. */
   public static final Path BUILT = ROOT.resolve("cli/target");
 
   /** The authority's class archive, the record of its JDK, and the AOT cache of commands. */
-  public static final List<String> FILES =
+  public static final List<String> CACHES =
       List.of("authority.jsa", "authority.jsa.release", "commands.aot");
 
-  private StartupCaches() {}
+  private Launcher() {}
 
-  /** Builds the caches unless they are newer than the last build. */
+  /**
+   * Sets the launcher's system properties, which the product needs to start processes. With the
+   * launcher's exact class path they use the {@link ClassArchive}, which halves their startup cost.
+   */
+  public static void emulate() {
+    System.setProperty(JavaCommand.HOME_PROPERTY, ROOT.toString());
+    // The build sets this once the classes under test are on the launcher's class path.
+    if (Boolean.getBoolean("meshpay.packaged")) {
+      prepare();
+      System.setProperty("java.class.path", classPath());
+    }
+  }
+
+  /** Returns the class path in the launcher's order. */
+  private static String classPath() {
+    try (Stream<Path> files = Files.list(BUILT.resolve("lib"))) {
+      return files
+          .map(Path::toString)
+          .filter(file -> file.endsWith(".jar"))
+          .sorted()
+          .collect(Collectors.joining(File.pathSeparator));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the command line of a MeshPay process that ends with the test's JVM. */
+  public static List<String> java(List<String> jvmOptions, List<String> arguments) {
+    emulate();
+    return JavaCommand.of(arguments, jvmOptions);
+  }
+
+  /** Builds the startup caches unless they are newer than the last build. */
   public static synchronized void prepare() {
     try (FileChannel lock =
             FileChannel.open(
@@ -54,7 +88,7 @@ public final class StartupCaches {
     if (!Files.exists(build)) {
       return false;
     }
-    for (String file : FILES) {
+    for (String file : CACHES) {
       Path made = BUILT.resolve(file);
       if (!Files.exists(made)
           || Files.getLastModifiedTime(made).compareTo(Files.getLastModifiedTime(build)) < 0) {
