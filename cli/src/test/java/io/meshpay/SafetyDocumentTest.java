@@ -29,7 +29,11 @@ final class SafetyDocumentTest {
   @BeforeAll
   static void findSources() throws IOException {
     for (String module : matches(read(ROOT.resolve("pom.xml")), "<module>(.+)</module>")) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
+      Path sources = ROOT.resolve(module).resolve("src");
+      if (Files.notExists(sources)) {
+        continue; // The browser module has no Java.
+      }
+      try (Stream<Path> files = Files.walk(sources)) {
         files.filter(file -> file.toString().endsWith(".java")).forEach(SOURCES::add);
       }
     }
