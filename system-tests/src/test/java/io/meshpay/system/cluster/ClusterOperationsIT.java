@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,11 +32,15 @@ final class ClusterOperationsIT {
   @TempDir Path folder;
   @AutoClose private TestSite site;
 
+  @BeforeEach
+  void createSite() throws Exception {
+    // Without the fourth member, every payment needs the vote of the first.
+    site = TestSite.committee(folder.resolve("c")).wallets(2).start(each -> each.machines(1, 2, 3));
+  }
+
   @Test
   @Tag("docs")
   void aConvertedAuthorityKeepsItsPaymentsWhileMachinesAreReplaced() throws Exception {
-    // Without the fourth member, every payment needs the vote of the first.
-    site = TestSite.committee(folder.resolve("c")).wallets(2).start(each -> each.machines(1, 2, 3));
     pay();
     site.authority(1).stop();
     site.start(site.convertToCluster(1, new ClusterShape(3, 1, 3)));

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,10 +53,14 @@ final class MisbehavingPhoneIT {
   private String origin = "";
   private String login = "";
 
+  @BeforeEach
+  void createSite() throws Exception {
+    site = TestSite.committee(folder).webNode().set("accountsMax", ACCOUNTS_MAX).create();
+  }
+
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void othersTopUpPayAndCashOut() throws Exception {
-    site = TestSite.committee(folder).webNode().set("accountsMax", ACCOUNTS_MAX).create();
     Server web = site.web().set("connectionsMax", CONNECTIONS_MAX).asProcess();
     origin = WebConfig.read(web.config()).origin();
     login =

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,9 +37,13 @@ final class ReplicationLagIT {
     }
   }
 
+  @BeforeEach
+  void createSite() throws Exception {
+    site = TestSite.committee(folder).wallets(2).start(each -> each.machines(1, 2, 3));
+  }
+
   @Test
   void reportsUnreachableAuthorityUntilItIsBackInSync() throws Exception {
-    site = TestSite.committee(folder).wallets(2).start(each -> each.machines(1, 2, 3));
     for (int i = 0; i < 2; i++) {
       site.runWallet(0, 1, "pay", "--to", site.address(2), "--amount=1", "--timeout=60");
     }

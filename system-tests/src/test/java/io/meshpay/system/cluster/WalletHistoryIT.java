@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -24,9 +25,13 @@ final class WalletHistoryIT {
     return site.runWallet(0, 2, "history", "--from-committee", more);
   }
 
+  @BeforeEach
+  void createSite() throws Exception {
+    site = TestSite.committee(folder).wallets(2).start();
+  }
+
   @Test
   void everyAuthorityServesHistoryAndWalletImportsIt() throws Exception {
-    site = TestSite.committee(folder).wallets(2).start();
     for (int i = 1; i <= PAYMENTS; i++) {
       site.runWallet(0, 1, "pay", "--to", site.address(2), "--amount=0.0" + i, "--timeout=60");
     }

@@ -33,6 +33,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.aid.AidCard;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.system.harness.Response;
 import io.meshpay.system.harness.SiteApi;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
@@ -50,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -427,16 +429,21 @@ final class CardsIT {
   private void cashOutWithACrashAtEachCommit(CrashingDriver driver, SiteApi api) throws Exception {
     CardCode card = funded("1");
     int number = 0;
-    try (ExecutorService desk = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (boolean hasCrashed = true; hasCrashed; number++) {
-        Map<String, ?> request = cashOut(card, number, 1);
-        Future<Boolean> crash = driver.crashAt(number);
-        Future<JsonNode> done = desk.submit(() -> api.call(WITHDRAW, CASHIER, request));
-        Await.until(() -> crash.isDone() || done.isDone());
-        hasCrashed = driver.recover();
-        assertEquals("{}", done.get().toString());
-        assertEquals(99 - number, balance(card.account()));
+
+    for (boolean hasCrashed = true; hasCrashed; number++) {
+      Map<String, ?> request = cashOut(card, number, 1);
+      CompletableFuture<Boolean> crash = driver.crashAt(number);
+      CompletableFuture<Response> first = api.send(WITHDRAW, CASHIER, request);
+      CompletableFuture.anyOf(crash, first).join();
+      hasCrashed = driver.recover();
+      if (hasCrashed && first.join().code().equals("NOT_SIGNED")) {
+        // A commit in the background took the crash, so the request found no ledger.
+        assertEquals(100 - number, balance(card.account()));
+      } else {
+        assertTrue(List.of(200, 503).contains(first.join().status()), first.join()::toString);
       }
+      assertEquals("{}", api.call(WITHDRAW, CASHIER, request).toString());
+      assertEquals(99 - number, balance(card.account()));
     }
     assertTrue(number > 8, "the log, the order, the withdrawal and the wallet each take a commit");
   }

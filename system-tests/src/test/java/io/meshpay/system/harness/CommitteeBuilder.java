@@ -49,9 +49,8 @@ public final class CommitteeBuilder {
 
   private final Path directory;
 
-  /** The defaults preallocate large files, which would take most of the time of a start. */
   private final Map<String, Object> settings =
-      new HashMap<>(Map.of("accountsMax", 100_000, "segmentBytes", 2 << 20));
+      new HashMap<>(Map.of("accountsMax", TestSite.ACCOUNTS_MAX, "segmentBytes", 2 << 20));
 
   private int wallets;
   private long openingCents = 1_000_000;

@@ -70,6 +70,9 @@ public final class TestSite implements AutoCloseable {
   /** Three times the default, so that other tests' load does not cause elections. */
   static final int ELECTION_TIMEOUT_MILLIS = 1_200;
 
+  /** Building the default account map, for a million, would take most of the time of a start. */
+  static final int ACCOUNTS_MAX = 100_000;
+
   private final Path directory;
   private final Map<String, Server> servers = new TreeMap<>();
   private final List<CommitteeClient> clients = new CopyOnWriteArrayList<>();
@@ -120,6 +123,9 @@ public final class TestSite implements AutoCloseable {
       Bundle.read(directory.resolve("bundles/" + machine + ".zip"))
           .unpack(directory.resolve(machine));
       site.addServices(directory.resolve(machine));
+    }
+    for (Server each : site.authorities()) {
+      each.set("accountsMax", ACCOUNTS_MAX);
     }
     site.root = directory.resolve("desk");
     return site;

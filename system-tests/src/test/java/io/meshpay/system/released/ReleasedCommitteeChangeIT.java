@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +23,12 @@ import tools.jackson.databind.JsonNode;
 final class ReleasedCommitteeChangeIT {
   @TempDir private Path folder;
   @AutoClose private TestSite site;
+
+  /** Each test replaces this with the site of its release. */
+  @BeforeEach
+  void beginEmpty() {
+    site = TestSite.in(folder);
+  }
 
   @Test
   void revokesAGatewayAndAddsAToken() throws Exception {
