@@ -1,4 +1,4 @@
-// The seeds of randomized tests, chosen as in io.meshpay.testing.Seed.
+// The rounds and seeds of randomized tests. Seeds are chosen as in io.meshpay.testing.Seed.
 import { spawnSync } from 'node:child_process';
 import { createHash, randomInt } from 'node:crypto';
 
@@ -20,4 +20,13 @@ export function seedFor(test: string): number {
   const git = spawnSync('git', ['rev-parse', 'HEAD^{tree}'], { encoding: 'utf8' });
   const tree = git.status === 0 ? git.stdout.trim() : '';
   return createHash('sha256').update(`${tree} ${test}`).digest().readUInt32BE() % SEED_LIMIT;
+}
+
+/** Chooses the size of a test: `few`, unless MESHPAY_ROUNDS is `full`. */
+export function rounds<T>(few: T, full: T): T {
+  const size = process.env.MESHPAY_ROUNDS || 'few';
+  if (size !== 'few' && size !== 'full') {
+    throw new Error(`invalid MESHPAY_ROUNDS ${size}: expected few or full`);
+  }
+  return size === 'few' ? few : full;
 }

@@ -3,10 +3,10 @@ import * as p from '../../src/index.js';
 import { hostileRelay } from './hostile-relay.js';
 import { balanceOf, having } from './scenarios.js';
 import { USD, World } from './world.js';
-import { GIVEN_SEED, seedFor } from '../seed.js';
+import { GIVEN_SEED, rounds, seedFor } from '../seed.js';
 
 const FIRST_SEED = seedFor('faults');
-const RUNS = Number(process.env.MESHPAY_RUNS ?? (GIVEN_SEED === undefined ? 6 : 1));
+const RUNS = Number(process.env.MESHPAY_RUNS ?? (GIVEN_SEED === undefined ? rounds(1, 6) : 1));
 const payee = p.SigningKey.fromSeed(new Uint8Array(32).fill(9));
 
 /** Rules 1 and 2: every order that left a device was stored, and is alone with its number. */

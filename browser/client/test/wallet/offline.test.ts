@@ -5,10 +5,10 @@ import { OUTSTANDING_ORDERS_MAX } from '../../src/wallet/offline.js';
 import { keyOf } from '../links.js';
 import { makePrivate } from './private-relay.js';
 import { USD, World } from './world.js';
-import { GIVEN_SEED, seedFor } from '../seed.js';
+import { GIVEN_SEED, rounds, seedFor } from '../seed.js';
 
 const FIRST_SEED = seedFor('offline');
-const RUNS = Number(process.env.MESHPAY_RUNS ?? (GIVEN_SEED === undefined ? 3 : 1));
+const RUNS = Number(process.env.MESHPAY_RUNS ?? (GIVEN_SEED === undefined ? rounds(1, 3) : 1));
 const stall = keyOf(99);
 
 function sale(amount = 10n, to = stall.publicKey): p.Transfer {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { GIVEN_SEED } from '../../../../client/test/seed.js';
+import { GIVEN_SEED, rounds } from '../../../../client/test/seed.js';
 import { qrModules } from '../ui/QrCode.js';
 import { decodeFrame } from './frame-decoder.js';
 import { poorFrame, seededRandom } from './poor-frame.js';
 
 // A single frame may fail by chance, so the seed is fixed unless one is given.
 const seed = GIVEN_SEED ?? 1;
-const FRAMES = Number(process.env.MESHPAY_FRAMES ?? 12);
+const FRAMES = Number(process.env.MESHPAY_FRAMES ?? rounds(5, 12));
 /** The decoder's retries would otherwise depend on the machine's speed. */
 const UNHURRIED = { timeLimit: Infinity };
 
