@@ -26,9 +26,8 @@ playwright() {
 case $* in
   pages\ *) npm run --silent build -- --outDir "$2" --logLevel warn ;;
   test | lint) npm run --silent "$1" ;;
-  'browser-tests story') playwright --project https --grep @story ;;
-  'browser-tests all') playwright --project https ;;
-  'browser-tests long') playwright --project demo ;;
+  'browser-tests story') playwright --project=all story.spec --grep @story ;;
+  'browser-tests all' | 'browser-tests long') playwright --project "$2" ;;
   *)
     echo "browser/build.sh: unknown arguments \"$*\": expected pages DIRECTORY, test, lint, or browser-tests with story, all or long" >&2
     exit 2

@@ -5,7 +5,7 @@ import type { SiteOptions } from './browser/site.js';
 // The headless shell is the same engine without a browser's windows, which cost much CPU time.
 const CHROMIUM = execSync('command -v chromium-headless-shell || command -v chromium');
 
-export default defineConfig<object, SiteOptions>({
+export default defineConfig<SiteOptions>({
   testDir: 'browser',
   outputDir: 'target/browser-tests',
   // Each worker has a site of six JVMs, which some tests stop.
@@ -21,9 +21,10 @@ export default defineConfig<object, SiteOptions>({
     screenshot: 'only-on-failure',
     launchOptions: { executablePath: CHROMIUM.toString().trim() },
   },
-  // Tag a test @https or @demo if it applies to only one of the two modes.
+  // Tag a test @https or @demo if it applies to only one of the two modes, and @long if it is the
+  // full-size repetition of another test.
   projects: [
-    { name: 'https', use: { mode: 'https' }, grepInvert: /@demo/ },
-    { name: 'demo', use: { mode: 'demo' }, grepInvert: /@https/ },
+    { name: 'all', grepInvert: /@long/ },
+    { name: 'long', use: { defaultMode: 'demo' }, grepInvert: /^(?!.*@long).*@(https|demo)/ },
   ],
 });

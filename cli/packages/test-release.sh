@@ -39,6 +39,6 @@ mvn -B -q --strict-checksums -f "$work/pom.xml" -Dmaven.repo.local="$work/reposi
 # The examples of both clients pay on a site that runs from the archive.
 (cd browser && npm ci --loglevel error && cd ../system-tests &&
   MESHPAY_RELEASE=$release MESHPAY_LAUNCHER=$work/meshpay/meshpay MESHPAY_CLIENT_CLASS_PATH=$(<"$work/class-path") \
-    MESHPAY_JAVA=$work/meshpay/runtime/bin/java npx playwright test --project https --workers 1 client.spec --grep 'with the packed')
+    MESHPAY_JAVA=$work/meshpay/runtime/bin/java npx playwright test --project=all --workers 1 client.spec --grep 'with the packed')
 
 cli/packages/test.sh "$release"

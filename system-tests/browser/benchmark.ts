@@ -125,8 +125,8 @@ function stampWhenScanned(): void {
 }
 
 for (const way of ['an offline code', 'a card']) {
-  test(`from the scan of ${way} to "Paid"`, async ({ site, customers, openHeldTill }) => {
-    const till = await openHeldTill();
+  test(`from the scan of ${way} to "Paid"`, async ({ site, customers, openCustodialTill }) => {
+    const till = await openCustodialTill();
     const { page, camera } = till;
     await page.addInitScript(stampWhenScanned);
     await page.reload();

@@ -1,5 +1,8 @@
 // Copies everything that the pages keep in a browser to and from JSON.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { SigningKey } from '../../browser/client/src/index.js';
+import type { Site } from './site.js';
 
 /** A file of the site's origin that runs no page code. */
 const INERT_PATH = '/site.json';
@@ -54,4 +57,13 @@ export async function loadStorage(page: Page, json: string): Promise<void> {
     await new Promise((resolve) => (request.onsuccess = resolve));
     request.result.close();
   }, json);
+}
+
+/** The released site's two vouchers of 10 EUR serve as the keys of a visitor and a stall. */
+export function recordedKeys(site: Site): { visitor: SigningKey; stall: SigningKey } {
+  const json = readFileSync(site.file('vouchers/vouchers.json'), 'utf8');
+  const { vouchers } = JSON.parse(json) as { vouchers: [{ seed: string }, { seed: string }] };
+  const key = ({ seed }: { seed: string }): SigningKey =>
+    SigningKey.fromSeed(new Uint8Array(Buffer.from(seed, 'base64url')));
+  return { visitor: key(vouchers[0]), stall: key(vouchers[1]) };
 }

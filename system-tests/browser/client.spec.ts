@@ -78,7 +78,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
   }
 
   test('the documented examples pay with the packed package', async ({ site, clients }) => {
-    const project = join(site.directory, 'example');
+    const project = site.file('example');
     await (RELEASE ? installFromRelease(project, RELEASE) : installFromCheckout(project));
 
     const [key, payee] = [await clients.fundedKey(3_000n), clients.open()];
@@ -86,7 +86,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
     writeFileSync(join(project, 'seed'), key.seed);
     const env = {
       ...process.env,
-      NODE_EXTRA_CA_CERTS: site.certificateFile,
+      NODE_EXTRA_CA_CERTS: site.browserFiles.certificate,
       SEED: toHex(key.seed),
     };
     const runExample = async (page: string, ...args: string[]): Promise<string> => {
@@ -108,7 +108,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
   // The checkout's own Java client is tested by PayingProgramTest.
   if (RELEASE) {
     test('the Java example pays with the packed library', async ({ site, clients }) => {
-      const [wallet, payee] = [join(site.directory, 'java.wallet'), clients.open()];
+      const [wallet, payee] = [site.file('java.wallet'), clients.open()];
       const { address } = await meshpay<{ address: string }>(
         'wallet',
         'create',

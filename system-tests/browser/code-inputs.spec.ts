@@ -32,12 +32,12 @@ const amount = (page: Page): ReturnType<Page['getByLabel']> =>
 
 test('a typing scanner and NFC present cards, and disturb neither keypad nor PIN @https', async ({
   site,
-  openHeldTill,
+  openCustodialTill,
 }) => {
   const [card, other, till] = await Promise.all([
     site.fundedCard('9.00'),
     site.fundedCard('9.00'),
-    openHeldTill(),
+    openCustodialTill(),
   ]);
   await site.gatewayApi('/desk/card-pin', {
     key: card.digits.slice(0, 32),
@@ -77,7 +77,6 @@ test('a typing scanner and NFC present cards, and disturb neither keypad nor PIN
 
   await till.charge('2');
   await button(page, 'Use NFC').click();
-  await page.screenshot({ path: test.info().outputPath('reader.png') });
   await page.evaluate(`tapTag(${JSON.stringify(other.link)})`);
   await till.expectPaid();
   await expectAccount(site, card, { balance: '7.80', orders: 1 });

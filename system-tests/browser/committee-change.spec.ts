@@ -20,14 +20,15 @@ import { expectAccount } from './wallet-probes.js';
 
 const LOAD_PAUSE_MILLIS = 500;
 
+test.use({ ownSite: { kind: 'build', authorities: 4 } });
+
 /** Replaces the last authority, as docs/operate/committee-change.md describes for a dead machine. */
-async function replaceLastAuthority(site: Site, dead: ServerProcess): Promise<void> {
-  const change = join(site.directory, 'change');
+async function replaceLastAuthority(site: Site): Promise<void> {
+  const change = site.file('change');
   const plan = ['--committee', site.committeeFile, '--dir', change, '--replace', 'authority-4'];
   await meshpay('committee', 'change', 'plan', ...plan);
   const config = join(change, 'authority-4/authority.toml');
-  site.tuneAuthority(config);
-  const replacement = new ServerProcess('authority', config, dead.statusUrl);
+  const replacement = new ServerProcess('authority', config);
   site.authorities[3] = replacement;
   const approve = ['committee', 'change', 'approve', '--plan', join(change, 'plan.json'), '--yes'];
   await Promise.all([
@@ -43,7 +44,7 @@ test('open wallets, tills and cards go on paying after an authority is replaced 
   site,
   newPhone,
   customers,
-  openHeldTill,
+  openCustodialTill,
   openPhone,
 }) => {
   test.slow();
@@ -61,7 +62,7 @@ test('open wallets, tills and cards go on paying after an authority is replaced 
   // A phone stays offline throughout, and one of its codes is scanned only after the change.
   const [phone, bar, card] = await Promise.all([
     openPhone('20.00'),
-    openHeldTill(),
+    openCustodialTill(),
     site.fundedCard('9.00'),
   ]);
   await bar.sell('1', () => card.link);
@@ -84,7 +85,7 @@ test('open wallets, tills and cards go on paying after an authority is replaced 
     const [first, , , last] = site.authorities as [ServerProcess, ...ServerProcess[]];
     await last!.kill();
     rmSync(dirname(last!.config), { recursive: true });
-    await replaceLastAuthority(site, last!);
+    await replaceLastAuthority(site);
     // Before the second failure: an idle wallet watches one authority, and needs 33 s to give it up.
     await site.fund(visitor.address, '1.00');
     await expectBalance(page, '46.00');

@@ -6,8 +6,8 @@ import { button } from './wallet-page.js';
 const PHONE = { width: 360, height: 740 };
 const IBAN = 'DE02120300000000202051';
 
-// Another token gives this file a site of its own, so that the restore affects no other test.
-test.use({ tokens: ['CHF:2'], viewport: PHONE });
+// The test reads the site's totals, for which one authority is enough.
+test.use({ ownSite: { kind: 'build', authorities: 1 }, viewport: PHONE });
 
 test(
   'an organiser resolves the holds of a restore',
@@ -20,9 +20,8 @@ test(
       for (const name of labels)
         await page.getByRole('main').getByRole('button', { name, exact: true }).click();
     };
-    const inspect = async (name: string): Promise<void> => {
+    const inspect = async (): Promise<void> => {
       await expectAccessible(page);
-      await page.screenshot({ path: test.info().outputPath(`${name}.png`), fullPage: true });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
     };
 
@@ -32,32 +31,32 @@ test(
       {},
     );
     const key = SigningKey.generate();
-    await site.fund(formatAddress(key.publicKey), '20.00', 'CHF');
+    await site.fund(formatAddress(key.publicKey), '20.00');
     const visitor = customers.wallet(key);
     const [token] = customers.committee.tokens;
     if (!token) throw new Error('the committee has no token');
     await visitor.pay({ to: parseAddress(stalls[0]?.address ?? ''), token, amount: 1000n });
     await visitor.withdraw({ to: `Visitor ${IBAN}`, token, amount: 300n });
 
-    await page.goto(`/console#login=${site.organiserLogin}`);
+    await page.goto(`/console#login=${site.login()}`);
     await openTab('Payouts');
     await press('Settle all stalls', 'Settle now');
     await expect(button(page, 'Done')).toBeVisible();
     await openTab('Money');
     await expect(page.getByText(/You also owe 13\.00/)).toBeVisible();
     await expect(page.getByText('A request is unfinished')).toHaveCount(0);
-    await inspect('money');
+    await inspect();
 
     await site.gateway.kill();
-    await meshpay('gateway', 'restore', '--config', site.gatewayConfig);
+    await meshpay('gateway', 'restore', '--config', site.gateway.config);
     await site.startAll();
     await site.gatewayApi('/console/confirm-restore', {});
     await openTab('Payouts');
     await expect(page.getByText('On hold after a restore')).toBeVisible();
-    await inspect('holds');
+    await inspect();
     await press(/^Not paid, release it: #\d+ Bakery/);
     await expect(page.getByText('it is paid twice')).toBeVisible();
-    await inspect('release');
+    await inspect();
     await press(
       'Not paid, release it',
       'Done',

@@ -1,7 +1,8 @@
 // Writes docs/images/console.png for the README. See scripts.config.ts for the command.
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { salesTile, test } from './demo-site.js';
+import { salesTile } from './console-page.js';
+import { demoTest as test } from './site.js';
 
 const PICTURE = fileURLToPath(new URL('../../docs/images/console.png', import.meta.url));
 

@@ -7,7 +7,8 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { salesTile, test } from './demo-site.js';
+import { salesTile } from './console-page.js';
+import { demoTest as test } from './site.js';
 import { charge } from './till-page.js';
 import { button, goHome, openWallet, payButton } from './wallet-page.js';
 
@@ -94,7 +95,7 @@ test('a large event', async ({ browser, demo }) => {
     return millis;
   });
 
-  await Promise.all([till.goto(demo.heldTill), openWallet(wallet, demo.wallet)]);
+  await Promise.all([till.goto(demo.custodialTill), openWallet(wallet, demo.wallet)]);
   await timed('"Pay" in the wallet to the sale in the console', async () => {
     await button(till, /^Pretzel/).click();
     await wallet.goto(await charge(till, ''));

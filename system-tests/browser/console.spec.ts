@@ -1,12 +1,13 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
-import type { Locator, Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
 import {
   formatAddress,
   parseLink,
   SigningKey,
   type Wallet,
 } from '../../browser/client/src/index.js';
+import { line } from './console-page.js';
 import { type Site, expect, expectAccessible } from './site.js';
 import { type Customers, test } from './till-page.js';
 import { button, expectScreen } from './wallet-page.js';
@@ -15,10 +16,10 @@ const LAPTOP = { width: 1280, height: 800 };
 const PHONE = { width: 360, height: 740 };
 const STALL = 'Tea <b>House</b>';
 
-// Another token gives this file a site of its own, whose totals no other test changes.
-test.use({ tokens: ['EUR:2'], viewport: LAPTOP });
+// The test reads the site's totals, for which one authority is enough.
+test.use({ ownSite: { kind: 'build', authorities: 1 }, viewport: LAPTOP });
 
-/** Checks a screen in German on a phone and in English on a laptop, and keeps screenshots. */
+/** Checks a screen in German on a phone and in English on a laptop. */
 async function inspect(page: Page, name: string): Promise<void> {
   for (const [language, size] of [
     ['de', PHONE],
@@ -30,17 +31,12 @@ async function inspect(page: Page, name: string): Promise<void> {
     expect
       .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
       .toBe(size.width);
-    await page.screenshot({
-      path: test.info().outputPath(`${name}-${language}.png`),
-      fullPage: true,
-    });
   }
 }
 
-async function inspectPrintout(page: Page, name: string): Promise<void> {
+async function inspectPrintout(page: Page): Promise<void> {
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button')).toHaveCount(0);
-  await page.screenshot({ path: test.info().outputPath(`${name}-print.png`), fullPage: true });
   await page.emulateMedia({ media: 'screen' });
 }
 
@@ -53,10 +49,6 @@ async function openTab(page: Page, name: string): Promise<void> {
   await page.getByRole('navigation').getByText(name, { exact: true }).click();
   await expectScreen(page, name);
 }
-
-/** A row of a table, or a labelled figure. */
-const line = (page: Page, name: string): Locator =>
-  page.locator('tr, dl > div').filter({ has: page.getByText(name, { exact: true }) });
 
 async function shownCode(page: Page, name = 'Login code'): Promise<string> {
   return (await page.getByRole('img', { name }).getAttribute('data-text')) ?? '';
@@ -109,7 +101,7 @@ async function logIn(page: Page, site: Site): Promise<void> {
   await page.goto(`/console#login=${'0'.repeat(32)}`);
   await expect(page.getByRole('alert')).toContainText('revoked');
   await inspect(page, 'login');
-  await page.goto(`/console#login=${site.organiserLogin}`);
+  await page.goto(`/console#login=${site.login()}`);
   await expectScreen(page, 'Overview');
   expect(page.url()).toBe(`${site.url}/console`);
 }
@@ -125,10 +117,10 @@ async function addStall(page: Page, name: string, iban = ''): Promise<[string, s
   if (iban) await inspect(page, 'add-stall');
   await press(page, 'Continue', 'Confirm');
   const till = await shownCode(page);
-  await (iban ? inspect : inspectPrintout)(page, 'till-login');
+  await (iban ? inspect(page, 'till-login') : inspectPrintout(page));
   await press(page, 'Done', 'Sticker');
   const sticker = await shownCode(page, 'Sticker');
-  await (iban ? inspect : inspectPrintout)(page, 'sticker');
+  await (iban ? inspect(page, 'sticker') : inspectPrintout(page));
   await press(page, 'Back');
   return [till, sticker];
 }
@@ -307,12 +299,12 @@ test(
       ]);
       await expect(line(page, 'Tips')).toContainText('0.50');
       await inspect(page, 'statement');
-      await inspectPrintout(page, 'statement');
+      await inspectPrintout(page);
       await press(page, 'Back', 'Final report');
       await expect(line(page, 'To stalls by bank transfer')).toContainText('27.00');
       await expect(line(page, 'Fees')).toContainText('5.00');
       await inspect(page, 'final-report');
-      await inspectPrintout(page, 'final-report');
+      await inspectPrintout(page);
 
       await openTab(page, 'Stalls');
       await press(page, 'Bakery', 'Close the stall', 'Close the stall', 'Done');
@@ -320,7 +312,7 @@ test(
       await openTab(page, 'Log');
       await expect(line(page, 'Close a stall')).toContainText('organiser');
       await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
-      await expect(line(page, 'Edit a stall')).toContainText(/50\.00.EUR → 15\.00.EUR/);
+      await expect(line(page, 'Edit a stall')).toContainText(/50\.00.USD → 15\.00.USD/);
       await expect(line(page, 'Change the price list').first()).toContainText(
         'Before: =Chai 4.00 + 2.00 deposit · New: =Chai 5.00 + 2.00 deposit',
       );
@@ -368,18 +360,15 @@ test(
     expect(cached).toContain('/till');
     expect(cached).not.toContain('console');
 
-    const settings = readFileSync(site.webConfig, 'utf8');
-    const restartWith = async (changed: string): Promise<void> => {
-      await site.web.kill();
-      writeFileSync(site.webConfig, changed);
-      await site.web.start('/health');
-      await page.reload();
-    };
-    await restartWith(`refundsOnly = true\n${settings.replace(/^refundsOnly.*/m, '')}`);
-    await page.goto(`/console#login=${site.organiserLogin}`);
+    await site.restartWeb({ refundsOnly: true }, '/health');
+    await page.reload();
+    await page.goto(`/console#login=${site.login()}`);
     await expect(button(page, 'Log out')).toBeVisible();
 
-    await restartWith(settings.replace(/\[desk\][^[]*/, ''));
+    const ofDesk = ['desk.gateway', 'desk.tokenFile', 'desk.balanceCap'];
+    const names = ['refundsOnly', ...ofDesk, 'console.services', 'console.backupStatus'];
+    await site.restartWeb(Object.fromEntries(names.map((name) => [name, undefined])), '/health');
+    await page.reload();
     await expect(page.getByText('The console is on the machine at the cash desk.')).toBeVisible();
   },
 );

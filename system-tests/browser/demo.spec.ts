@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { figure, salesTile, test } from './demo-site.js';
+import { figure, salesTile } from './console-page.js';
+import { demoTest as test } from './site.js';
 import { charge, heading } from './till-page.js';
 import {
   button,
@@ -47,7 +48,7 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await organiser.goto(demo.console);
   await expect(salesTile(organiser)).toHaveText('100');
   const bar = await (await browser.newContext()).newPage();
-  await bar.goto(demo.heldTill);
+  await bar.goto(demo.custodialTill);
   await button(bar, /^Beer/).click();
   await wallet.goto(await charge(bar, ''));
   await payButton(wallet).click();
@@ -87,7 +88,6 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await button(organiser, 'By product').click();
   await expect(figure(organiser, 'Refunds')).toHaveText(/^0\.00/);
   await expect(figure(organiser, 'Takings')).toHaveText(takings);
-  await organiser.screenshot({ path: test.info().outputPath('products.png'), fullPage: true });
   await button(organiser, 'Back').click();
   await button(organiser, 'Export').click();
   const download = organiser.waitForEvent('download');

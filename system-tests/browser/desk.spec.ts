@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../browser/client/src/index.js';
 import { typeCode, writeCameraFile } from './fake-camera.js';
@@ -26,16 +25,15 @@ interface LedgerEntry {
 }
 
 /** Adds a cashier, opens the login link, and returns the cashier's name. */
-async function logIn(page: Page, site: Site, limit = '100'): Promise<string> {
-  const name = `anna-${randomUUID().slice(0, 4)}`;
-  const { link } = await cashierCommand<{ link: string }>(site, 'add', name, '--limit', limit);
+async function logIn(page: Page, site: Site, limit = 100): Promise<string> {
+  const { name, link } = await site.addCashier(limit);
   await page.goto(link);
   await expect(page.getByText(name)).toBeVisible();
   return name;
 }
 
 function cashierCommand<T>(site: Site, ...words: string[]): Promise<T> {
-  return meshpay<T>('web', 'cashier', ...words, '--config', site.webConfig);
+  return meshpay<T>('web', 'cashier', ...words, '--config', site.web.config);
 }
 
 async function expectStep(page: Page, title: string): Promise<void> {
@@ -86,9 +84,6 @@ async function creditsOf(site: Site, address: string): Promise<LedgerEntry[]> {
   return credits.filter((credit) => credit.address === address);
 }
 
-// The camera would otherwise show the code that an earlier test left.
-test.beforeEach(({ site }) => writeCameraFile(site.cameraFile, 'no code'));
-
 test('a double tap credits once, the wallet shows it, and the shift adds up', async ({
   page,
   site,
@@ -104,7 +99,7 @@ test('a double tap credits once, the wallet shows it, and the shift adds up', as
   await expectStep(page, 'Cash desk');
 
   if (mode === 'https') {
-    writeCameraFile(site.cameraFile, code);
+    writeCameraFile(site.browserFiles.camera, code);
     await button(page, 'Scan a visitor’s code').click();
   } else {
     await scan(page, code);
@@ -166,7 +161,11 @@ test('a lost response, a node crash and a reload credit once @https', async ({ p
 
 test('the node enforces the limit and a revocation @https', async ({ page, site, context }) => {
   const { address } = newAccount();
-  const cashier = await logIn(page, site, '30');
+  // The command line manages cashiers too, while the node runs.
+  const cashier = 'ben';
+  const { link } = await cashierCommand<{ link: string }>(site, 'add', cashier, '--limit', '30');
+  await page.goto(link);
+  await expect(page.getByText(cashier)).toBeVisible();
   const otherTab = await context.newPage();
   await otherTab.goto('/desk');
   await prepareTopUp(otherTab, address, '20');
@@ -244,7 +243,7 @@ test('a mistaken top-up is questioned, and corrected once with the visitor @http
   const visitor = newAccount();
   const phone = await newPhone();
   await openWallet(phone, formatLink(site.url, { kind: 'restore', seed: visitor.key.seed }));
-  const cashier = await logIn(page, site, '500');
+  const cashier = await logIn(page, site, 500);
   await prepareTopUp(page, visitor.address, '200');
   await expectStep(page, 'Is this right?');
   await button(page, /^Yes, top up 200/).click();
@@ -311,48 +310,38 @@ test('the node enforces the balance cap, and the page asks about a repeat @https
   site,
   newPhone,
 }) => {
-  const settings = readFileSync(site.webConfig, 'utf8');
-  const restartWith = async (text: string): Promise<void> => {
-    await site.web.kill();
-    writeFileSync(site.webConfig, text);
-    await site.web.start();
-  };
-  await restartWith(settings.replace('[desk]', '[desk]\nbalanceCap = "50"'));
-  try {
-    const { address } = newAccount();
-    await site.fund(address, '15.00');
-    const second = await newPhone();
-    for (const desk of [page, second]) {
-      await logIn(desk, site);
-      await prepareTopUp(desk, address, '20');
-    }
-    await button(page, 'Confirm top-up').click();
-    await button(page, 'Done').click();
-    await button(second, 'Confirm top-up').click();
-    await expect(second.getByText('more than this event allows')).toBeVisible();
-    await expectStep(second, 'Not topped up');
-    await scan(page, address);
-    await enterAmount(page, '16');
-    await expect(page.getByRole('alert')).toContainText('15.00');
-    await expectStep(page, 'Top-up');
-    await page.keyboard.press('Backspace');
-    await button(page, 'Continue').click();
-    await button(page, 'Confirm top-up').click();
-    await button(page, 'Done').click();
-
-    await prepareTopUp(page, address, '1');
-    await expect(page.getByText('This wallet already got this amount')).toBeVisible();
-    await expectStep(page, 'Is this right?');
-    await button(page, 'No, go back').click();
-    await expectScreen(page, 'Top-up');
-    expect((await creditsOf(site, address)).map(({ amount }) => amount)).toEqual([
-      '15.00',
-      '20.00',
-      '1.00',
-    ]);
-  } finally {
-    await restartWith(settings);
+  // The site's cap is 300.
+  const { address } = newAccount();
+  await site.fund(address, '265.00');
+  const second = await newPhone();
+  for (const desk of [page, second]) {
+    await logIn(desk, site);
+    await prepareTopUp(desk, address, '20');
   }
+  await button(page, 'Confirm top-up').click();
+  await button(page, 'Done').click();
+  await button(second, 'Confirm top-up').click();
+  await expect(second.getByText('more than this event allows')).toBeVisible();
+  await expectStep(second, 'Not topped up');
+  await scan(page, address);
+  await enterAmount(page, '16');
+  await expect(page.getByRole('alert')).toContainText('15.00');
+  await expectStep(page, 'Top-up');
+  await page.keyboard.press('Backspace');
+  await button(page, 'Continue').click();
+  await button(page, 'Confirm top-up').click();
+  await button(page, 'Done').click();
+
+  await prepareTopUp(page, address, '1');
+  await expect(page.getByText('This wallet already got this amount')).toBeVisible();
+  await expectStep(page, 'Is this right?');
+  await button(page, 'No, go back').click();
+  await expectScreen(page, 'Top-up');
+  expect((await creditsOf(site, address)).map(({ amount }) => amount)).toEqual([
+    '265.00',
+    '20.00',
+    '1.00',
+  ]);
 });
 
 /** Taps each button in turn. */
@@ -374,8 +363,12 @@ test('a card is topped up, corrected, replaced, and cashed out once @https', asy
   site,
   newPhone,
 }) => {
-  const [card, replacement, second] = [site.newCard(), site.newCard(), await newPhone()];
-  await Promise.all([logIn(page, site, '500'), logIn(second, site)]);
+  const [card, replacement, second] = await Promise.all([
+    site.newCard(),
+    site.newCard(),
+    newPhone(),
+  ]);
+  await Promise.all([logIn(page, site, 500), logIn(second, site)]);
   await typeCode(page, card.link);
   await expectCard(page, '0.00');
   await tap(page, 'Top up');
@@ -475,7 +468,7 @@ test('a holder sees a card without a wallet, and moves its money once @https', a
 
   await tap(page, 'Move the money to this phone');
   await createWallet(page);
-  await page.getByLabel('Code on the stub').fill(site.newCard().stubCode);
+  await page.getByLabel('Code on the stub').fill((await site.newCard()).stubCode);
   await tap(page, 'Move the money');
   await expect(page.getByRole('alert')).toContainText('This code is wrong');
   await expectStep(page, 'Move to this phone');

@@ -6,10 +6,12 @@ import { expect, expectAccessible, test } from './site.js';
 import { button, expectScreen, newAccount, openLink } from './wallet-page.js';
 import { expectAccount } from './wallet-probes.js';
 
+const LANGUAGES = new URL('../../browser/pages/languages/', import.meta.url);
+
 type Text = (section: string, key: string) => string;
 
 function textsOf(tag: string): Text {
-  const file = readFileSync(`src/main/resources/io/meshpay/web/languages/${tag}.json`, 'utf8');
+  const file = readFileSync(new URL(`${tag}.json`, LANGUAGES), 'utf8');
   const { texts } = JSON.parse(file) as { texts: Record<string, Record<string, string>> };
   return (section, key) => texts[section]?.[key] ?? `${section}.${key}`;
 }

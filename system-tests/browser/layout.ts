@@ -1,4 +1,18 @@
+import { AxeBuilder } from '@axe-core/playwright';
 import { type Page, expect } from '@playwright/test';
+
+/** Fails if axe finds a serious or critical violation on the page's current screen. */
+export async function expectAccessible(page: Page): Promise<void> {
+  // By default, each call compiles axe twice, once in a new tab that merges the results of frames.
+  // The pages have no frames.
+  const axeSource = (await page.evaluate(() => 'axe' in window)) ? '// already loaded' : undefined;
+  const { violations } = await new AxeBuilder({ page, axeSource })
+    .setLegacyMode()
+    .options({ resultTypes: ['violations'] })
+    .analyze();
+  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+  expect(serious.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
+}
 
 /** Phones and a tablet in both orientations. The last one is a phone at 200 % zoom. */
 const SIZES = [

@@ -1,4 +1,3 @@
-import { readFileSync, writeFileSync } from 'node:fs';
 import {
   Account,
   MemoryStore,
@@ -6,17 +5,9 @@ import {
   SigningKey,
   formatLink,
 } from '../../browser/client/src/index.js';
-import { writeCameraFile } from './fake-camera.js';
-import { type Site, expect, expectAccessible } from './site.js';
+import { expect, expectAccessible } from './site.js';
 import { charge, heading, test } from './till-page.js';
 import { button } from './wallet-page.js';
-
-async function setReads(site: Site, reads: 'owner' | 'public'): Promise<void> {
-  const settings = readFileSync(site.webConfig, 'utf8');
-  writeFileSync(site.webConfig, settings.replace(/^reads = .*/m, `reads = "${reads}"`));
-  await site.web.kill();
-  await site.web.start();
-}
 
 test('a terminal from a public site gets a read key when the site turns private @https', async ({
   page,
@@ -24,8 +15,6 @@ test('a terminal from a public site gets a read key when the site turns private 
   site,
   customers,
 }) => {
-  // The camera would otherwise show the code that an earlier test left.
-  writeCameraFile(site.cameraFile, undefined);
   const { committee, relay } = customers;
   const codeOf = (key: SigningKey): string =>
     formatLink('', { kind: 'watch', address: key.publicKey, readKey: ReadKey.of(committee, key) });
@@ -35,16 +24,12 @@ test('a terminal from a public site gets a read key when the site turns private 
     timeoutMillis: 1_000,
   });
   const customer = await customers.funded('10');
-  let sale: string;
-  try {
-    await setReads(site, 'public');
-    await page.goto(keylessCode);
-    await button(page, 'Take payments for this stall').click();
-    sale = await charge(page, '3');
-    await expect.poll(() => stranger.state()).toMatchObject({ status: 'known' });
-  } finally {
-    await setReads(site, 'owner');
-  }
+  await site.restartWeb({ 'privacy.reads': 'public' });
+  await page.goto(keylessCode);
+  await button(page, 'Take payments for this stall').click();
+  const sale = await charge(page, '3');
+  await expect.poll(() => stranger.state()).toMatchObject({ status: 'known' });
+  await site.restartWeb({ 'privacy.reads': 'owner' });
   await customers.pay(customer, sale);
   expect(await stranger.state()).toEqual({ status: 'unknown' });
 

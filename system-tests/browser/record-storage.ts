@@ -1,10 +1,8 @@
 // Records what this version's pages store, for released.spec.ts. See docs/internals/releasing.md.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { formatAddress, formatLink } from '../../browser/client/src/index.js';
-import { dumpStorage } from './browser-storage.js';
-import { recordedKeys, test } from './released-site.js';
-import { expect } from './site.js';
+import { dumpStorage, recordedKeys } from './browser-storage.js';
+import { expect, test } from './site.js';
 import { charge, openTill } from './till-page.js';
 import {
   button,
@@ -15,6 +13,8 @@ import {
   preparePayment,
 } from './wallet-page.js';
 import { FrameLog } from './wallet-probes.js';
+
+test.use({ ownSite: { kind: 'released' } });
 
 test('record an open sale, its pending payment and an unfinished top-up', async ({
   page,
@@ -38,7 +38,7 @@ test('record an open sale, its pending payment and an unfinished top-up', async 
   await payButton(page).click();
   await expect.poll(() => frames.lost.length).toBeGreaterThan(0);
 
-  const { link } = JSON.parse(readFileSync(join(site.directory, 'cashier-login.json'), 'utf8')) as {
+  const { link } = JSON.parse(readFileSync(site.file('cashier-login.json'), 'utf8')) as {
     link: string;
   };
   await desk.route('**/api/desk/top-up', (route) => route.abort());

@@ -2,13 +2,14 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import client from '../../browser/client/package.json' with { type: 'json' };
-import { loadStorage } from './browser-storage.js';
-import { recordedKeys, test } from './released-site.js';
+import { loadStorage, recordedKeys } from './browser-storage.js';
 import { expect } from './site.js';
-import { row } from './till-page.js';
+import { row, test } from './till-page.js';
 import { expectBalance, expectScreen } from './wallet-page.js';
 
 const VERSIONS = new URL('released/', import.meta.url);
+
+test.use({ ownSite: { kind: 'released' } });
 
 for (const version of readdirSync(VERSIONS)) {
   test(`the wallet, till and desk of ${version} finish what was pending @https`, async ({

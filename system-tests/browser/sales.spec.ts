@@ -14,7 +14,7 @@ import {
 } from './wallet-page.js';
 import { FrameLog, expectAccount, readAccount } from './wallet-probes.js';
 
-/** Runs in the page. Playwright's routes would let a held request go when the tab closes. */
+/** Runs in the page. Playwright's routes would let an intercepted request go when the tab closes. */
 function loseCardPayments(part: 'request' | 'response'): void {
   const send = fetch;
   globalThis.fetch = async (url, options) => {
@@ -32,44 +32,53 @@ async function desk(site: Site, operation: string, card: TestCard, fields = {}):
 
 // An insecure origin has neither a live camera nor a service worker.
 test.describe('a phone without a connection', { tag: '@https' }, () => {
-  test('pays ten times in a row at three tills', async ({ site, openHeldTill, openPhone }) => {
-    const [phone, ...tills] = await Promise.all([
-      openPhone('60.00'),
-      openHeldTill(),
-      openHeldTill(),
-      openHeldTill(),
-    ]);
-    // The page and its decoder must now come from the phone's cache.
-    await phone.killTab();
-    for (let sale = 1; sale <= 10; sale++) {
-      const till = tills[sale % 3] as Till;
-      const [request] = await Promise.all([
-        till.charge(String(sale)),
-        button(phone.page, 'Scan to pay').click(),
-      ]);
-      await phone.camera.show(request);
-      await payButton(phone.page).click();
-      await till.camera.show(await phone.code());
-      await Promise.all([till.finish(), phone.camera.clear(), goHome(phone.page)]);
-    }
-    await expectAccount(site, phone.wallet, { balance: '5.00', orders: 10 });
-    for (const [i, takings] of ['18.00', '22.00', '15.00'].entries()) {
-      await tills[i]?.expectTakings(takings);
-    }
-    await phone.setOnline(true);
-    await expect(phone.page.getByRole('region', { name: 'Shown at a till' })).toBeHidden();
-    await expectBalance(phone.page, '5.00');
-  });
+  for (const { sales, tag, takings, rest } of [
+    { sales: 4, tag: [], takings: ['3.00', '5.00', '2.00'], rest: '50.00' },
+    { sales: 10, tag: ['@long'], takings: ['18.00', '22.00', '15.00'], rest: '5.00' },
+  ]) {
+    test(
+      `pays ${sales} times in a row at three tills`,
+      { tag },
+      async ({ site, openCustodialTill, openPhone }) => {
+        const [phone, ...tills] = await Promise.all([
+          openPhone('60.00'),
+          openCustodialTill(),
+          openCustodialTill(),
+          openCustodialTill(),
+        ]);
+        // The page and its decoder must now come from the phone's cache.
+        await phone.killTab();
+        for (let sale = 1; sale <= sales; sale++) {
+          const till = tills[sale % 3] as Till;
+          const [request] = await Promise.all([
+            till.charge(String(sale)),
+            button(phone.page, 'Scan to pay').click(),
+          ]);
+          await phone.camera.show(request);
+          await payButton(phone.page).click();
+          await till.camera.show(await phone.code());
+          await Promise.all([till.finish(), phone.camera.clear(), goHome(phone.page)]);
+        }
+        await expectAccount(site, phone.wallet, { balance: rest, orders: sales });
+        for (const [i, each] of takings.entries()) {
+          await tills[i]?.expectTakings(each);
+        }
+        await phone.setOnline(true);
+        await expect(phone.page.getByRole('region', { name: 'Shown at a till' })).toBeHidden();
+        await expectBalance(phone.page, rest);
+      },
+    );
+  }
 
   test('shows codes that are never scanned, scanned twice, or meant for another sale', async ({
     site,
-    openHeldTill,
+    openCustodialTill,
     openPhone,
   }) => {
     const [phone, bar, grill] = await Promise.all([
       openPhone('20.00'),
-      openHeldTill(),
-      openHeldTill(),
+      openCustodialTill(),
+      openCustodialTill(),
     ]);
 
     // The bar never scans its code, so the grill has to deliver it first.
@@ -114,10 +123,10 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
 
   test('pays once although its tab is killed at each step', async ({
     site,
-    openHeldTill,
+    openCustodialTill,
     openPhone,
   }) => {
-    const [phone, till] = await Promise.all([openPhone('20.00'), openHeldTill()]);
+    const [phone, till] = await Promise.all([openPhone('20.00'), openCustodialTill()]);
     const reopen = async (request: string): Promise<void> => {
       await phone.killTab();
       await expectScreen(phone.page, 'Wallet');
@@ -155,10 +164,10 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
 
   test('pays once although the till’s tab is killed at each step', async ({
     site,
-    openHeldTill,
+    openCustodialTill,
     openPhone,
   }) => {
-    const [phone, till] = await Promise.all([openPhone('20.00'), openHeldTill()]);
+    const [phone, till] = await Promise.all([openPhone('20.00'), openCustodialTill()]);
     const frames = new FrameLog();
     await frames.intercept(till.page.context());
     const code = await phone.pay(await till.charge('5'));
@@ -187,11 +196,14 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
 });
 
 test.describe('a card', { tag: '@https' }, () => {
-  test('pays at two tills at once, as far as its money goes', async ({ site, openHeldTill }) => {
+  test('pays at two tills at once, as far as its money goes', async ({
+    site,
+    openCustodialTill,
+  }) => {
     const [card, ...tills] = await Promise.all([
       site.fundedCard('10.00'),
-      openHeldTill(),
-      openHeldTill(),
+      openCustodialTill(),
+      openCustodialTill(),
     ]);
     await Promise.all(tills.map((till) => till.charge('2')));
     // Neither request leaves its till before the other is ready.
@@ -227,9 +239,9 @@ test.describe('a card', { tag: '@https' }, () => {
 
   test('that is blocked in mid-sale pays only what was signed before, also if the tab is killed', async ({
     site,
-    openHeldTill,
+    openCustodialTill,
   }) => {
-    const [card, till] = await Promise.all([site.fundedCard('10.00'), openHeldTill()]);
+    const [card, till] = await Promise.all([site.fundedCard('10.00'), openCustodialTill()]);
     await desk(site, 'card-pin', card, { pin: '4711' });
     const enterPin = async (): Promise<void> => {
       await till.camera.show(card.link);
@@ -274,18 +286,15 @@ test.describe('a card', { tag: '@https' }, () => {
 
   test('pays once although the gateway is killed in mid-sale and restored from a backup', async ({
     site,
-    openHeldTill,
+    openCustodialTill,
   }) => {
     const [card, bar, grill] = await Promise.all([
       site.fundedCard('20.00'),
-      openHeldTill(),
-      openHeldTill(),
+      openCustodialTill(),
+      openCustodialTill(),
     ]);
-    const [directory, copy] = [dirname(site.gatewayConfig), join(site.directory, 'gateway-copy')];
-    const [config, ledger] = [
-      ['--config', site.gatewayConfig],
-      join(site.directory, 'ledger-copy'),
-    ];
+    const [directory, copy] = [dirname(site.gateway.config), site.file('gateway-copy')];
+    const [config, ledger] = [['--config', site.gateway.config], site.file('ledger-copy')];
     await meshpay('gateway', 'backup', ...config, '--to', ledger);
     cpSync(directory, copy, {
       recursive: true,

@@ -47,7 +47,7 @@ function reportPaid(): void {
   }).observe(document, { subtree: true, childList: true, characterData: true });
 }
 
-/** The till of a new held stall. */
+/** The till of a new custodial stall. */
 export class Till extends Device {
   private sale = 0;
   /** The numbers of the sales for which "Paid" has appeared, and for which the test has expected it. */
@@ -112,7 +112,7 @@ export class Till extends Device {
   }
 
   async expectTakings(balance: string): Promise<void> {
-    const account = this.site.stallAccount(this.terminal.stallId);
+    const account = this.site.custodialAccount(`stall-${this.terminal.stallId}`);
     await expectAccount(this.site, account, { balance, orders: 0 });
     expect(this.paid.shown).toEqual(this.paid.expected);
   }
@@ -161,7 +161,7 @@ export class OfflinePhone extends Device {
 }
 
 interface Fixtures {
-  openHeldTill: () => Promise<Till>;
+  openCustodialTill: () => Promise<Till>;
   openPhone: (amount: string) => Promise<OfflinePhone>;
   noConflictingOrders: undefined;
 }
@@ -169,9 +169,7 @@ interface Fixtures {
 let stalls = 0;
 
 export const test = base.extend<Fixtures>({
-  // A token list of their own gives these tests a site whose committee and ledger they may replace.
-  tokens: [['USD:2', 'EUR:2'], { scope: 'worker' }],
-  openHeldTill: async ({ site, newPhone }, use) => {
+  openCustodialTill: async ({ site, newPhone }, use) => {
     await use(async () => Till.open(site, await newPhone(), `Stall ${++stalls}`));
   },
   openPhone: async ({ site, newPhone }, use) => {
@@ -180,9 +178,11 @@ export const test = base.extend<Fixtures>({
   // Only two orders with one sequence number can freeze an account.
   noConflictingOrders: [
     async ({ site }, use) => {
+      // Other tests of the shared site freeze accounts on purpose.
+      const before = await equivocations(site);
       await use(undefined);
       await site.startAll();
-      expect(await equivocations(site)).toEqual([0, 0, 0, 0]);
+      expect(await equivocations(site)).toEqual(before);
     },
     { auto: true },
   ],

@@ -25,7 +25,7 @@ test('picture for the README', async ({ newPhone, site }) => {
     newPhone(PHONE),
   ]);
   const stall = newAccount();
-  const config = ['--config', site.webConfig];
+  const config = ['--config', site.web.config];
   const naming = ['--address', stall.address, '--name', 'Coffee Corner'];
   await meshpay('web', 'stall', ...config, ...naming, '--wallet', site.gatewayWallet);
   const cashier = ['cashier', 'add', 'desk-1', '--limit', '1000'];

@@ -7,7 +7,7 @@ import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.js';
 import type { SiteOptions } from './site.js';
 
-export default defineConfig<object, SiteOptions>({
+export default defineConfig<SiteOptions>({
   ...tests,
   testDir: '.',
   workers: 1,
@@ -22,5 +22,5 @@ export default defineConfig<object, SiteOptions>({
   ],
   outputDir: '../target/browser-scripts',
   timeout: 900_000,
-  projects: [{ name: 'https', use: { mode: 'https' } }],
+  projects: [{ name: 'scripts' }],
 });

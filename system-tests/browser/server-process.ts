@@ -1,6 +1,6 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -10,6 +10,8 @@ export const LAUNCHER =
   process.env.MESHPAY_LAUNCHER ?? fileURLToPath(new URL('../../meshpay', import.meta.url));
 
 const POLL_MILLIS = 50;
+/** Six processes start at once, and each probe takes CPU time from them. */
+const START_POLL_MILLIS = 250;
 const TIMEOUT_MILLIS = 120_000;
 
 /** These servers live for minutes and do little, so they should start fast and stay small. */
@@ -25,27 +27,66 @@ export async function meshpay<T = Record<string, unknown>>(...words: string[]): 
 }
 
 /** Polls a condition, and fails after two minutes. */
-export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
+export async function until(
+  what: string,
+  holds: () => Promise<boolean>,
+  pollMillis = POLL_MILLIS,
+): Promise<void> {
   const deadline = Date.now() + TIMEOUT_MILLIS;
   while (!(await holds())) {
     if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
-    await delay(POLL_MILLIS);
+    await delay(pollMillis);
   }
+}
+
+/** TOML settings by names such as `privacy.reads`. `undefined` removes one. */
+export type Settings = Record<string, string | number | boolean | undefined>;
+
+/** Splits a TOML file into the text before a setting's line, that line, and the rest. */
+function locate(toml: string, name: string): [string, string, string] {
+  const [key, table] = name.split('.').reverse();
+  if (table && !toml.includes(`\n[${table}]`)) toml += `\n[${table}]\n`;
+  const start = table ? toml.indexOf('\n', toml.indexOf(`\n[${table}]`) + 1) + 1 : 0;
+  const [, before = '', line = ''] =
+    new RegExp(`^((?:(?!\\[).*\\n)*?)(${key} = .*\\n)`).exec(toml.slice(start)) ?? [];
+  const at = start + before.length;
+  return [toml.slice(0, at), line, toml.slice(at + line.length)];
 }
 
 /** An authority, gateway or web node, which a test can kill and start again. */
 export class ServerProcess {
   private child: ChildProcess | undefined;
 
-  /** The launcher for the next start. */
-  launcher = LAUNCHER;
+  /** The base URL of its /ready, /status and /metrics. */
+  readonly statusUrl: string;
 
-  /** @param statusUrl the base URL of its /ready, /status and /metrics */
+  /** @param launcher for the next start */
   constructor(
     private readonly command: string,
     readonly config: string,
-    readonly statusUrl: string,
-  ) {}
+    public launcher = LAUNCHER,
+  ) {
+    this.statusUrl = `http://127.0.0.1:${this.setting(command === 'web' ? 'status.port' : 'http.port')}`;
+    // Vector code is slow without the optimizing compiler, and a small map is created faster.
+    if (command === 'authority')
+      this.edit({ 'verifier.name': 'accp', 'limits.accountsMax': 20_000 });
+  }
+
+  /** Reads a setting whose value has no spaces. */
+  setting(name: string): string {
+    const value = / = "?([^"\s]+)/.exec(locate(readFileSync(this.config, 'utf8'), name)[1])?.[1];
+    if (value === undefined) throw new Error(`${this.config} has no ${name}`);
+    return value;
+  }
+
+  /** Changes settings for the next start. */
+  edit(settings: Settings): void {
+    for (const [name, value] of Object.entries(settings)) {
+      const [before, , after] = locate(readFileSync(this.config, 'utf8'), name);
+      const line = `${name.split('.').pop()} = ${JSON.stringify(value)}\n`;
+      writeFileSync(this.config, before + (value === undefined ? '' : line) + after);
+    }
+  }
 
   get isRunning(): boolean {
     return this.child?.exitCode === null && this.child.signalCode === null;
@@ -63,12 +104,17 @@ export class ServerProcess {
       });
       closeSync(output);
     }
-    await until(`${this.config} to be ready`, async () => {
-      if (!this.isRunning) throw new Error(`${this.command} ended:\n${readFileSync(log, 'utf8')}`);
-      const response = await fetch(`${this.statusUrl}${probe}`).catch(() => undefined);
-      await response?.arrayBuffer();
-      return response?.ok === true;
-    });
+    await until(
+      `${this.config} to be ready`,
+      async () => {
+        if (!this.isRunning)
+          throw new Error(`${this.command} ended:\n${readFileSync(log, 'utf8')}`);
+        const response = await fetch(`${this.statusUrl}${probe}`).catch(() => undefined);
+        await response?.arrayBuffer();
+        return response?.ok === true;
+      },
+      START_POLL_MILLIS,
+    );
   }
 
   /** A stopped process keeps its connections open, and answers nothing until it is continued. */

@@ -1,255 +1,228 @@
-import { execFileSync } from 'node:child_process';
-import {
-  X509Certificate,
-  createHash,
-  createHmac,
-  randomBytes,
-  randomInt,
-  randomUUID,
-} from 'node:crypto';
+// The sites that the browser tests run against, and the fixtures that start them.
+//
+// Starting a site takes seven JVMs, so the tests of a worker share one. They use new accounts and
+// stalls, and may stop its servers or change its web.toml: the fixture undoes both before the next
+// test. A test that reads a site's totals, or changes its committee, asks for `ownSite`.
+import { execFileSync, spawn } from 'node:child_process';
+import { X509Certificate, createHash, createHmac, randomInt, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import * as fs from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AxeBuilder } from '@axe-core/playwright';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 import {
   type BrowserContext,
   type BrowserContextOptions,
   type Page,
   test as base,
   expect,
+  request,
 } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { SigningKey, formatAddress } from '../../browser/client/src/index.js';
 import { writeCameraFile } from './fake-camera.js';
-import { LAUNCHER, ServerProcess, meshpay, until } from './server-process.js';
+import { expectAccessible } from './layout.js';
+import { LAUNCHER, ServerProcess, type Settings, meshpay, until } from './server-process.js';
 
-export { expect, meshpay };
+export { expect, expectAccessible, meshpay };
 
 /** `https` is a secure origin with a certificate; `demo` is plain HTTP, an insecure origin. */
 export type Mode = 'https' | 'demo';
 
-export interface SiteOptions {
-  mode: Mode;
+export type SiteSource =
+  /** `site build`. `entries` are appended to site.toml. */
+  | { kind: 'build'; authorities: number; entries?: string }
+  /** `committee create`, for what site.toml cannot describe. It has no custodial accounts. */
+  | { kind: 'create'; options: string[]; launcher?: string; reads?: 'public' }
+  /** The data that release 7f9eca79 wrote. The README next to it lists the accounts. */
+  | { kind: 'released' };
 
-  /** As for `committee create --token`. A test that changes them gets a site of its own. */
-  tokens: string[];
-}
-
-const HOST = 'pay.meshpay.test';
-
-export const PRIVATE_READS = '[privacy]\nreads = "owner"\n';
-
-/** Offsets from the base port; the first two follow `committee create --help`. */
-const PORTS = {
-  authorityStep: 10,
-  gatewayHttp: 100,
-  gatewayTls: 105,
-  web: 110,
-  webStatus: 111,
-  span: 112,
+const SHARED_SITE: SiteSource = {
+  kind: 'build',
+  authorities: 4,
+  entries: `[[cashier]]\nname = "maria"\nlimit = 100
+[[stall]]\nid = "coffee"\nname = "Coffee Cart"\nfeePercent = 5
+products = [{ name = "Espresso", price = 2.50 }]`,
 };
 
+const HOST = 'pay.meshpay.test';
+const RELEASED = '../src/test/resources/released/7f9eca79/committee.zip';
+const RELEASED_FIRST_PORT = 28_600;
+
+/** `committee create` puts the web node 200 ports after the first authority. */
+const PORTS_PER_SITE = 210;
+const CARDS_PER_PRINT = 20;
+const START_MILLIS = 240_000;
+
 /** A new stall's first till. Its link is `/till#login=CODE`. */
-export interface NewTerminal {
-  stallId: string;
-  terminalId: string;
-  login: string;
-  pin: string;
+export type NewTerminal = Readonly<Record<'stallId' | 'terminalId' | 'login' | 'pin', string>>;
+
+/** An account whose key the gateway keeps. */
+export type CustodialAccount = Readonly<{ key: SigningKey; address: string }>;
+
+type PrintedCard = Readonly<Record<'serial' | 'link' | 'stubCode' | 'address', string>>;
+export type TestCard = PrintedCard & CustodialAccount & { readonly digits: string };
+
+const newRequestKey = (): string => randomUUID().replaceAll('-', '');
+const newDirectory = (): string => fs.mkdtempSync(join(tmpdir(), 'meshpay-browser-'));
+
+/** What a worker's Chromium is started with. It outlasts the worker's sites. */
+type BrowserFiles = Readonly<Record<'certificate' | 'key' | 'camera', string>>;
+
+function siteToml(files: BrowserFiles, firstPort: number, authorities: number): string {
+  const machines = Array.from({ length: authorities }, (_, i) => {
+    const more = i === 0 ? ', "gateway", "desk", "access-point"' : '';
+    return `[[machine]]\nname = "machine-${i + 1}"\nroles = ["authority"${more}]\n`;
+  });
+  // No business day ends during a test.
+  const hour = String((new Date().getUTCHours() + 12) % 24).padStart(2, '0');
+  return `[event]
+name = "Test Festival"
+currency = "USD"
+country = "US"
+timeZone = "UTC"
+businessDayStart = "${hour}:00"
+balanceCap = 300
+[web]
+domain = "${HOST}"
+certificate = "${files.certificate}"
+key = "${files.key}"
+[organiser]
+name = "Test Festival"
+iban = "DE89370400440532013000"
+logins = ["organiser"]
+[network]
+link = "loopback"
+firstPort = ${firstPort}
+${machines.join('')}`;
 }
 
-/** An account whose key the gateway holds. Tests derive the key to ask the authorities about it. */
-export interface HeldAccount {
-  readonly key: SigningKey;
-  readonly address: string;
+/** Writes the directories of a site's services, such as `authority-1`, into one directory. */
+function install(source: SiteSource, cwd: string, files: BrowserFiles, firstPort: number): void {
+  const run = (program: string, ...words: string[]): unknown =>
+    execFileSync(program, words, { cwd, stdio: 'pipe' });
+  switch (source.kind) {
+    case 'build': {
+      const toml = siteToml(files, firstPort, source.authorities) + (source.entries ?? '');
+      fs.writeFileSync(join(cwd, 'site.toml'), toml);
+      run(LAUNCHER, 'site', 'build');
+      // The manifest that stays is the last one, and the site's commands need the gateway's.
+      for (let i = source.authorities; i > 0; i--) run('unzip', '-o', `bundles/machine-${i}.zip`);
+      break;
+    }
+    case 'create': {
+      const words = `committee create --gateways 1 --web 1 --base-port ${firstPort}`.split(' ');
+      run(source.launcher ?? LAUNCHER, ...words, '--dir', cwd, ...source.options);
+      break;
+    }
+    case 'released':
+      run('unzip', fileURLToPath(new URL(RELEASED, import.meta.url)));
+      fs.cpSync(join(cwd, 'net'), cwd, { recursive: true });
+      for (const name of fs.readdirSync(cwd, { recursive: true, encoding: 'utf8' })) {
+        if (!/(\.toml|committee(\.json)?)$/.test(name)) continue;
+        const text = fs.readFileSync(join(cwd, name), 'utf8');
+        const move = (port: string): string => `${Number(port) - RELEASED_FIRST_PORT + firstPort}`;
+        fs.writeFileSync(join(cwd, name), text.replace(/(?<=:|port = )28[678]\d\d\b/g, move));
+      }
+  }
+  run('chmod', '-R', 'go=', '.');
 }
 
-export interface TestCard extends HeldAccount {
-  readonly serial: string;
-  readonly digits: string;
-  readonly link: string;
-  readonly stubCode: string;
-}
-
-const randomHex = (bytes: number): string => randomBytes(bytes).toString('hex');
-
-/** Four real authorities, a gateway that holds stall accounts, and a web node on loopback. */
+/** Authorities, a gateway and a web node, each in its own process on loopback. */
 export class Site {
-  readonly directory = mkdtempSync(join(tmpdir(), 'meshpay-site-'));
-  readonly committeeFile = join(this.directory, 'committee.json');
-  readonly gatewayConfig = join(this.directory, 'gateway-1/gateway.toml');
-  readonly gatewayWallet = join(this.directory, 'gateway-1/gateway.wallet');
-  readonly webConfig = join(this.directory, 'web-1/web.toml');
-  readonly certificateFile = join(this.directory, 'web-1/certificate.pem');
-
-  /** The origin that browsers open. */
-  readonly url: string;
-
-  /** The relay's URL for clients in Node, which connect with {@link WebSocket}. */
-  readonly relayUrl: string;
-
-  /** The code of the organiser's link, `/console#login=CODE`. */
-  readonly organiserLogin = randomHex(16);
-
-  private readonly secret = randomBytes(32);
-
+  readonly directory = newDirectory();
+  readonly gatewayWallet = this.file('gateway-1/gateway.wallet');
   readonly authorities: ServerProcess[];
   readonly gateway: ServerProcess;
   readonly web: ServerProcess;
 
-  private constructor(
-    readonly mode: Mode,
-    private readonly basePort: number,
+  /** The web node's copy, which follows a committee change. */
+  readonly committeeFile: string;
+
+  private mode: Mode = 'https';
+  private readonly webPort: string;
+  private readonly installedWebSettings: string;
+  private readonly cards = this.printCards();
+
+  /** Installs the site. {@link start} runs it. */
+  constructor(
+    source: SiteSource,
+    readonly browserFiles: BrowserFiles,
+    firstPort: number,
   ) {
-    const local = (offset: number): string => `http://127.0.0.1:${basePort + offset}`;
-    const secure = mode === 'https' ? 's' : '';
-    this.url = `http${secure}://${HOST}:${basePort + PORTS.web}`;
-    this.relayUrl = `ws${secure}://127.0.0.1:${basePort + PORTS.web}/relay`;
-    this.authorities = [0, 1, 2, 3].map(
-      (i) =>
-        new ServerProcess(
-          'authority',
-          join(this.directory, `authority-${i + 1}/authority.toml`),
-          local(i * PORTS.authorityStep + 1),
-        ),
-    );
-    this.gateway = new ServerProcess('gateway', this.gatewayConfig, local(PORTS.gatewayHttp));
-    this.web = new ServerProcess('web', this.webConfig, local(PORTS.webStatus));
-  }
-
-  /** @param unpack writes the files of an existing committee, instead of creating one */
-  static async start(
-    mode: Mode,
-    tokens: string[] = ['USD:2'],
-    unpack?: (directory: string, basePort: number) => void,
-  ): Promise<Site> {
-    return Site.prepareAndStart(mode, (site) => {
-      if (unpack) unpack(site.directory, site.basePort);
-      else site.create(LAUNCHER, tokens);
-      site.configureWebNode(`${PRIVATE_READS}${unpack ? '' : site.holdStalls(tokens)}`);
-    });
-  }
-
-  /** Starts a site with the launcher of release 7f9eca79: without held stalls or private reads. */
-  static async startReleased(launcher: string): Promise<Site> {
-    return Site.prepareAndStart('https', (site) => {
-      site.create(launcher, ['USD:2']);
-      site.configureWebNode('');
-      for (const server of site.servers) server.launcher = launcher;
-    });
-  }
-
-  private static async prepareAndStart(mode: Mode, prepare: (site: Site) => void): Promise<Site> {
-    const site = new Site(mode, await freeBasePort());
-    try {
-      prepare(site);
-      await site.startAll();
-      return site;
-    } catch (error) {
-      await site.close();
-      throw error;
+    install(source, this.directory, browserFiles, firstPort);
+    const launcher = source.kind === 'create' ? source.launcher : undefined;
+    const server = (command: string, name = `${command}-1`): ServerProcess =>
+      new ServerProcess(command, this.file(`${name}/${command}.toml`), launcher);
+    const names = fs.readdirSync(this.directory).filter((name) => /^authority-\d$/.test(name));
+    this.authorities = names.sort().map((name) => server('authority', name));
+    this.gateway = server('gateway');
+    this.web = server('web');
+    this.webPort = this.web.setting('http.port');
+    this.committeeFile = join(this.web.config, '..', this.web.setting('committee'));
+    if (source.kind === 'build') {
+      // Tills reach the gateway over TLS, as they do through any other machine than the desk.
+      const url = `https://127.0.0.1:${this.gateway.setting('tls.port')}`;
+      this.web.edit({ 'gateway.url': url, 'gateway.certificate': '../keys/gateway.pem' });
+    } else {
+      this.web.edit({ 'privacy.reads': (source.kind === 'create' && source.reads) || 'owner' });
     }
+    this.installedWebSettings = fs.readFileSync(this.web.config, 'utf8');
   }
 
-  private create(launcher: string, tokens: string[]): void {
-    const options = `--gateways 1 --web 1 --base-port ${this.basePort}`.split(' ');
-    options.push(...tokens.flatMap((token) => ['--token', token]));
-    execFileSync(launcher, ['committee', 'create', '--dir', this.directory, ...options]);
-    for (const { config } of this.authorities) this.tuneAuthority(config);
+  file(name: string): string {
+    return join(this.directory, name);
   }
 
-  /** Writes what `site build` would, without stalls, and returns the settings for web.toml. */
-  private holdStalls([token = '']: string[]): string {
-    const write = (name: string, text: string): void =>
-      writeFileSync(join(this.directory, name), text, { mode: 0o600 });
-    const plan = {
-      version: 1,
-      event: 'Test Festival',
-      token: token.split(':')[0],
-      timeZone: 'UTC',
-      businessDayStart: '06:00',
-      organiserName: 'Test Festival',
-      organiserIban: 'DE89370400440532013000',
-      secretFingerprint: this.derive('fingerprint', '').toString('hex').slice(0, 32),
-      stalls: [],
-      cardLimits: { saleUnits: 5000, dayUnits: 15000 },
-      balanceCapUnits: 0,
-    };
-    write('gateway-1/site-plan.json', JSON.stringify(plan));
-    write('gateway-1/site.secret', `meshpay-site-secret:1:${this.secret.toString('hex')}\n`);
-    write('gateway-1/till.token', randomHex(32));
-    const codeSha256 = createHash('sha256').update(this.organiserLogin).digest('hex');
-    const organisers = [{ name: 'organiser', codeSha256 }];
-    write('web-1/organisers.json', JSON.stringify({ version: 1, organisers }));
-
-    const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=gateway -keyout - -out web-1/gateway.pem`;
-    const key = execFileSync('openssl', request.split(' '), { cwd: this.directory, stdio: 'pipe' });
-    const certificate = readFileSync(join(this.directory, 'web-1/gateway.pem'), 'utf8');
-    write('gateway-1/tls.pem', key.toString() + certificate);
-    const port = this.basePort + PORTS.gatewayTls;
-    const settings = readFileSync(this.gatewayConfig, 'utf8')
-      .replace(/^# (till|identity|plan|secretFile) = /gm, '$1 = ')
-      .replace('host = "0.0.0.0"\nport = 7501', `host = "127.0.0.1"\nport = ${port}`);
-    writeFileSync(this.gatewayConfig, settings);
-    return `[gateway]
-url = "https://127.0.0.1:${port}"
-tokenFile = "../gateway-1/till.token"
-certificate = "gateway.pem"`;
+  /** Gives the web node the usual settings of a mode, and starts whatever is not running. */
+  async start(mode: Mode): Promise<void> {
+    this.mode = mode;
+    const before = fs.readFileSync(this.web.config, 'utf8');
+    fs.writeFileSync(this.web.config, this.installedWebSettings);
+    // "site build" allows plain HTTP only for localhost, which browsers take for a secure origin.
+    const tls = mode === 'https' ? this.browserFiles : undefined;
+    const { url } = this;
+    this.web.edit({ url, demo: !tls, 'tls.certificate': tls?.certificate, 'tls.key': tls?.key });
+    if (fs.readFileSync(this.web.config, 'utf8') !== before) await this.web.kill();
+    await this.startAll();
   }
 
-  private configureWebNode(settings: string): void {
-    const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST},IP:127.0.0.1 -keyout key.pem -out certificate.pem`;
-    execFileSync('openssl', request.split(' '), {
-      cwd: join(this.directory, 'web-1'),
-      stdio: 'pipe',
-    });
-    const isDemo = this.mode === 'demo';
-    writeFileSync(
-      this.webConfig,
-      `name = "Test Festival"
-committee = "../committee.json"
-url = "${this.url}"
-demo = ${isDemo}
-[http]
-host = "127.0.0.1"
-port = ${this.basePort + PORTS.web}
-[status]
-host = "127.0.0.1"
-port = ${this.basePort + PORTS.webStatus}
-${settings}
-[desk]
-gateway = "${this.gateway.statusUrl}"
-tokenFile = "../gateway-1/token"
-${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
-`,
-    );
-  }
-
-  /** Vector code is slow without the optimizing compiler, and a small map is created faster. */
-  tuneAuthority(config: string): void {
-    const settings = readFileSync(config, 'utf8')
-      .replace('name = "fastest"', 'name = "accp"')
-      .replace('accountsMax = 1000000', 'accountsMax = 20000');
-    writeFileSync(config, settings);
-  }
-
-  /** Starts every server that is not running. The fixture does this before each test. */
   async startAll(): Promise<void> {
-    await Promise.all(this.servers.map((server) => server.start()));
+    await Promise.all([...this.authorities, this.gateway].map((server) => server.start()));
+    // A web node that starts before the gateway has no stalls until its next poll.
+    await this.web.start();
+  }
+
+  /** Restarts the web node with other settings, until the end of the test. */
+  async restartWeb(settings: Settings, probe?: '/health'): Promise<void> {
+    await this.web.kill();
+    this.web.edit(settings);
+    await this.web.start(probe);
   }
 
   get servers(): ServerProcess[] {
     return [...this.authorities, this.gateway, this.web];
   }
 
+  /** The origin that browsers open. */
+  get url(): string {
+    return `${this.mode === 'https' ? 'https' : 'http'}://${HOST}:${this.webPort}`;
+  }
+
+  /** The relay's URL for clients in Node, which connect with {@link WebSocket}. */
+  get relayUrl(): string {
+    return `${this.url.replace('http', 'ws').replace(HOST, '127.0.0.1')}/relay`;
+  }
+
   get committeeJson(): string {
-    return readFileSync(this.committeeFile, 'utf8');
+    return fs.readFileSync(this.committeeFile, 'utf8');
   }
 
   /** A WebSocket class for Node that trusts this site's certificate. */
   get WebSocket(): typeof globalThis.WebSocket {
-    const ca = readFileSync(this.certificateFile);
+    const ca = fs.readFileSync(this.browserFiles.certificate);
     return class extends WebSocket {
       constructor(url: string) {
         super(url, { ca });
@@ -257,27 +230,16 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
     } as unknown as typeof globalThis.WebSocket;
   }
 
-  /** Makes Chromium resolve the site's name and accept its certificate, and no other. */
-  get chromiumArguments(): string[] {
-    const { publicKey } = new X509Certificate(readFileSync(this.certificateFile));
-    const pin = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' }));
-    return [
-      `--host-resolver-rules=MAP ${HOST} 127.0.0.1, MAP * ~NOTFOUND`,
-      `--ignore-certificate-errors-spki-list=${pin.digest('base64')}`,
-      '--use-fake-ui-for-media-stream',
-      '--use-fake-device-for-media-stream',
-      `--use-file-for-fake-video-capture=${this.cameraFile}`,
-    ];
-  }
-
-  /** The Y4M video that the fake camera shows. Write it before the page opens the camera. */
-  get cameraFile(): string {
-    return join(this.directory, 'camera.y4m');
+  /** Returns the code of a printed login, such as `till/coffee/1`. */
+  login(name = 'organiser/organiser'): string {
+    const json = fs.readFileSync(this.file('keys/logins.json'), 'utf8');
+    const { logins } = JSON.parse(json) as { logins: { name: string; code: string }[] };
+    return logins.find((each) => each.name === name)!.code;
   }
 
   /** Calls the gateway's HTTP API: GET, or POST if there is a body. */
   async gatewayApi<T>(path: string, body?: object): Promise<T> {
-    const token = readFileSync(join(this.directory, 'gateway-1/token'), 'utf8').trim();
+    const token = fs.readFileSync(this.file('gateway-1/token'), 'utf8').trim();
     const response = await fetch(this.gateway.statusUrl + path, {
       headers: { Authorization: `Bearer ${token}`, 'X-Caller': 'organiser' },
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
@@ -286,10 +248,25 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
     return (await response.json()) as T;
   }
 
-  /** Adds a held stall with these settings of `add-stall`, and waits until the node has its name. */
+  /** Adds a cashier as the console does. The limit is in USD. */
+  async addCashier(limit: number): Promise<{ name: string; link: string }> {
+    const name = `anna-${randomUUID().slice(0, 6)}`;
+    const baseURL = this.url.replace(HOST, '127.0.0.1');
+    const api = await request.newContext({ baseURL, ignoreHTTPSErrors: true });
+    const response = await api.post('/api/console/add-cashier', {
+      headers: { Authorization: `Bearer ${this.login()}` },
+      data: { key: newRequestKey(), name, limitUnits: `${100 * limit}` },
+      failOnStatusCode: true,
+    });
+    const { code } = (await response.json()) as { code: string };
+    await api.dispose();
+    return { name, link: `${this.url}/desk#login=${code}` };
+  }
+
+  /** Adds a custodial stall with these settings of `add-stall`, and waits until the node has it. */
   async addStall(name: string, settings: object = {}): Promise<NewTerminal> {
-    const request = { key: randomHex(16), name, refundLimitUnits: '5000', ...settings };
-    const terminal = await this.gatewayApi<NewTerminal>('/console/add-stall', request);
+    const stall = { key: newRequestKey(), name, refundLimitUnits: '5000', ...settings };
+    const terminal = await this.gatewayApi<NewTerminal>('/console/add-stall', stall);
     await this.untilStallListHas(JSON.stringify(name));
     return terminal;
   }
@@ -305,42 +282,41 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
     }
   }
 
-  stallAccount(stallId: string): HeldAccount {
-    return this.heldAccount(`stall-${stallId}`);
+  /** Returns a blank card from `site cards`. */
+  async newCard(): Promise<TestCard> {
+    const card = (await this.cards.next()).value;
+    const { key } = this.custodialAccount(`card-${card.serial}`);
+    return { ...card, key, digits: card.link.replace(/.*=/, '') };
   }
 
-  /** Returns a blank card, as the gateway's CardCode derives it. */
-  newCard(): TestCard {
-    const serial = String(randomInt(100e9, 900e9));
-    const digitsFor = (purpose: string, count: number): string =>
-      String(BigInt(`0x${this.derive(purpose, serial).toString('hex')}`)).slice(-count);
-    const body = serial + digitsFor('card secret', 30);
-    const digits = body + String(98n - (BigInt(`${body}00`) % 97n)).padStart(2, '0');
-    const [link, stubCode] = [`${this.url}/#card=${digits}`, digitsFor('card stub', 10)];
-    return { ...this.heldAccount(`card-${serial}`), serial, digits, link, stubCode };
+  private async *printCards(): AsyncGenerator<PrintedCard, never> {
+    const words = ['site', 'cards', '--dir', this.directory, '--count', `${CARDS_PER_PRINT}`];
+    for (;;) yield* (await meshpay<{ cards: PrintedCard[] }>(...words)).cards;
   }
 
   async fundedCard(amount: string): Promise<TestCard> {
-    const card = this.newCard();
+    const card = await this.newCard();
     await this.fund(card.address, amount);
     return card;
   }
 
-  private heldAccount(name: string): HeldAccount {
-    const key = SigningKey.fromSeed(new Uint8Array(this.derive('account', name)));
+  /**
+   * Derives the key of `stall-ID` or `card-SERIAL`, as CustodialKeys does. No command reveals it, and
+   * the relay needs it before it asks each authority about the account.
+   */
+  custodialAccount(name: string): CustodialAccount {
+    const secret = fs.readFileSync(this.file('keys/site.secret'), 'utf8').trim().slice(-64);
+    const mac = createHmac('sha256', Buffer.from(secret, 'hex'));
+    const seed = mac.update(`MeshPay site account\0${name}`).digest();
+    const key = SigningKey.fromSeed(new Uint8Array(seed));
     return { key, address: formatAddress(key.publicKey) };
-  }
-
-  /** As the gateway's HeldKeys does. */
-  private derive(purpose: string, name: string): Buffer {
-    return createHmac('sha256', this.secret).update(`MeshPay site ${purpose}\0${name}`).digest();
   }
 
   /** Waits until the web node's copy of the gateway's stall list contains a text. */
   async untilStallListHas(text: string): Promise<void> {
-    const copy = join(this.directory, 'web-1/site-stalls.json');
+    const copy = this.file('web-1/site-stalls.json');
     await until(`the stall list to contain ${text}`, () =>
-      Promise.resolve(existsSync(copy) && readFileSync(copy, 'utf8').includes(text)),
+      Promise.resolve(fs.existsSync(copy) && fs.readFileSync(copy, 'utf8').includes(text)),
     );
   }
 
@@ -355,83 +331,109 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
 
   async close(): Promise<void> {
     await Promise.all(this.servers.map((server) => server.kill()));
-    rmSync(this.directory, { recursive: true, force: true });
+    fs.rmSync(this.directory, { recursive: true, force: true });
   }
 }
 
 /** Picks a block of ports below those of the Java tests (16384 and up) and of the kernel. */
-async function freeBasePort(): Promise<number> {
+async function freeFirstPort(): Promise<number> {
+  const isFree = async (port: number): Promise<boolean> => {
+    const server = createServer().listen(port, '127.0.0.1');
+    const error = await once(server, 'listening').catch((reason: unknown) => reason);
+    server.close();
+    return !(error instanceof Error);
+  };
   for (;;) {
     // Two workers that start together must not both find the same block free.
-    const parity = Number(process.env.TEST_PARALLEL_INDEX ?? 0) % 2;
-    const basePort = 8_200 + PORTS.span * (2 * randomInt(35) + parity);
-    const free = await Promise.all([1, 11, 21, 31, 100, 105, 110].map((i) => isFree(basePort + i)));
-    if (free.every(Boolean)) return basePort;
+    const first = 8_200 + PORTS_PER_SITE * (2 * randomInt(19) + (base.info().parallelIndex % 2));
+    const free = [1, 3, 5, 11, 21, 31, 100, 200].map((offset) => isFree(first + offset));
+    if ((await Promise.all(free)).every(Boolean)) return first;
   }
 }
 
-async function isFree(port: number): Promise<boolean> {
-  const server = createServer().listen(port, '127.0.0.1');
-  try {
-    await once(server, 'listening');
-    return true;
-  } catch {
-    return false;
-  } finally {
-    server.close();
-  }
+export interface SiteOptions {
+  /** The mode of a test that is tagged neither @https nor @demo. */
+  defaultMode: Mode;
+
+  /** Gives each test a new site, instead of the shared one. */
+  ownSite: SiteSource | undefined;
 }
 
-/** Fails if axe finds a serious or critical violation on the page's current screen. */
-export async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-  expect(serious.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
-}
+interface TestFixtures extends SiteOptions {
+  mode: Mode;
+  site: Site;
 
-interface TestFixtures {
   /** Opens a page on another phone, which has its own storage. */
   newPhone: (options?: BrowserContextOptions) => Promise<Page>;
-  allServersRunning: undefined;
-  blankCamera: undefined;
 }
 
+interface WorkerFixtures {
+  browserFiles: BrowserFiles;
+
+  /** Empty until a test needs the site. */
+  shared: { site?: Site };
+}
+
+/* eslint-disable no-empty-pattern -- Playwright reads a fixture's dependencies from the pattern. */
+
 /** Playwright's `test` with a running site. `page.goto('/till')` is relative to the site. */
-export const test = base.extend<TestFixtures, SiteOptions & { site: Site }>({
-  mode: ['https', { option: true, scope: 'worker' }],
-  tokens: [['USD:2'], { option: true, scope: 'worker' }],
-  site: [
-    async ({ mode, tokens }, use) => {
-      const site = await Site.start(mode, tokens);
-      await use(site);
-      await site.close();
-    },
-    { scope: 'worker', timeout: 240_000 },
-  ],
-  launchOptions: [
-    async ({ launchOptions, site }, use) => {
-      await use({ ...launchOptions, args: site.chromiumArguments });
+export const test = base.extend<TestFixtures, WorkerFixtures>({
+  defaultMode: ['https', { option: true }],
+  ownSite: [undefined, { option: true }],
+  mode: ({ defaultMode }, use, { tags }) =>
+    use(tags.includes('@demo') ? 'demo' : tags.includes('@https') ? 'https' : defaultMode),
+  browserFiles: [
+    async ({}, use) => {
+      const cwd = newDirectory();
+      const words = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST},IP:127.0.0.1 -keyout key.pem -out chain.pem`;
+      execFileSync('openssl', words.split(' '), { cwd, stdio: 'pipe' });
+      const [certificate, key] = [join(cwd, 'chain.pem'), join(cwd, 'key.pem')];
+      await use({ certificate, key, camera: join(cwd, 'camera.y4m') });
+      fs.rmSync(cwd, { recursive: true });
     },
     { scope: 'worker' },
   ],
-  baseURL: async ({ site }, use) => {
-    await use(site.url);
-  },
-  allServersRunning: [
-    async ({ site }, use) => {
-      await site.startAll();
-      await use(undefined);
+  // Chromium resolves the site's name and accepts its certificate, and no other.
+  launchOptions: [
+    async ({ launchOptions, browserFiles }, use) => {
+      const { publicKey } = new X509Certificate(fs.readFileSync(browserFiles.certificate));
+      const pin = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' }));
+      const args = [
+        `--host-resolver-rules=MAP ${HOST} 127.0.0.1, MAP * ~NOTFOUND`,
+        `--ignore-certificate-errors-spki-list=${pin.digest('base64')}`,
+        '--use-fake-ui-for-media-stream',
+        '--use-fake-device-for-media-stream',
+        `--use-file-for-fake-video-capture=${browserFiles.camera}`,
+      ];
+      await use({ ...launchOptions, args });
     },
-    { auto: true },
+    { scope: 'worker' },
   ],
-  // A till opens the camera by itself, and must not see the code of an earlier test.
-  blankCamera: [
-    async ({ site }, use) => {
-      writeCameraFile(site.cameraFile, undefined);
-      await use(undefined);
+  shared: [
+    async ({}, use) => {
+      const shared: WorkerFixtures['shared'] = {};
+      await use(shared);
+      await shared.site?.close();
     },
-    { auto: true },
+    { scope: 'worker' },
   ],
+  site: [
+    async ({ ownSite, shared, browserFiles, mode }, use) => {
+      // A till opens the camera by itself, and must not see the code of an earlier test.
+      writeCameraFile(browserFiles.camera, undefined);
+      const site = ownSite
+        ? new Site(ownSite, browserFiles, await freeFirstPort())
+        : (shared.site ??= new Site(SHARED_SITE, browserFiles, await freeFirstPort()));
+      try {
+        await site.start(mode);
+        await use(site);
+      } finally {
+        if (ownSite) await site.close();
+      }
+    },
+    { timeout: START_MILLIS },
+  ],
+  baseURL: ({ site }, use) => use(site.url),
   newPhone: async ({ browser }, use) => {
     const contexts: BrowserContext[] = [];
     await use(async (options) => {
@@ -441,4 +443,44 @@ export const test = base.extend<TestFixtures, SiteOptions & { site: Site }>({
     });
     await Promise.all(contexts.map((context) => context.close()));
   },
+});
+
+/** The links that `meshpay demo --web` prints, and the directory of its services. */
+type Demo = Record<
+  'till' | 'wallet' | 'desk' | 'console' | 'custodialTill' | 'card' | 'pin' | 'directory',
+  string
+>;
+
+/** Playwright's `test` with the site that `meshpay demo --web` runs. */
+export const demoTest = base.extend<{ demo: Demo }>({
+  demo: [
+    async ({}, use) => {
+      const temporary = newDirectory();
+      const demo = spawn(LAUNCHER, ['demo', '--web'], {
+        stdio: ['ignore', 'pipe', 'inherit'],
+        env: { ...process.env, MESHPAY_OPTS: `-Djava.io.tmpdir=${temporary}` },
+      });
+      const ended = once(demo, 'exit');
+      try {
+        const links: string[] = [];
+        let pin = '';
+        for await (const line of createInterface(demo.stdout)) {
+          if (line.startsWith('  http://')) links.push(line.trim());
+          pin = /PIN (\d+)/.exec(line)?.[1] ?? pin;
+          if (line.includes('Ctrl-C')) break;
+        }
+        expect(links).toHaveLength(6);
+        const [till = '', wallet = '', desk = '', console = '', custodialTill = '', card = ''] =
+          links;
+        const folder = fs.readdirSync(temporary).find((name) => name.startsWith('meshpay-demo-'));
+        const directory = join(temporary, folder ?? '', 'committee');
+        await use({ till, wallet, desk, console, custodialTill, pin, card, directory });
+      } finally {
+        demo.kill('SIGINT');
+        await ended;
+        fs.rmSync(temporary, { recursive: true, force: true });
+      }
+    },
+    { timeout: 300_000 },
+  ],
 });

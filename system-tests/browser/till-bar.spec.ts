@@ -1,8 +1,8 @@
 import { formatLink } from '../../browser/client/src/index.js';
 import { FakeCamera, typeCode } from './fake-camera.js';
 import { expectFits } from './layout.js';
-import { expect } from './site.js';
-import { expectCents, inspect, logIn, product, row, sell, test } from './till-page.js';
+import { expect, expectAccessible } from './site.js';
+import { expectCents, logIn, product, row, sell, test } from './till-page.js';
 import { button, expectScreen } from './wallet-page.js';
 
 const PRODUCTS = [
@@ -37,13 +37,13 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     }
     expect(places[1]).toEqual(places[0]);
     await expectCents(customer, 4100n);
-    await inspect(page, 'paid');
+    await expectAccessible(page);
   });
 
   await test.step('a basket is corrected, and the payer reads its items', async () => {
     for (const name of ['Beer', 'Beer', 'Beer', 'Deposit back']) await product(page, name).click();
     await expect(button(page, 'Open (0)')).toBeVisible();
-    await inspect(page, 'products');
+    await expectAccessible(page);
     await expectFits(page);
     await button(page, 'Keypad').click();
     for (const key of ['1', 'Decimal separator', '2']) await button(page, key).click();
@@ -51,13 +51,13 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await button(page, /^Basket/).click();
     await button(page, 'One less Beer').click();
     await button(page, 'Round up').click();
-    await inspect(page, 'basket');
+    await expectAccessible(page);
     const link = await sell(page);
     expect(customers.request(link)).toMatchObject({
       amount: 1300n,
       reference: '2× Beer · Other 1.20 · Deposit 4.00 · Deposit back −2.00 · Tip 0.80',
     });
-    await inspect(page, 'sale');
+    await expectAccessible(page);
     await expectFits(page);
     await customers.pay(customer, link);
     await button(page, 'Next sale').click();
@@ -71,7 +71,7 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await page.getByLabel('PIN').fill(`${terminal.pin}0`);
     await button(page, 'Pay out').click();
     await expect(page.getByRole('alert')).toHaveText('The PIN is wrong. Nothing was sent.');
-    await inspect(page, 'return');
+    await expectAccessible(page);
     await expectCents(customer, 2800n);
     await page.evaluate(`{
       const send = fetch;
@@ -85,7 +85,7 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await page.reload();
     await button(page, 'Check').click();
     await expectScreen(page, 'Deposit paid out');
-    await inspect(page, 'return-paid');
+    await expectAccessible(page);
     await button(page, 'Done').click();
   });
 
@@ -104,10 +104,10 @@ test('a bar sells two products in three taps, and takes cups back @https', async
   await test.step('a payment is found by its item or its payer', async () => {
     await button(page, 'Takings').click();
     await expect(main).toContainText(/Deposits paid out\s*−2\.00 USD\s*Stall’s balance\s*20\.00/);
-    await inspect(page, 'takings');
+    await expectAccessible(page);
     await page.getByLabel('Search').fill('fries');
     await expect(row(page, 'Payment')).toHaveText([/Fries <b>large<\/b> \+5\.00/]);
-    await inspect(page, 'search');
+    await expectAccessible(page);
     await typeCode(page, formatLink(site.url, { kind: 'address', address: customer.publicKey }));
     await expect(row(page, 'Payment')).toHaveCount(3);
     await button(page, 'Back').click();
@@ -151,20 +151,20 @@ test('a card pays after its PIN, and not again by staying in view @https', async
   await camera.show(card.link);
   await enterPin('1357');
   await expect(page.getByRole('alert')).toContainText('The PIN is wrong');
-  await inspect(page, 'pin');
+  await expectAccessible(page);
   await enterPin('2468');
   await expectScreen(page, 'Paid');
   await expect(main).toContainText('Left on the card: 3.50 USD');
-  await inspect(page, 'card-paid');
+  await expectAccessible(page);
 
   await sell(page, 'Beer');
   await expect(main).toContainText('Same card as before');
-  await inspect(page, 'same-card');
+  await expectAccessible(page);
   await button(page, 'Charge this card').click();
   await expect(page.getByRole('alert')).toHaveText(
     'Not enough money on the card. Left on the card: 3.50 USD',
   );
-  await inspect(page, 'low-balance');
+  await expectAccessible(page);
 
   await button(page, 'Cancel sale').click();
   await button(page, 'Takings').click();

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { SigningKey, formatAddress } from '../../browser/client/src/index.js';
-import { expect, meshpay } from './site.js';
-import { charge, expectCents, heading, inspect, logIn, openTill, row, test } from './till-page.js';
+import { expect, expectAccessible, meshpay } from './site.js';
+import { charge, expectCents, heading, logIn, openTill, row, test } from './till-page.js';
 import { button, expectScreen, openFundedWallet, openLink, payLink } from './wallet-page.js';
 
 // Logins work alike on an insecure origin, so one mode is enough.
@@ -42,7 +42,7 @@ test(
     await page.getByLabel('Amount to refund').fill('2');
     await refund(page, `${terminal.pin}0`);
     await expect(page.getByRole('alert')).toHaveText('The PIN is wrong. Nothing was sent.');
-    await inspect(page, 'wrong-pin');
+    await expectAccessible(page);
     await expectCents(customer, 1500n);
     await refund(page, terminal.pin);
     await expect(page.getByText('returned to the wallet or card that paid')).toBeVisible();
@@ -70,7 +70,7 @@ test(
     await expectCents(customer, 1800n);
     await page.reload();
     await button(page, 'Check').click();
-    await inspect(page, 'not-confirmed');
+    await expectAccessible(page);
     await refund(page, terminal.pin);
     await expect(page.getByText('returned to the wallet or card that paid')).toBeVisible();
     await expectCents(customer, 1800n);
@@ -82,7 +82,7 @@ test(
     await page.reload();
     await expectScreen(page, 'This till is switched off');
     await button(page, 'Deutsch').click();
-    await inspect(page, 'revoked-de');
+    await expectAccessible(page);
   },
 );
 
@@ -99,7 +99,7 @@ test(
     await site.gateway.kill();
     await page.reload();
     await expect(page.getByText('cards and refunds are paused.')).toBeVisible();
-    await inspect(page, 'gateway-down');
+    await expectAccessible(page);
     await payLink(phone, await charge(page, '4', 'Sugar'));
     await expect(phone.getByRole('main')).toContainText('Crêpes');
     await finishSale(page);
@@ -127,15 +127,15 @@ test(
       await site.untilStallListHas('"salesEnded":true');
       await openLink(phone, code);
       await expectScreen(phone, 'Sales have ended');
-      await inspect(phone, 'wallet-ended');
+      await expectAccessible(phone);
       await button(phone, 'Withdraw').click();
       await expect(button(phone, /^Cash at the desk/)).toBeVisible();
       await button(phone, 'Back').click();
       await expect(phone.getByText('Sales have ended.')).toBeVisible();
-      await inspect(phone, 'wallet-home');
+      await expectAccessible(phone);
       await expect(page.getByText('Sales have ended.')).toBeVisible();
       await expect(button(page, 'Enter an amount')).toBeHidden();
-      await inspect(page, 'till-ended');
+      await expectAccessible(page);
     } finally {
       await site.gatewayApi('/console/end-sales', { ended: false });
       await site.untilStallListHas('"salesEnded":false');
@@ -152,11 +152,11 @@ test(
     await charge(page, '7', 'Own sale');
     await page.goto(`/till#login=${terminal.login}`);
     await expectScreen(page, 'Switch to this stall?');
-    await inspect(page, 'switch');
+    await expectAccessible(page);
     await button(page, 'Switch to this stall').click();
     await expectScreen(page, 'Soup');
     await button(page, 'Stall').click();
-    await inspect(page, 'stall');
+    await expectAccessible(page);
     await row(page, 'Log out').click();
     await button(page, 'Log out').click();
     await expect(row(page, 'Own sale')).toBeVisible();
@@ -168,7 +168,14 @@ test(
 );
 
 test('web check reaches the gateway over TLS', ONCE, async ({ site }) => {
-  const options = ['--config', site.webConfig, '--roots', site.certificateFile, '--timeout', '60'];
+  const options = [
+    '--config',
+    site.web.config,
+    '--roots',
+    site.browserFiles.certificate,
+    '--timeout',
+    '60',
+  ];
   const { checks } = await meshpay<{ checks: object[] }>('web', 'check', ...options);
   expect(checks).toContainEqual(expect.objectContaining({ check: 'tills', result: 'ok' }));
 });

@@ -10,7 +10,7 @@ import {
   formatLink,
   parseLink,
 } from '../../browser/client/src/index.js';
-import { type NewTerminal, type Site, expect, expectAccessible, test as base } from './site.js';
+import { type NewTerminal, type Site, expect, test as base } from './site.js';
 import { button, expectScreen } from './wallet-page.js';
 
 export const heading = (page: Page, name: string): Locator =>
@@ -37,12 +37,6 @@ export const product = (page: Page, name: string): Locator =>
 export async function sell(page: Page, ...names: string[]): Promise<string> {
   for (const name of names) await product(page, name).click();
   return charge(page, '');
-}
-
-/** Checks a screen with axe, and keeps a screenshot among the test's results. */
-export async function inspect(page: Page, name: string): Promise<void> {
-  await expectAccessible(page);
-  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
 }
 
 /** Starts a sale on the keypad, and returns the link in its QR code. */

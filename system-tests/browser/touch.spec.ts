@@ -8,7 +8,6 @@ import {
   signTransfer,
 } from '../../browser/client/src/index.js';
 import { seedToWords } from '../../browser/client/src/protocol/recovery.js';
-import { writeCameraFile } from './fake-camera.js';
 import { expectFits } from './layout.js';
 import { enterAskedWords } from './onboarding.js';
 import { expect, expectAccessible, meshpay } from './site.js';
@@ -77,20 +76,9 @@ test('no tap, gesture or new tab hides or repeats a cash-out @https', async ({
   site,
   newPhone,
 }) => {
-  writeCameraFile(site.cameraFile, 'no code');
   const phone = await newPhone({ hasTouch: false });
-  const cashier = `anna-${randomUUID().slice(0, 4)}`;
-  const [{ link }] = await Promise.all([
-    meshpay<{ link: string }>(
-      'web',
-      'cashier',
-      'add',
-      cashier,
-      '--limit',
-      '9',
-      '--config',
-      site.webConfig,
-    ),
+  const [{ name: cashier, link }] = await Promise.all([
+    site.addCashier(9),
     openFundedWallet(phone, site, '85.00'),
   ]);
   const large = await withdrawCash(phone, '80.00');
@@ -238,7 +226,7 @@ test('a wallet learns a new stall, collects takings, and can be removed @https',
   const stall = newAccount();
   const { key } = await openFundedWallet(page, site, '20.00');
   await expect(page.getByText('Withdraw what is left before you leave')).toBeVisible();
-  const signing = ['--config', site.webConfig, '--wallet', site.gatewayWallet];
+  const signing = ['--config', site.web.config, '--wallet', site.gatewayWallet];
   const name = `Bakery ${randomUUID().slice(0, 4)}`;
   await Promise.all([
     meshpay('web', 'stall', ...signing, '--address', stall.address, '--name', name),

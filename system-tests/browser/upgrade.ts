@@ -1,11 +1,10 @@
 // Upgrades a running site as docs/operate/upgrade.md describes, while phones keep paying.
 // cli/packages/test-upgrade.sh builds the previous release and runs this script.
-import { appendFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import client from '../../browser/client/package.json' with { type: 'json' };
 import { LAUNCHER, type ServerProcess, until } from './server-process.js';
-import { PRIVATE_READS, Site, test as base, expect, meshpay } from './site.js';
+import { type Site, expect, meshpay, test } from './site.js';
 import { charge, heading, openTill } from './till-page.js';
 import {
   button,
@@ -88,20 +87,10 @@ class Shopper {
   }
 }
 
-for (const [layout, machines] of Object.entries(LAYOUTS)) {
-  // A fixture of its own gives each test a new worker, and so a new site.
-  const test = base.extend<object, { site: Site }>({
-    site: [
-      // eslint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from it.
-      async ({}, use) => {
-        const site = await Site.startReleased(`${process.env.MESHPAY_RELEASED_HOME}/meshpay`);
-        await use(site);
-        await site.close();
-      },
-      { scope: 'worker', timeout: 240_000 },
-    ],
-  });
+const launcher = `${process.env.MESHPAY_RELEASED_HOME}/meshpay`;
+test.use({ ownSite: { kind: 'create', options: ['--token', 'USD:2'], launcher, reads: 'public' } });
 
+for (const [layout, machines] of Object.entries(LAYOUTS)) {
   test(`phones keep paying during an upgrade with ${layout}`, async ({ site, page, newPhone }) => {
     const early = new Shopper(await newPhone(), await newPhone());
     const late = new Shopper(await newPhone(), await newPhone());
@@ -142,7 +131,7 @@ for (const [layout, machines] of Object.entries(LAYOUTS)) {
     }
     late.shouldReload = true;
     await untilBothPay();
-    appendFileSync(site.webConfig, `\n${PRIVATE_READS}`);
+    site.web.edit({ 'privacy.reads': 'owner' });
     await Promise.race([shopping, restart(site, [site.web])]);
     await untilBothPay();
     isShopping = false;

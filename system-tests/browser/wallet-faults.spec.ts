@@ -148,24 +148,33 @@ async function openTab(page: Page, frames: FrameLog, balance: string): Promise<P
   return tab;
 }
 
-test('two tabs that pay at once 200 times never equivocate', async ({ page, site }) => {
-  test.slow();
-  const frames = new FrameLog();
-  const conflictsBefore = await equivocations(site);
-  const payer = await openFundedWallet(page, site, '5.00');
-  const stall = newAccount();
-  const tabs = [await openTab(page, frames, '5.00'), await openTab(page, frames, '5.00')];
-  await page.close();
+for (const [orders, tags] of [
+  [20, ''],
+  [200, ' @long @https'],
+  [200, ' @long @demo'],
+] as const) {
+  test(`two tabs that pay at once ${orders} times never equivocate${tags}`, async ({
+    page,
+    site,
+  }) => {
+    test.slow(orders > 100);
+    const frames = new FrameLog();
+    const conflictsBefore = await equivocations(site);
+    const payer = await openFundedWallet(page, site, '5.00');
+    const stall = newAccount();
+    const tabs = [await openTab(page, frames, '5.00'), await openTab(page, frames, '5.00')];
+    await page.close();
 
-  const requests = (): string[] =>
-    Array.from({ length: 100 }, () => requestFor(site, stall, '0.01'));
-  await Promise.all(tabs.map((tab) => payAll(tab, requests())));
+    const requests = (): string[] =>
+      Array.from({ length: orders / 2 }, () => requestFor(site, stall, '0.01'));
+    await Promise.all(tabs.map((tab) => payAll(tab, requests())));
 
-  frames.expectOrders(200);
-  await expectAccount(site, payer, { balance: '3.00', orders: 200 });
-  await expectAccount(site, stall, { balance: '2.00', orders: 0 });
-  expect(await equivocations(site)).toEqual(conflictsBefore);
-});
+    frames.expectOrders(orders);
+    await expectAccount(site, payer, { balance: (5 - orders / 100).toFixed(2), orders });
+    await expectAccount(site, stall, { balance: (orders / 100).toFixed(2), orders: 0 });
+    expect(await equivocations(site)).toEqual(conflictsBefore);
+  });
+}
 
 test('two tabs that confirm the same request at once pay it once', async ({ page, site }) => {
   const frames = new FrameLog();

@@ -10,7 +10,9 @@ import {
   payButton,
 } from './wallet-page.js';
 
-test.use({ tokens: ['USD:2', 'PTS:0'] });
+// A site.toml has one currency.
+const options = '--authorities 1 --token USD:2 --token PTS:0'.split(' ');
+test.use({ ownSite: { kind: 'create', options } });
 
 test('a wallet keeps its tokens apart @https', async ({ page, site }) => {
   const payer = await openFundedWallet(page, site, '20.00');

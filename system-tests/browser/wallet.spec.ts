@@ -42,7 +42,7 @@ async function withdrawalsOf(site: Site, { address }: TestWallet): Promise<objec
 
 test('a visitor scans a verified stall with the camera and pays @https', async ({ page, site }) => {
   const stall = newAccount();
-  const options = ['--config', site.webConfig, '--wallet', site.gatewayWallet];
+  const options = ['--config', site.web.config, '--wallet', site.gatewayWallet];
   await meshpay(
     'web',
     'stall',
@@ -54,7 +54,10 @@ test('a visitor scans a verified stall with the camera and pays @https', async (
   );
   const payer = await openFundedWallet(page, site, '20.00');
   const reference = '<img src=x> 2 × espresso';
-  writeCameraFile(site.cameraFile, `${site.url}/#${requestFor(site, stall, '4.50', reference)}`);
+  writeCameraFile(
+    site.browserFiles.camera,
+    `${site.url}/#${requestFor(site, stall, '4.50', reference)}`,
+  );
 
   await button(page, 'Scan to pay').click();
 
@@ -87,7 +90,7 @@ test('a pasted address gets a warning, and double taps pay once', async ({ page,
   frames.observe(page);
   const payer = await openFundedWallet(page, site, '20.00');
   const friend = newAccount();
-  writeCameraFile(site.cameraFile, undefined);
+  writeCameraFile(site.browserFiles.camera, undefined);
   await button(page, 'Scan to pay').click();
   await expectUsableScreen(page, 'Scan a code');
   await page.getByLabel('Paste a code or link').fill(` ${friend.address} `);
