@@ -1,4 +1,4 @@
-# Runs the checks of .ci/run, and builds the release for a tag.
+# Runs .ci/run for every change and each part of .ci/long once a week, and builds the release for a tag.
 name: CI
 
 on:
@@ -6,12 +6,38 @@ on:
     branches: [main]
     tags: ['v*']
   pull_request:
+  schedule:
+    - cron: '17 2 * * 0'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
+  commands:
+    runs-on: ubuntu-24.04
+    outputs:
+      list: ${{ steps.list.outputs.list }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        shell: bash
+        run: |
+          case $GITHUB_EVENT_NAME in
+            schedule | workflow_dispatch) commands=$(.ci/long --list | sed 's#^#.ci/long #') ;;
+            *) commands=.ci/run ;;
+          esac
+          echo "list=$(jq --raw-input . <<<"$commands" | jq --slurp --compact-output .)" >>"$GITHUB_OUTPUT"
+
   build:
+    needs: commands
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.commands.outputs.list) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # .ci/run installs Debian's packages as root, and its tests create mounts and network namespaces.
@@ -30,6 +56,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0 # The part "upgrade" builds the previous release.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -37,10 +64,10 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: '20'
-      - run: .ci/run
-      - if: github.ref_type == 'tag'
+      - run: ${{ matrix.command }}
+      - if: github.event_name == 'push' && github.ref_type == 'tag'
         run: .ci/long release
-      - if: github.ref_type == 'tag'
+      - if: github.event_name == 'push' && github.ref_type == 'tag'
         uses: actions/upload-artifact@v5
         with:
           name: meshpay-${{ github.ref_name }}
