@@ -857,6 +857,7 @@
                     <jvmArg>-Dmeshpay.root=${root.dir}</jvmArg>
                     <!-- The same mutants must survive in every run. -->
                     <jvmArg>-Dmeshpay.seed=1</jvmArg>
+                    <jvmArg>-Dmeshpay.long=true</jvmArg>
                   </jvmArgs>
                 </configuration>
               </execution>

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Changes a committee of four real authorities over real sockets. */
-@Tag("slow")
+@Tag("system")
 final class CommitteeChangeTest {
   @TempDir Path temporary;
 

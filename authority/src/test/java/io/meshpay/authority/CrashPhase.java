@@ -1,5 +1,6 @@
 package io.meshpay.authority;
 
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** The phase of an authority's life in which a crash test kills it. */
@@ -23,6 +24,10 @@ enum CrashPhase {
 
   private static final int STARTING_FIRST = 3;
 
+  /** These follow, so that a short run has every phase too. */
+  private static final List<CrashPhase> ONCE_EACH =
+      List.of(SERVING, ROTATION, SNAPSHOT, SNAPSHOT_FILE, OPENING, STOPPING);
+
   /**
    * Picks a random phase.
    *
@@ -35,6 +40,9 @@ enum CrashPhase {
       return STARTING;
     } else if (removesSegments && (round == STARTING_FIRST || random.nextBoolean())) {
       return SEGMENT_REMOVAL;
+    }
+    if (!removesSegments && round - STARTING_FIRST < ONCE_EACH.size()) {
+      return ONCE_EACH.get(round - STARTING_FIRST);
     }
     int draw = random.nextInt(20);
     if (draw < 6) {

@@ -24,18 +24,18 @@ import tools.jackson.databind.JsonNode;
  * restart, nothing that a client observed may be missing, and the state must match a simple
  * reference model. Finally, the whole journal is audited.
  *
- * <p>{@code -Dmeshpay.crash.rounds} sets the number of kills: 50 by default, and a fifth of that
- * for authorities that archive or delete old segments. {@code -Dmeshpay.seed} repeats the random
- * choices of an earlier run, but not its exact timing.
+ * <p>{@code -Dmeshpay.crash.rounds} sets the number of kills: 9 by default and 50 in a long run,
+ * and at least 5 for authorities that archive or delete old segments. {@code -Dmeshpay.seed}
+ * repeats the random choices of an earlier run, but not its exact timing.
  *
  * <p>A kill cannot reveal a missing fsync, because the kernel keeps the written data. The
  * simulated-disk tests in {@code state-store} cover that.
  */
 @Order(1) // Starts first, because it takes longest.
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("system")
 final class CrashTest {
-  private static final int ROUNDS = Integer.getInteger("meshpay.crash.rounds", 50);
+  private static final int ROUNDS = Integer.getInteger("meshpay.crash.rounds", Seed.rounds(9, 50));
   private static final int ROUNDS_WITH_RETENTION = Math.max(ROUNDS / 5, 5);
 
   private static final String FIRST_SEGMENT = "00000000000000000001.journal";

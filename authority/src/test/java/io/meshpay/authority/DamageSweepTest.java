@@ -46,9 +46,9 @@ import org.junit.jupiter.api.io.TempDir;
  * refusal that says where the damage is, and never in a second vote or an erased key. The default
  * run takes a sample; {@code -Dmeshpay.long=true} applies every kind of damage to every file.
  */
-@Tag("slow")
+@Tag("system")
 final class DamageSweepTest {
-  private static final int SAMPLE = Boolean.getBoolean("meshpay.long") ? Integer.MAX_VALUE : 4;
+  private static final int SAMPLE = Seed.IS_LONG ? Integer.MAX_VALUE : 4;
   private static final int MAP_ENTRIES = 100;
 
   private enum Damage {

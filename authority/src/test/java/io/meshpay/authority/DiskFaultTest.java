@@ -44,7 +44,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Order(2) // Starts early, because it is long and would otherwise leave a core idle at the end.
 @Timeout(180)
-@Tag("slow")
+@Tag("system")
 final class DiskFaultTest {
   private static final int MEBIBYTES = 40;
   private static final int CONNECTIONS = 4;

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a committee of one to later epochs, and checks its keys and files on the way. */
-@Tag("slow")
+@Tag("system")
 final class EpochTransitionTest {
   @TempDir Path temporary;
   private ChangingCommittee committee;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every so many entries (about 25 on this small disk), which fails on a full disk. The journal must
  * still get its next segment.
  */
-@Tag("slow")
+@Tag("system")
 final class FullDirectoryTest {
   private static final int SEGMENTS = 60;
   private static final int SEGMENT_BYTES = 1 << 17;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests an in-process committee of four whose last member goes offline and returns. */
-@Tag("slow")
+@Tag("system")
 final class ReturningAuthorityTest {
   private static final int LAST = 3;
   private static final List<Integer> OTHERS = List.of(0, 1, 2);

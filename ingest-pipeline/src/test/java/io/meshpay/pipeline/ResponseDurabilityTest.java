@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 final class ResponseDurabilityTest {
-  private static final int RUNS = 100 * Seed.ROUNDS;
+  private static final int RUNS = Seed.rounds(25, 100);
   private static final int PAYERS = 4;
 
   @Test

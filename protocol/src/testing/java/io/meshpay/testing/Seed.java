@@ -25,6 +25,9 @@ public final class Seed {
    */
   public static final int ROUNDS = Integer.getInteger("meshpay.rounds", 1);
 
+  /** Whether tests run at their full size, as in {@code .ci/long}: {@code -Dmeshpay.long=true}. */
+  public static final boolean IS_LONG = Boolean.getBoolean("meshpay.long");
+
   private static final String SETTING =
       System.getProperty("meshpay.seed", System.getenv().getOrDefault("MESHPAY_SEED", ""));
 
@@ -34,6 +37,13 @@ public final class Seed {
   private static final Map<String, Integer> DRAWS = new ConcurrentHashMap<>();
 
   private Seed() {}
+
+  /**
+   * Returns the length of a costly test, whose full size only a {@linkplain #IS_LONG long} run has.
+   */
+  public static int rounds(int few, int full) {
+    return (IS_LONG ? full : few) * ROUNDS;
+  }
 
   /** Returns a seed and prints it with the name of the calling test. */
   public static long printed() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 final class SimulationTest {
-  private static final int RUNS = (Boolean.getBoolean("meshpay.long") ? 2000 : 45) * Seed.ROUNDS;
+  private static final int RUNS = Seed.rounds(45, 2000);
 
   private static final int SCENARIO_RUNS_MIN = 2;
 

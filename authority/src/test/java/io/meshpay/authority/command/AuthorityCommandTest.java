@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Order(2) // Starts early, because it is long and would otherwise leave a core idle at the end.
-@Tag("slow")
+@Tag("system")
 final class AuthorityCommandTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
 

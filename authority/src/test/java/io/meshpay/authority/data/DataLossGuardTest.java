@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * point.
  */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("system")
 final class DataLossGuardTest {
   @TempDir Path temporary;
   private AuthorityFixture folder;

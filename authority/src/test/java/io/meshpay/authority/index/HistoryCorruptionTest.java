@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** A corrupt index must report the corruption and be rebuilt, and never return a wrong result. */
 @Tag("slow")
 final class HistoryCorruptionTest {
-  private static final int ROUNDS = 1000 * Seed.ROUNDS;
+  private static final int ROUNDS = Seed.rounds(100, 1000);
   private static final int ACCOUNTS = 10;
 
   private final SplittableRandom random = Seed.splittable();

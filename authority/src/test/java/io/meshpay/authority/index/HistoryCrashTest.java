@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the history index on a disk that fails at a random operation and loses unsynced data. */
 @Tag("slow")
 final class HistoryCrashTest {
-  private static final int ROUNDS = 400 * Seed.ROUNDS;
+  private static final int ROUNDS = Seed.rounds(100, 400);
   private static final int ACCOUNTS = 8;
 
   @Test

@@ -134,6 +134,7 @@ final class HistoryFeedTest {
   }
 
   /** This must also hold when the last change is a vote, which is not indexed. */
+  @Tag("system")
   @Test
   void tailingReadsJournalOnlyOnce() throws Exception {
     JournalSettings oneSegment =

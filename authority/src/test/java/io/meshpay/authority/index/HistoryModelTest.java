@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 final class HistoryModelTest {
-  private static final int ROUNDS = 150 * Seed.ROUNDS;
+  private static final int ROUNDS = Seed.rounds(20, 150);
 
   @Test
   void matchesReferenceModel() throws Exception {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that programs which use the library need no JVM flags. */
-@Tag("slow")
+@Tag("system")
 final class PayingProgramTest {
   private static final SigningKey PAYER = TestCommittee.key(1);
   private static final String PAYEE = Address.format(TestCommittee.key(2).publicKey());

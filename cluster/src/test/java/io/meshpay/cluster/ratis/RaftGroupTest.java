@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handover, catch-up and replacement in a group of three. */
-@Tag("slow")
+@Tag("system")
 final class RaftGroupTest {
   private static final int LARGE_BYTES = SEGMENT_BYTES * 3 / 4;
 

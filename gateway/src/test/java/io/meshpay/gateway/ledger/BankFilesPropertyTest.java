@@ -39,17 +39,18 @@ final class BankFilesPropertyTest {
 
   @Test
   void invariantsHoldInSqlite(@TempDir Path folder) throws Exception {
-    for (int round = 0; round < 10 * Seed.ROUNDS; round++) {
+    for (int round = 0; round < Seed.rounds(4, 10); round++) {
       run(() -> LedgerDatabase.openFile(folder.resolve("ledger" + ledgers++), () -> 0));
     }
   }
 
+  @Tag("system")
   @Test
   void invariantsHoldInPostgresql() throws Exception {
     try (PostgresServer started = PostgresServer.start()) {
       assumeTrue(started != null, "PostgreSQL isn't installed");
       PostgresServer server = Objects.requireNonNull(started);
-      for (int round = 0; round < 2 * Seed.ROUNDS; round++) {
+      for (int round = 0; round < Seed.rounds(1, 2); round++) {
         run(() -> server.open(server.newDatabase(), () -> 0));
       }
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests a gateway whose database becomes unreachable and then recovers. */
 @Timeout(180)
-@Tag("slow")
+@Tag("system")
 final class DatabaseOutageTest {
   private static final int CREDITS = 300;
 

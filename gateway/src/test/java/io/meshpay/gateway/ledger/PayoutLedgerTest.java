@@ -45,6 +45,7 @@ final class PayoutLedgerTest {
     }
   }
 
+  @Tag("system")
   @Test
   void payoutsWorkInPostgresqlAsUnprivilegedUser() throws Exception {
     try (PostgresServer started = PostgresServer.start()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * Runs the ledger contract tests against PostgreSQL. CI installs it; the tests are skipped where it
  * is missing.
  */
-@Tag("slow")
+@Tag("system")
 final class PostgresLedgerTest extends PrimaryLedgerContract {
   private static @Nullable PostgresServer server;
   private String url = "";

@@ -27,6 +27,7 @@ final class AllocationTest {
 
   private static final int BATCHES_WITHOUT = 100;
 
+  @Tag("system")
   @ParameterizedTest
   @ValueSource(strings = {"1", "4000000"})
   void verifyingAllocatesNothing(String tableBytesMax) {

@@ -17,12 +17,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the SIMD verifiers with the best library provider on many seeded cases: valid signatures
- * from a pool, and adversarial mutations of them. {@code -Dmeshpay.lanes.cases=10000000} overrides
- * the default of 200,000 cases.
+ * from a pool, and adversarial mutations of them.
  */
 @Tag("slow")
 final class LaneDifferentialTest {
-  private static final int CASES = Integer.getInteger("meshpay.lanes.cases", 200_000);
+  private static final int CASES = Seed.rounds(10_000, 200_000);
   private static final int ROUND = 5_000;
   private static final int KEYS = 400;
 

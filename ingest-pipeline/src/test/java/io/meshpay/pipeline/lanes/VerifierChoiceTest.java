@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("system")
 final class VerifierChoiceTest {
   private static final long TABLE_BYTES = 1 << 16;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program that embeds the client needs no JVM flags, also when the committee is busy. */
-@Tag("slow")
+@Tag("system")
 final class WithoutJvmFlagsTest {
   @Test
   void checksBatchSignedVotesAndFindsShards() throws Exception {

@@ -114,7 +114,7 @@ final class SignatureVerifierTest {
     Random random = Seed.random();
     List<Case> cases = new ArrayList<>();
     List<Boolean> valid = new ArrayList<>();
-    int count = Integer.getInteger("meshpay.signature.cases", 2000);
+    int count = Integer.getInteger("meshpay.signature.cases", Seed.rounds(300, 2000));
     SigningKey key = SigningKey.fromSeed(bytes(random, SigningKey.SEED_BYTES));
     for (int index = 0; index < count; index++) {
       if (index % 16 == 0) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JournalBackupTest {
   private static final int ENDED = 2;
-  private static final int LIVE_BACKUPS = 200 * Seed.ROUNDS;
+  private static final int LIVE_BACKUPS = Seed.rounds(50, 200);
 
   private static final RecordPool RECORDS = new RecordPool(new SplittableRandom(7));
 

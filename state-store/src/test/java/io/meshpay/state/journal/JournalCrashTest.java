@@ -22,12 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares journals on failing disks with a reference model. A failing run prints its seed;
- * reproduce it with {@code -Dmeshpay.seed=NUMBER}. {@code -Dmeshpay.journal.seeds=NUMBER} overrides
- * the default of 2,000 runs per test.
+ * reproduce it with {@code -Dmeshpay.seed=NUMBER}.
  */
 @Tag("slow")
 class JournalCrashTest {
-  private static final int SEEDS = Integer.getInteger("meshpay.journal.seeds", 2000) * Seed.ROUNDS;
+  private static final int SEEDS = Seed.rounds(150, 2000);
   private static final RecordPool POOL = new RecordPool(new SplittableRandom(5));
 
   private interface Run {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class SegmentArchiveCrashTest {
-  private static final int SEEDS = Integer.getInteger("meshpay.archive.seeds", 1000) * Seed.ROUNDS;
+  private static final int SEEDS = Seed.rounds(100, 1000);
   private static final int LIVES_MAX = 12;
 
   @Test

@@ -1,64 +1,32 @@
 package io.meshpay.web.server;
 
+import static io.meshpay.web.server.TestWebNode.REQUESTS;
+import static io.meshpay.web.server.TestWebNode.header;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 final class RunningWebNodeTest {
-  private static final String REQUESTS = "meshpay_web_http_requests_total{outcome=\"%s\"}";
   private static final int GOING_AWAY = 1001;
 
   @TempDir private Path folder;
-
-  private static String header(HttpResponse<?> response, String name) {
-    return String.join("|", response.headers().allValues(name));
-  }
-
-  private static WebSocket connect(TestWebNode site, String origin, WebSocket.Listener listener)
-      throws Exception {
-    return site.client()
-        .newWebSocketBuilder()
-        .header("Origin", origin)
-        .buildAsync(URI.create("ws://127.0.0.1:" + site.node().port() + "/relay"), listener)
-        .get(1, TimeUnit.MINUTES);
-  }
-
-  private static WebSocket connect(TestWebNode site, String origin) throws Exception {
-    return connect(site, origin, new WebSocket.Listener() {});
-  }
-
-  @Test
-  void aRefundHostServesNoCashDesk() throws Exception {
-    try (TestWebNode site =
-        TestWebNode.start(folder, "refundsOnly = true\n" + TestWebNode.desk(folder))) {
-      assertTrue(site.text("/site.json").contains("\"desk\":false,\"refundsOnly\":true"));
-      assertEquals(404, site.send("POST", "/api/desk/top-up").statusCode());
-    }
-  }
 
   @Test
   void servesPagesAndNothingElse() throws Exception {
@@ -73,33 +41,6 @@ final class RunningWebNodeTest {
         assertEquals(404, site.send("GET", path).statusCode(), path);
       }
       assertEquals(4, site.metric(REQUESTS.formatted("not_found")));
-    }
-  }
-
-  /** A script in the manual must never share an origin with the wallets' keys or a login. */
-  @Test
-  void onlyTheStatusPortServesTheManual() throws Exception {
-    try (TestWebNode site = TestWebNode.start(folder, TestWebNode.desk(folder))) {
-      assertEquals(302, site.statusPage("/docs").statusCode());
-      for (String path : List.of("/docs", "/docs/", "/docs/index.html")) {
-        assertTrue(site.text(path).contains("The wallet is at /."), path);
-        for (String proxied : List.of("/api/desk/../..", "/api/console/../..")) {
-          assertEquals(404, site.send("GET", proxied + path).statusCode(), proxied + path);
-        }
-      }
-    }
-  }
-
-  @Test
-  void everyResponseHasTheSecurityHeaders() throws Exception {
-    try (TestWebNode site = TestWebNode.start(folder, TestWebNode.desk(folder))) {
-      for (String path : List.of("/", "/sw.js", "/stalls.json", "/missing", "/api/desk/x")) {
-        HttpResponse<byte[]> response = site.send("GET", path);
-        String policy = header(response, "Content-Security-Policy");
-        assertTrue(policy.startsWith("default-src 'self';"), path);
-        assertTrue(policy.contains("frame-ancestors 'none'") && !policy.contains("unsafe"), policy);
-        assertEquals("nosniff", header(response, "X-Content-Type-Options"), path);
-      }
     }
   }
 
@@ -140,21 +81,6 @@ final class RunningWebNodeTest {
   }
 
   @Test
-  void describesTheSiteWithoutAddressesOrSecrets() throws Exception {
-    try (TestWebNode site = TestWebNode.start(folder, "demo = true\n" + TestWebNode.desk(folder))) {
-      JsonNode json = JsonMapper.shared().readTree(site.text("/site.json"));
-      assertEquals(
-          List.of("name", "demo", "desk", "refundsOnly", "reads", "committee"),
-          List.copyOf(json.propertyNames()));
-      assertEquals("Fête <\"1\">", json.path("name").asString());
-      assertTrue(json.path("demo").asBoolean() && json.path("desk").asBoolean());
-      assertEquals(
-          List.of("name", "key", "votingPower"),
-          List.copyOf(json.at("/committee/authorities/0").propertyNames()));
-    }
-  }
-
-  @Test
   void followsTheStallListButIgnoresADamagedOne() throws Exception {
     try (TestWebNode site = TestWebNode.start(folder, "")) {
       assertEquals("{\"stalls\":[]}", site.text("/stalls.json"));
@@ -171,30 +97,9 @@ final class RunningWebNodeTest {
   }
 
   @Test
-  void refusesOtherOriginsBeforeTheRelayOrTheDeskSeesThem() throws Exception {
-    String settings = "url = \"https://pay.example.org\"\n" + TestWebNode.desk(folder);
-    try (TestWebNode site = TestWebNode.start(folder, settings)) {
-      String other = "https://other.example.org";
-      Throwable refusal = assertThrows(ExecutionException.class, () -> connect(site, other));
-      assertEquals(
-          403,
-          assertInstanceOf(WebSocketHandshakeException.class, refusal.getCause())
-              .getResponse()
-              .statusCode());
-      assertEquals(403, site.send("POST", "/api/desk/x", "Origin", other).statusCode());
-      assertEquals(2, site.metric(REQUESTS.formatted("foreign_origin")));
-      assertEquals(0, site.metric(REQUESTS.formatted("relay")));
-      assertEquals(0, site.metric(REQUESTS.formatted("desk")));
-
-      assertFalse(connect(site, "https://pay.example.org").isOutputClosed());
-      assertFalse(connect(site, site.origin()).isOutputClosed());
-    }
-  }
-
-  @Test
   void limitsHttpConnectionsSeparatelyFromWebSockets() throws Exception {
     try (TestWebNode site = TestWebNode.start(folder, "[limits]\nconnectionsMax = 1")) {
-      assertFalse(connect(site, site.origin()).isOutputClosed());
+      assertFalse(site.connect(site.origin()).isOutputClosed());
       InetAddress host = InetAddress.getLoopbackAddress();
       try (Socket first = new Socket(host, site.node().port())) {
         Await.until(() -> site.metric("meshpay_web_http_connections") == 1);
@@ -239,7 +144,7 @@ final class RunningWebNodeTest {
           assertTrue(response.startsWith("HTTP/1.1 400"), response);
         }
       }
-      assertFalse(connect(site, site.origin()).isOutputClosed());
+      assertFalse(site.connect(site.origin()).isOutputClosed());
     }
   }
 

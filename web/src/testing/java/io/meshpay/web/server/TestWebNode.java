@@ -10,14 +10,17 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** A web node on loopback, with small pages and a committee whose authority is not running. */
 record TestWebNode(RunningWebNode node, HttpClient client) implements AutoCloseable {
+  static final String REQUESTS = "meshpay_web_http_requests_total{outcome=\"%s\"}";
   static final String SCRIPT = "console.log('wallet');\n".repeat(50);
   static final String TLS =
       "url = \"https://localhost\"\n[tls]\ncertificate = \"live.pem\"\nkey = \"live.key\"\n";
@@ -82,6 +85,22 @@ record TestWebNode(RunningWebNode node, HttpClient client) implements AutoClosea
       request.headers(headers);
     }
     return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+  }
+
+  static String header(HttpResponse<?> response, String name) {
+    return String.join("|", response.headers().allValues(name));
+  }
+
+  WebSocket connect(String origin, WebSocket.Listener listener) throws Exception {
+    return client
+        .newWebSocketBuilder()
+        .header("Origin", origin)
+        .buildAsync(URI.create("ws://127.0.0.1:" + node.port() + "/relay"), listener)
+        .get(1, TimeUnit.MINUTES);
+  }
+
+  WebSocket connect(String origin) throws Exception {
+    return connect(origin, new WebSocket.Listener() {});
   }
 
   String text(String path) throws IOException, InterruptedException {

@@ -38,6 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Tests catch-up of one of four authorities from peers that refuse, lag or have deleted history.
  */
+@Tag("system")
 final class CatchUpTest {
   private static final long BEAT = 1_000;
   private static final long END = 20;
