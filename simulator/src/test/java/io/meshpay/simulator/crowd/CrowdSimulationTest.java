@@ -55,6 +55,7 @@ final class CrowdSimulationTest {
     assertTrue(result.acceptedShare() > 0.6, result.text());
   }
 
+  @Tag("system")
   @ParameterizedTest
   @EnumSource(ForwardingStrategy.class)
   void sameSeedProducesSameRun(ForwardingStrategy forwarding) throws IOException {
