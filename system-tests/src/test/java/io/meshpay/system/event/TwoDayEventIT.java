@@ -322,7 +322,10 @@ final class TwoDayEventIT {
   }
 
   private void settleOne(StallBook stall) throws Exception {
-    JsonNode result = people.console("settle", Map.of("key", people.newKey(), "stall", stall.id));
+    Map<String, ?> request = Map.of("key", people.newKey(), "stall", stall.id);
+    JsonNode result =
+        Poll.until(
+            () -> people.console("settle", request), each -> each.path("complete").asBoolean());
     books.settle(stall);
     assertEquals(stall.periods.getLast(), figures(result.at("/stalls/0/settled")));
     awaitReceipts();
