@@ -164,8 +164,7 @@ final class RunningWebNodeTest {
     CompletableFuture<Integer> closeCode = new CompletableFuture<>();
     try (TestWebNode site = TestWebNode.start(folder, "")) {
       var _ =
-          connect(
-              site,
+          site.connect(
               site.origin(),
               new WebSocket.Listener() {
                 @Override
