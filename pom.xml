@@ -753,6 +753,7 @@
         <system.tests.groups/>
         <browser.skip>true</browser.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <profile>

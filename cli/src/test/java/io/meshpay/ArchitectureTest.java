@@ -45,7 +45,7 @@ import org.w3c.dom.Node;
  * dependencies point downwards only.
  */
 @AnalyzeClasses(packages = "io.meshpay", importOptions = DoNotIncludeTests.class)
-@ArchTag("slow")
+@ArchTag("system") // Analysing all classes takes most of a minute.
 final class ArchitectureTest {
   @ArchTest
   static final ArchRule dependenciesPointDownwards =

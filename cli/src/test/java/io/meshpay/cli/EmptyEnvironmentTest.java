@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the launcher with no environment variables, as services and cron jobs may run it. */
-@Tag("slow")
+@Tag("system")
 final class EmptyEnvironmentTest {
   @TempDir private Path folder;
 

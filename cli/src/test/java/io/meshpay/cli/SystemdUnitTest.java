@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that systemd accepts the shipped units, and that an authority runs under their
  * restrictions.
  */
-@Tag("slow")
+@Tag("system")
 final class SystemdUnitTest {
   private static final Path UNIT =
       InstalledCopy.ROOT.resolve("authority/systemd/meshpay-authority@.service");

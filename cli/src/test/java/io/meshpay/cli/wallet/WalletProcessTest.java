@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Tests that the wallet commands work in a JVM that has none of the launcher's flags. */
-@Tag("slow")
+@Tag("system")
 final class WalletProcessTest extends WalletCommandFixture {
   /** A program that embeds the wallet commands. */
   static final class WalletProgram {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Profiles this process and a child process, both of which only burn CPU time. */
-@Tag("slow")
+@Tag("system")
 final class ProfilingSessionTest {
   private static final Pattern LOADED =
       Pattern.compile("(src|href)=['\"]?https?:|@import|url\\(['\"]?https?:");

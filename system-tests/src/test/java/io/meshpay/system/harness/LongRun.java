@@ -1,11 +1,13 @@
 package io.meshpay.system.harness;
 
+import io.meshpay.testing.Seed;
+
 /**
  * The switch {@code -Dmeshpay.long=true}. It adds repetitions, size and further modes. Every kind
  * of check belongs in the default run.
  */
 public final class LongRun {
-  public static final boolean IS_ON = Boolean.getBoolean("meshpay.long");
+  public static final boolean IS_ON = Seed.IS_LONG;
 
   private LongRun() {}
 

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,6 +127,7 @@ final class PlanImportTest {
     }
   }
 
+  @Tag("system")
   @Test
   void theLogIsRestoredIntoPostgresql() throws Exception {
     ActionLog original = start(stall("coffee", COFFEE, "first"));

@@ -250,7 +250,7 @@ final class SiteFileTest {
             "ü",
             "");
     int refused = 0;
-    for (int round = 0; round < 600 * Seed.ROUNDS; round++) {
+    for (int round = 0; round < Seed.rounds(150, 600); round++) {
       Path file = directory.resolve(names.get(round % names.size()));
       String correct = Files.readString(file);
       StringBuilder text = new StringBuilder(correct.replaceAll(" *#.*", ""));

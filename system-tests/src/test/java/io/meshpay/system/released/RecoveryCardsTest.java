@@ -1,4 +1,4 @@
-package io.meshpay.cli.wallet;
+package io.meshpay.system.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
