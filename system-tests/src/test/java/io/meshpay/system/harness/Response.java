@@ -2,9 +2,11 @@ package io.meshpay.system.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,18 +26,26 @@ public record Response(URI uri, int status, String body) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   public static Response get(String url) {
-    return send(HttpRequest.newBuilder(URI.create(url))).join();
+    return exchange(HttpRequest.newBuilder(URI.create(url)));
   }
 
+  /** HttpClient.sendAsync would complete in the common pool, which other tests may occupy. */
   public static CompletableFuture<Response> send(HttpRequest.Builder builder) {
+    return CompletableFuture.supplyAsync(
+        () -> exchange(builder), Thread.ofPlatform().daemon()::start);
+  }
+
+  private static Response exchange(HttpRequest.Builder builder) {
     HttpRequest request = builder.timeout(TIMEOUT).build();
-    return CLIENT
-        .sendAsync(request, BodyHandlers.ofString())
-        .handle(
-            (response, failure) ->
-                failure == null
-                    ? new Response(request.uri(), response.statusCode(), response.body())
-                    : new Response(request.uri(), 0, failure.toString()));
+    try {
+      HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
+      return new Response(request.uri(), response.statusCode(), response.body());
+    } catch (IOException e) {
+      return new Response(request.uri(), 0, e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError("interrupted during " + request, e);
+    }
   }
 
   /** Asserts the status 200. */

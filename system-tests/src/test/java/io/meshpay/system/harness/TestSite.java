@@ -82,6 +82,7 @@ public final class TestSite implements AutoCloseable {
   Path root;
 
   private TestSite(Path directory) {
+    Launcher.emulate(); // Commands such as "monitor" read files of the installation.
     this.directory = directory;
     root = directory;
     clock = new SiteClock(directory.resolve("clock"));
