@@ -108,7 +108,6 @@ final class ReleasedClusterIT {
 
   /** Reads every machine, because leaders and followers report different things. */
   private void readStatusPages() throws Exception {
-
     for (int machine = 1; machine <= 3; machine++) {
       for (String path : List.of("/health", "/ready", "/status", "/status?shard=1", "/metrics")) {
         Response page = cluster.machine(machine).get(path);
@@ -126,10 +125,13 @@ final class ReleasedClusterIT {
 
   private void useCommands() throws Exception {
     record("cluster status", 0, cluster.machine(1).run("cluster status", "--wait", "60", "--json"));
+    // The command is refused if an election has just replaced the leader that it found.
     record(
         "cluster handover",
         0,
-        cluster.machine(1).run("cluster handover", "--shard", "1", "--json"));
+        Poll.until(
+            () -> cluster.machine(1).run("cluster handover", "--shard", "1", "--json"),
+            run -> run.exitCode() == 0));
     cluster.machine(1).tryStop();
     Files.move(cluster.machine(1).file("data"), folder.resolve("lost"));
     cluster.awaitReady();
