@@ -51,7 +51,7 @@ build() (
   mkdir -p "$1/target/release"
   git archive "$commit" | tar --extract --directory "$1"
   cd "$1"
-  mvn -B -Ppackages,sbom -Dmaven.test.skip=true package
+  mvn -B -Ppackages,sbom -Dmaven.test.skip=true -DskipTests package
   mv cli/target/packages/meshpay[-_]* target/release
   make_maven_repository
   # browser/.npmrc turns off scripts, but the package's own script compiles it.
