@@ -729,6 +729,7 @@
       <id>quick</id>
       <properties>
         <excludedGroups>slow,system</excludedGroups>
+        <browser.skip>true</browser.skip>
       </properties>
     </profile>
     <profile>
@@ -791,7 +792,7 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xlint:all,-processing,-serial,-classfile,-path,-options,-this-escape,-restricted,-requires-automatic</arg>
                   <arg>-Werror</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -XepOpt:NullAway:AnnotatedPackages=io.meshpay -XepOpt:NullAway:UnannotatedSubPackages=io.meshpay.protocol.sbe -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.State,org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/checked/generated-.* -Xep:NullAway:ERROR -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -XepOpt:NullAway:AnnotatedPackages=io.meshpay -XepOpt:NullAway:UnannotatedSubPackages=io.meshpay.protocol.sbe -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.State,org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
                   <path>
