@@ -88,6 +88,11 @@ export class ServerProcess {
     }
   }
 
+  /** The launcher of the last start. Two builds can report the same version. */
+  get startedWith(): string | undefined {
+    return this.child?.spawnfile;
+  }
+
   get isRunning(): boolean {
     return this.child?.exitCode === null && this.child.signalCode === null;
   }

@@ -40,6 +40,7 @@ async function restart(site: Site, servers: ServerProcess[]): Promise<void> {
   for (const server of servers) server.launcher = LAUNCHER;
   await site.startAll();
   for (const server of servers) {
+    expect(server.startedWith).toBe(LAUNCHER);
     expect(await status(server)).toHaveProperty('version', client.version);
     if (!site.authorities.includes(server)) continue;
     await until('the catch-up', async () => (await status(server)).contact === 'CONNECTED');
@@ -125,6 +126,7 @@ for (const [layout, machines] of Object.entries(LAYOUTS)) {
 
     await Promise.all([untilBothPay(), useGateway()]);
     for (const servers of machines(site)) {
+      for (const server of servers) expect(server.startedWith).not.toBe(LAUNCHER);
       await Promise.race([shopping, restart(site, servers)]);
       if (servers.includes(site.web)) early.shouldReload = true;
       await Promise.all([untilBothPay(), useGateway()]);
