@@ -16,7 +16,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
@@ -44,9 +45,20 @@ import org.w3c.dom.Node;
  * Enforces the module structure of {@code docs/internals/architecture.md} with ArchUnit:
  * dependencies point downwards only.
  */
-@AnalyzeClasses(packages = "io.meshpay", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.meshpay", importOptions = ArchitectureTest.ProductOnly.class)
 @ArchTag("system") // Analysing all classes takes most of a minute.
 final class ArchitectureTest {
+  /**
+   * Leaves out the tests. ArchUnit's {@code DoNotIncludeTests} knows only {@code
+   * target/test-classes}, but the profile {@code checks} builds in {@code target/checked}.
+   */
+  static final class ProductOnly implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("/test-classes/");
+    }
+  }
+
   @ArchTest
   static final ArchRule dependenciesPointDownwards =
       layeredArchitecture()
