@@ -14,6 +14,8 @@
   <description>The meshpay command: its entry point, help and packages, and the wallet, mesh, shell and demo subcommands.</description>
 
   <properties>
+    <!-- No other module builds beside this one, and many of its tests wait for a timeout. -->
+    <tests.at.once>3</tests.at.once>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
     <!-- Where the launcher looks for the libraries, whichever profile has built them. -->
     <launcher.dir>${project.basedir}/target</launcher.dir>

@@ -39,9 +39,9 @@ import {
   shared,
   USD,
 } from './examples.js';
-import { seedFor } from '../seed.js';
+import { rounds, seedFor } from '../seed.js';
 
-const ROUNDS = 1_000;
+const ROUNDS = rounds(400, 1_000);
 const seed = seedFor('fuzz');
 const SPECIAL_BYTES = [0, 1, 2, 3, 0x20, 0x7f, 0x80, 0xfe, 0xff];
 const SPECIAL_TEXT = [...'09aZ .,-+=&?#%:/"\\[]{}\0\n\u00ad\u212a😀', '\ud800', '%ff', 'null'];

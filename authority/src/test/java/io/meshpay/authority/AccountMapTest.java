@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Tests that the account map is only an index: whatever happens to it, the next start has the same
  * accounts.
  */
-@Tag("slow")
+@Tag("system")
 final class AccountMapTest extends RestartTestBase {
   @Test
   void rebuildsMapAfterUncleanStopRegardlessOfContents() throws Exception {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the audit of an authority that has archived its first segments. */
-@Tag("slow")
+@Tag("system")
 final class AuditArchiveTest {
   private static final long SELDOM_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 

@@ -46,7 +46,7 @@ import tools.jackson.databind.JsonNode;
  * keeps the committee files and data for running {@code meshpay audit verify} in a separate
  * process.
  */
-@Tag("slow")
+@Tag("system")
 final class AuditScaleTest {
   private static final int PAYMENTS = Integer.getInteger("meshpay.audit.payments", 2_000);
   private static final int LEAVES = Integer.getInteger("meshpay.audit.leaves", 16);

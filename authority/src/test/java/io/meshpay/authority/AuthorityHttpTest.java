@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests an authority's HTTP endpoints for health, status and metrics. */
-@Tag("slow")
+@Tag("system")
 final class AuthorityHttpTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
 

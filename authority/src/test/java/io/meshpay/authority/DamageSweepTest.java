@@ -18,6 +18,7 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.testing.Await;
+import io.meshpay.testing.LongRun;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 final class DamageSweepTest {
-  private static final int SAMPLE = Seed.IS_LONG ? Integer.MAX_VALUE : 4;
+  private static final int SAMPLE = LongRun.pick(4, Integer.MAX_VALUE);
   private static final int MAP_ENTRIES = 100;
 
   private enum Damage {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests equivocation detection with four authorities over real sockets, each of which sees only one
  * of two conflicting payments.
  */
-@Tag("slow")
+@Tag("system")
 final class EquivocationTest {
   private static final int AUTHORITIES = 4;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests history responses in datagrams that fit one short certificate, or none. */
-@Tag("slow")
+@Tag("system")
 final class HistoryOverUdpTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sends malformed input to a complete authority. The sender must get an ERROR or be disconnected,
  * while an honest client pays undisturbed.
  */
-@Tag("slow")
+@Tag("system")
 final class HostileInputTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests running authorities that archive or delete old journal segments. */
-@Tag("slow")
+@Tag("system")
 final class OldSegmentsTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
   private static final JournalConfig OFTEN =

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Tests restarting an authority on existing data. */
-@Tag("slow")
+@Tag("system")
 final class RestartTest extends RestartTestBase {
   private static final JournalConfig SNAPSHOTS_OFTEN =
       new JournalConfig("commit", false, 1 << 20, 1, 1 << 30);

@@ -221,6 +221,7 @@ final class MeshPayTest {
     Await.until(() -> server.waiting(authority) > 0);
   }
 
+  @Tag("system")
   @Test
   void waitingTillIsNotifiedWhenRequestIsPaid() throws Exception {
     server.setMute(0, true);

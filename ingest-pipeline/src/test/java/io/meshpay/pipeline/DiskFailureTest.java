@@ -96,6 +96,7 @@ final class DiskFailureTest {
   }
 
   /** Even when executions have filled the segment, the pipeline resumes once there is space. */
+  @Tag("system")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void fullSegmentOnFullDiskPausesExecutionsToo(boolean journalHasThread) throws Exception {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests TCP backpressure with peers that send too fast, read too slowly, or get responses from two
  * threads.
  */
-@Tag("slow")
+@Tag("system")
 final class TcpBackpressureTest {
   private static final int MESSAGE_BYTES = 1_000;
   private static final MeshLimits LIMITS = MeshLimits.DEFAULT.withFrameBytesMax(4 * 1024);

@@ -249,6 +249,7 @@ final class TcpTest {
     }
   }
 
+  @Tag("system")
   @ParameterizedTest
   @EnumSource
   void trickledPartialFrameDoesNotPreventIdleTimeout(MeshTransport transport) throws Exception {

@@ -1,13 +1,11 @@
-package io.meshpay.system.harness;
-
-import io.meshpay.testing.Seed;
+package io.meshpay.testing;
 
 /**
  * The switch {@code -Dmeshpay.long=true}. It adds repetitions, size and further modes. Every kind
  * of check belongs in the default run.
  */
 public final class LongRun {
-  public static final boolean IS_ON = Seed.IS_LONG;
+  public static final boolean IS_ON = Boolean.getBoolean("meshpay.long");
 
   private LongRun() {}
 

@@ -25,9 +25,6 @@ public final class Seed {
    */
   public static final int ROUNDS = Integer.getInteger("meshpay.rounds", 1);
 
-  /** Whether tests run at their full size, as in {@code .ci/long}: {@code -Dmeshpay.long=true}. */
-  public static final boolean IS_LONG = Boolean.getBoolean("meshpay.long");
-
   private static final String SETTING =
       System.getProperty("meshpay.seed", System.getenv().getOrDefault("MESHPAY_SEED", ""));
 
@@ -38,11 +35,9 @@ public final class Seed {
 
   private Seed() {}
 
-  /**
-   * Returns the length of a costly test, whose full size only a {@linkplain #IS_LONG long} run has.
-   */
+  /** Returns the length of a costly test, whose full size only a {@link LongRun} has. */
   public static int rounds(int few, int full) {
-    return (IS_LONG ? full : few) * ROUNDS;
+    return LongRun.pick(few, full) * ROUNDS;
   }
 
   /** Returns a seed and prints it with the name of the calling test. */

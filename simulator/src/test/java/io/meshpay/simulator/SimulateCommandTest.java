@@ -62,6 +62,7 @@ final class SimulateCommandTest {
     assertTrue(said.has("carriedOrders") && said.has("thaws"), said.toString());
   }
 
+  @Tag("system")
   @Test
   void tracePrintsOnlyMatchingLines() {
     assertEquals(ExitCode.DONE, call("--seed", "7", "--trace=wallet-1"));

@@ -20,7 +20,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /** Tests how {@code authority check} reports on a key and its passphrase. */
-@Tag("slow")
+@Tag("system")
 final class AuthorityCheckCommandTest {
   @TempDir Path temporary;
   private AuthorityFixture folder;

@@ -102,6 +102,7 @@ final class AuthorityFilesTest {
             + ": the key document has a missing or invalid version: expected 1");
   }
 
+  @Tag("system")
   @Test
   void decryptsKeyWithPassphrase() throws Exception {
     folder.writeKey(KeyDocument.write(folder.authorityKey, PASSPHRASE));

@@ -67,6 +67,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -244,6 +245,7 @@ final class HistoryServiceTest {
     assertTrue(bytes < indexingBytes / 2, bytes + " of " + indexingBytes + " bytes were read");
   }
 
+  @Tag("system")
   @Test
   void pagesAtAnyPositionReuseAFewReaders() throws Exception {
     AtomicLong opened = new AtomicLong();

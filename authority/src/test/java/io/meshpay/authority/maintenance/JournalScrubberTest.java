@@ -51,7 +51,7 @@ import tools.jackson.databind.JsonNode;
  * rest in the background.
  */
 @Timeout(60)
-@Tag("slow")
+@Tag("system")
 final class JournalScrubberTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
   private static final String FIRST_SEGMENT = "00000000000000000001.journal";

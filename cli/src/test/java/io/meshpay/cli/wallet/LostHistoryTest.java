@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a wallet whose files were lost, truncated or restored never pays twice. */
+@Tag("system")
 final class LostHistoryTest extends WalletCommandFixture {
   enum Loss {
     DELETED,

@@ -118,6 +118,7 @@ final class WalletCommandTest extends WalletCommandFixture {
     assertEquals(0, history(alice).json().path("payments").size());
   }
 
+  @Tag("system")
   @Test
   void encryptedWalletPaysWithPassphraseFile() throws Exception {
     Path file = directory.resolve("sealed.wallet");

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Tests {@code wallet history} against the local history and against a committee on real sockets.
  */
-@Tag("slow")
+@Tag("system")
 final class WalletHistoryCommandTest {
   private static final SigningKey ALICE = TestCommittee.key(1);
   private static final SigningKey BOB = TestCommittee.key(2);

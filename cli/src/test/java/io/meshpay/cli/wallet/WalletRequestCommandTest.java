@@ -20,10 +20,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Tests payment requests between a till and its customer. */
+@Tag("system")
 final class WalletRequestCommandTest extends WalletCommandFixture {
   private Result request(Object... more) {
     return with(

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the steps of a change that need no running authority. */
-@Tag("slow")
+@Tag("system")
 final class ChangeCommandTest {
   @TempDir private Path folder;
   private Path committee;

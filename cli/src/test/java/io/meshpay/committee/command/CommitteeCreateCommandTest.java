@@ -204,6 +204,7 @@ final class CommitteeCreateCommandTest {
     assertEquals(5, committee.quorum());
   }
 
+  @Tag("system")
   @Test
   void authorityDirectoryIsSelfContained() throws Exception {
     Path secret = Files.writeString(folder.resolve("secret"), "correct horse\n");
@@ -277,6 +278,7 @@ final class CommitteeCreateCommandTest {
     assertTrue(run.out().contains(" --passphrase-file " + secret), run.out());
   }
 
+  @Tag("system")
   @Test
   void warnsAboutPassphraseFileReadableByOthers() throws Exception {
     Path secret = Files.writeString(folder.resolve("secret"), "correct horse\n");
@@ -286,6 +288,7 @@ final class CommitteeCreateCommandTest {
     assertTrue(run.err().contains(" run: chmod 600 " + secret), run.err());
   }
 
+  @Tag("system")
   @Test
   void encryptsWalletsWhenPassphraseIsGiven() throws Exception {
     Path ofKeys = Files.writeString(folder.resolve("keys"), "correct horse\n");

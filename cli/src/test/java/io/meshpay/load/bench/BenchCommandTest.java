@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@code bench} validates all options before it starts anything. */
-@Tag("slow")
+@Tag("system")
 final class BenchCommandTest {
   @ParameterizedTest
   @CsvSource(

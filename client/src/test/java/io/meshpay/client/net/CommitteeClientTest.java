@@ -168,6 +168,7 @@ final class CommitteeClientTest {
     }
   }
 
+  @Tag("system")
   @Test
   void manyPaymentsShareFewConnections() throws Exception {
     int payments = 200;
@@ -222,6 +223,7 @@ final class CommitteeClientTest {
     assertThrows(ExecutionException.class, () -> await(late.payment));
   }
 
+  @Tag("system")
   @Test
   void allPaymentsCompleteOverLossyNetwork() throws Exception {
     long seed = Seed.printed();

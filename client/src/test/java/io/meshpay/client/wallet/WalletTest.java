@@ -421,6 +421,7 @@ final class WalletTest {
     }
   }
 
+  @Tag("system")
   @Test
   void requiresCorrectPassphrase() throws Exception {
     try (DiskWalletStorage storage = new DiskWalletStorage(file())) {

@@ -149,6 +149,7 @@ final class MachineNetworkTest {
     }
   }
 
+  @Tag("system")
   @Test
   void callsArriveInOrderAndMayHaveTheMaximumSize() {
     MachineNetwork machine = start(0);

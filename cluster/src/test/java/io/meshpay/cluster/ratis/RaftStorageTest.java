@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recovery, purging and backpressure, in a group of one. */
-@Tag("slow")
+@Tag("system")
 final class RaftStorageTest {
   private static final int LARGE_BYTES = SEGMENT_BYTES * 3 / 4;
   private static final int PAGE_BYTES = 4096;

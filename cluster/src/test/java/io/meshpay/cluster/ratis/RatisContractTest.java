@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("system")
 final class RatisContractTest extends ReplicatedLogContract {
   @TempDir Path root;
   private final List<TestMachine> machines = new ArrayList<>();

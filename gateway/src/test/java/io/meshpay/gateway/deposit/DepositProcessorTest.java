@@ -49,6 +49,7 @@ final class DepositProcessorTest {
   }
 
   /** The gateway is killed between any two steps, and its wallet is used manually in between. */
+  @Tag("system")
   @Test
   void paysEachCreditOnceDespiteCrashes() throws Exception {
     SplittableRandom random = Seed.splittable();

@@ -58,7 +58,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the gateway's HTTP API from the point of view of a bank's system. */
 @Timeout(60)
-@Tag("slow")
+@Tag("system")
 final class HttpApiTest {
   private static final String ANNA = Address.format(TestCommittee.key(1).publicKey());
   private static final String TOKEN = "correct horse battery";

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the field arithmetic with {@link BigInteger}, especially at the limits of the limb
  * ranges.
  */
-@Tag("slow")
+@Tag("system")
 final class FieldTest {
   private static final int LANES = LaneField.LANES;
   private static final int LIMBS = LaneField.LIMBS;

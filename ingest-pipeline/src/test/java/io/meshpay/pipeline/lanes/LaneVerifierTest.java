@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that the SIMD verifier applies the same acceptance rule as the library verifiers, in every
  * lane.
  */
-@Tag("slow")
+@Tag("system")
 final class LaneVerifierTest {
   private static final long TABLE_BYTES = 1 << 20;
   private static final WorkSharingPool CREW =

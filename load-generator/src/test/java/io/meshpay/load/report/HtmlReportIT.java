@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -30,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * install chromium}.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
 final class HtmlReportIT {
   /** A thin line has a few hundred pixels, and the sample's shortest bar about thirty. */
   private static final int PIXELS_MIN = 15;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Both sides share a slowed clock, which keeps the machine's overhead small.
  */
-@Tag("slow")
+@Tag("system")
 final class KnownDelaysTest {
   private static final int SLOWNESS = 5;
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);

@@ -50,6 +50,7 @@ final class KeyDocumentTest {
    * Existing keys may be encrypted with the passphrase file's byte-order mark as part of the
    * passphrase.
    */
+  @Tag("system")
   @Test
   void aByteOrderMarkBeforeThePassphraseMakesNoDifference() {
     char[] marked = ("\uFEFF" + new String(PASSPHRASE)).toCharArray();

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.testing.Seed;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Random;
@@ -44,15 +45,13 @@ final class Utf8Test {
   }
 
   private static void check(byte[] bytes, int length) {
-    boolean expected;
-    try {
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, length));
-      expected = true;
-    } catch (CharacterCodingException e) {
-      expected = false;
-    }
+    // Unlike decode(ByteBuffer), this form reports an error without the cost of an exception.
+    CoderResult result =
+        StandardCharsets.UTF_8
+            .newDecoder()
+            .decode(ByteBuffer.wrap(bytes, 0, length), CharBuffer.allocate(length), true);
     assertEquals(
-        expected,
+        result.isUnderflow(),
         Utf8.isWellFormed(new UnsafeBuffer(bytes), 0, length),
         () -> HexFormat.of().formatHex(bytes, 0, length));
   }

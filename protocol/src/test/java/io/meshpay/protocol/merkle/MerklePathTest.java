@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.testing.LongRun;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -55,7 +56,7 @@ final class MerklePathTest {
   @Test
   @Tag("slow")
   void wrongIndexIsRejectedOrYieldsDifferentRoot() {
-    for (int count = 1; count <= 130; count++) {
+    for (int count = 1; count <= LongRun.pick(66, 130); count++) {
       List<byte[]> leaves = MerkleTreeTest.leaves(count);
       MerkleTree tree = tree(leaves);
       for (int index = 0; index < count; index++) {

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -184,6 +185,7 @@ final class TillForwardingTest {
     assertUnavailable("it rejects the API token");
   }
 
+  @Tag("system")
   @Test
   void aServerWithAnotherCertificateGetsNoRequest() throws Exception {
     Files.writeString(folder.resolve("gateway.pem"), PinnedTls.create().certificatePem());

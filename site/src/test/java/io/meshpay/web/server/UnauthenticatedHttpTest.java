@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests every HTTP route in docs/reference/exposure.md without a login. */
+@Tag("system")
 final class UnauthenticatedHttpTest {
   @TempDir private Path folder;
 

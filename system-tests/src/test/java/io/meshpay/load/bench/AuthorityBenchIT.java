@@ -10,7 +10,7 @@ import io.meshpay.load.report.RenderedPage;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.CommitteeBuilder;
 import io.meshpay.system.harness.Launcher;
-import io.meshpay.system.harness.LongRun;
+import io.meshpay.testing.LongRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.system.harness.LongRun;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.testing.LongRun;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.system.harness.Commands;
-import io.meshpay.system.harness.LongRun;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.testing.LongRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

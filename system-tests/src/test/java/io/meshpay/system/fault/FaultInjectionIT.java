@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.system.harness.LongRun;
 import io.meshpay.system.harness.NamespaceNetwork;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.testing.LongRun;
 import io.meshpay.testing.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;

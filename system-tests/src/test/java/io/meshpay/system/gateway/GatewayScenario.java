@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.system.gateway.ModelBank.Entry;
 import io.meshpay.system.gateway.ModelBank.Kind;
 import io.meshpay.system.gateway.ModelBank.Report;
-import io.meshpay.system.harness.LongRun;
+import io.meshpay.testing.LongRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -29,10 +29,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the web node reads its PEM files, at startup and on renewal. */
+@Tag("system")
 final class CertificateTest {
   private static final String FAILING = "meshpay_web_certificate_reload_failing";
 

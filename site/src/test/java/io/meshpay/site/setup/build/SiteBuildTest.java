@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("system")
 final class SiteBuildTest {
   private static final List<String> MACHINES = List.of("desk", "north", "east", "south", "west");
 
