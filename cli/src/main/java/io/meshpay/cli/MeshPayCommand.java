@@ -7,6 +7,7 @@ import io.meshpay.cli.mesh.MeshCommand;
 import io.meshpay.cli.shell.ShellCommand;
 import io.meshpay.cli.wallet.CarryCommand;
 import io.meshpay.cli.wallet.WalletCommand;
+import io.meshpay.cli.web.WebCommand;
 import io.meshpay.command.CommandFactory;
 import io.meshpay.committee.cluster.ClusterCommand;
 import io.meshpay.committee.command.CommitteeCommand;

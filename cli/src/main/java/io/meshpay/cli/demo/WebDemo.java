@@ -1,6 +1,6 @@
 package io.meshpay.cli.demo;
 
-import io.meshpay.cli.WebCommand;
+import io.meshpay.cli.web.WebCommand;
 import io.meshpay.client.request.QrCode;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;

@@ -1,4 +1,4 @@
-package io.meshpay.cli;
+package io.meshpay.cli.web;
 
 import io.meshpay.site.desk.CashierCommand;
 import io.meshpay.site.print.RecoveryCardsCommand;
