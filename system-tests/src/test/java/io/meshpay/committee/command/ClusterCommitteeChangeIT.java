@@ -210,7 +210,7 @@ final class ClusterCommitteeChangeIT {
 
     machines.getLast().stop();
     Files.move(machines.getLast().settings().data(), folder.resolve("lost"));
-    site.machine(3).expect(0, "cluster replace");
+    site.machine(3).replaceMachine();
     machines.getLast().launch();
     site.machine(1).expect(0, "cluster status", "--wait=60");
 

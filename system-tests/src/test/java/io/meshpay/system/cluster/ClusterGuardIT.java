@@ -72,7 +72,7 @@ class ClusterGuardIT {
 
     FileTrees.copy(folder.resolve("newest"), home);
     FileTrees.delete(config.data());
-    machine.expect(ExitCode.DONE, "cluster replace");
+    machine.replaceMachine();
     ring.payRound();
     machine.start();
     // Now the replacement is needed for every commit.

@@ -60,18 +60,18 @@ final class ClusterOperationsIT {
     Path data = site.machine(2).file("data");
     FileTrees.delete(data);
     CompletableFuture<CommandRun> replacing =
-        CompletableFuture.supplyAsync(() -> replace("--wait", "60"));
+        CompletableFuture.supplyAsync(() -> site.machine(2).replaceMachine("--wait", "60"));
     Poll.until(
         () ->
             replacing.isDone() || (Files.exists(ClusterLayout.identity(data)) && !isLocked(data)));
     site.machine(2).launch();
-    assertDone(replacing.join());
+    var _ = replacing.join();
     site.machine(1).expect(ExitCode.DONE, "cluster status", "--wait", "60");
 
     site.machine(1).expect(ExitCode.DONE, "cluster handover", "--shard", "0", "--to", "machine-2");
     site.machine(1).stop();
     Path fresh = folder.resolve("fresh");
-    assertDone(replace("--machine", "machine-1", "--dir", fresh.toString()));
+    site.machine(2).replaceMachine("--machine", "machine-1", "--dir", fresh.toString());
     Path first = fresh.resolve("authority.toml");
     AuthorityConfig written = AuthorityConfig.read(first);
     Files.writeString(first, written.withPorts(written.mesh().port(), 0).toToml(fresh));
@@ -83,16 +83,6 @@ final class ClusterOperationsIT {
     assertEquals("machine-1", leader());
     site.machine(3).stop();
     pay();
-  }
-
-  /**
-   * Runs {@code cluster replace} on machine-2, again while it finds no quorum. A pause of this JVM
-   * starts an election, during which the command refuses.
-   */
-  private CommandRun replace(Object... options) {
-    return Poll.until(
-        () -> site.machine(2).run("cluster replace", options),
-        run -> run.exitCode() != ExitCode.NO_QUORUM);
   }
 
   private static boolean isLocked(Path data) throws IOException {
@@ -108,9 +98,5 @@ final class ClusterOperationsIT {
 
   private void pay() {
     site.runWallet(0, 1, "pay", "--to", site.address(2), "--amount=1");
-  }
-
-  private static void assertDone(CommandRun run) {
-    assertEquals(ExitCode.DONE, run.exitCode(), run.toString());
   }
 }

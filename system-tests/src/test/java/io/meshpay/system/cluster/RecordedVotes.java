@@ -74,7 +74,7 @@ final class RecordedVotes {
   /** Follows the advice for a damaged machine that is stopped, and launches it. */
   static void replace(Server machine) throws Exception {
     FileTrees.delete(machine.file("data"));
-    machine.expect(0, "cluster replace");
+    machine.replaceMachine();
     machine.launch();
   }
 }

@@ -135,7 +135,7 @@ final class ReleasedClusterIT {
     cluster.machine(1).tryStop();
     Files.move(cluster.machine(1).file("data"), folder.resolve("lost"));
     cluster.awaitReady();
-    record("cluster replace", 0, cluster.machine(1).run("cluster replace", "--json"));
+    record("cluster replace", 0, cluster.machine(1).replaceMachine("--json"));
 
     Path fresh = folder.resolve("fresh");
     CommandRun.runJson(0, "committee", "create", "--dir", fresh.toString(), "--authorities", "1");

@@ -18,6 +18,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
@@ -341,6 +342,18 @@ public final class Server implements AutoCloseable {
   /** Runs a command with this server's {@code --config}; see {@link Commands#json}. */
   public JsonNode json(int exitCode, String words, Object... options) {
     return Commands.json(exitCode, words, "--config", config, options);
+  }
+
+  /**
+   * Runs {@code cluster replace}, which must succeed. The command refuses during an election, which
+   * a stopped leader or a pause of this JVM starts, so it is repeated while it finds no quorum.
+   */
+  public CommandRun replaceMachine(Object... options) {
+    CommandRun run =
+        Poll.until(
+            () -> run("cluster replace", options), each -> each.exitCode() != ExitCode.NO_QUORUM);
+    assertEquals(ExitCode.DONE, run.exitCode(), run::toString);
+    return run;
   }
 
   /** Approves the committee change that is planned in a directory. */
