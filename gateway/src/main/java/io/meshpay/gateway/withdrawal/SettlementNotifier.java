@@ -26,6 +26,9 @@ public final class SettlementNotifier {
   private long deliveredId;
   private long checkedId;
 
+  /** Whether a failed delivery has kept the last round from its checks. */
+  private boolean areChecksOverdue;
+
   /**
    * @param clockMillis the ledger's clock
    */
@@ -38,17 +41,32 @@ public final class SettlementNotifier {
 
   /**
    * Runs one round. The round stops at the first failure, and the next round continues after that
-   * withdrawal, so one stuck withdrawal does not block the others.
+   * withdrawal, so one stuck withdrawal does not block the others. It does not block the checks
+   * either: with a faulty authority, a contested receipt may never reach a quorum.
    *
    * @throws IOException if too few authorities responded
    */
   public void runRound() throws LedgerException, IOException {
+    if (areChecksOverdue) {
+      areChecksOverdue = false;
+      checkPayable();
+    }
+    areChecksOverdue = true;
+    deliverUnacknowledged();
+    areChecksOverdue = false;
+    checkPayable();
+  }
+
+  private void deliverUnacknowledged() throws LedgerException, IOException {
     long dueMillis = clockMillis.getAsLong() - GRACE_PERIOD_MILLIS;
     for (BookedWithdrawal each :
         next(withdrawals.unacknowledged(dueMillis, LISTED_MAX), deliveredId, DELIVERIES_MAX)) {
       deliveredId = each.id();
       reconciler.confirm(each);
     }
+  }
+
+  private void checkPayable() throws LedgerException, IOException {
     for (BookedWithdrawal each : next(withdrawals.payable(LISTED_MAX), checkedId, CHECKS_MAX)) {
       checkedId = each.id();
       reconciler.check(each);

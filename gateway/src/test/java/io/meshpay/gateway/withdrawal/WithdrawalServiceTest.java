@@ -294,6 +294,23 @@ final class WithdrawalServiceTest {
   }
 
   @Test
+  void aStuckReceiptDoesNotHideThatAPayableWithdrawalIsContradicted() throws Exception {
+    WithdrawalCertificate stuck = certificate(2_000, 1);
+    mesh.undeliverable.add(stuck.order().digest());
+    var _ = settle(gateway(FIRST, withdrawals), withdrawal);
+    var _ = settle(gateway(FIRST, withdrawals), stuck);
+    putOnMesh(Outcome.VOIDED);
+    assertEquals(1, withdrawals.payable(10).size());
+    SettlementNotifier notifier =
+        new SettlementNotifier(withdrawals, reconciler(withdrawals), () -> 60_000);
+    assertThrows(IOException.class, notifier::runRound);
+    assertThrows(IOException.class, notifier::runRound);
+    assertEquals(
+        List.of(State.CONTRADICTED, State.PENDING),
+        withdrawals.after(0, 10).stream().map(BookedWithdrawal::state).toList());
+  }
+
+  @Test
   void anotherOrderWithTheSameNumberDoesNotGetTheBookedReceipt() throws Exception {
     WithdrawalService gateway = gateway(FIRST, withdrawals);
     var _ = settle(gateway, withdrawal);
