@@ -340,7 +340,7 @@ final class GatewayNode implements Node {
             paid = current;
           }
           service.takeOverFromRevoked();
-          notifier.runRound();
+          deliverReceipts(notifier, thread);
         }
         if (started != null) {
           ledger.treasurer.work(primary, reconciler, random);
@@ -352,6 +352,17 @@ final class GatewayNode implements Node {
         thread.throwIfTerminated();
         onFailure(e);
       }
+    }
+  }
+
+  /** A real gateway does this on its own thread, so a failure must not stop the treasurer. */
+  private void deliverReceipts(SettlementNotifier notifier, SimulatedThread thread)
+      throws LedgerException, InterruptedException {
+    try {
+      notifier.runRound();
+    } catch (IOException e) {
+      thread.throwIfTerminated();
+      onFailure(e);
     }
   }
 
