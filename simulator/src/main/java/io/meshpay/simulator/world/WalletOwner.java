@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * interrupted operations, and unfreeze a shared account. What they plan survives a crash.
  */
 final class WalletOwner {
+  private static final long PATIENCE_MICROS = TimeUnit.MINUTES.toMicros(1);
+
   private static final long THINK_TIME_MICROS = TimeUnit.MILLISECONDS.toMicros(1);
 
   private final SimulatedWorld world;
@@ -311,7 +313,7 @@ final class WalletOwner {
   private void unfreeze(WalletSession session) throws IOException, WalletException {
     UnfreezeResult result = session.planUnfreeze();
     if (result instanceof UnfreezeResult.Planned plan
-        && (plan.isFrozen() || random.nextInt(4) == 0)) {
+        && (plan.isFrozen() || random.nextInt(4) == 0 || hasLostPatience())) {
       result = session.unfreeze(signer, plan);
     }
     // A crash may have hidden the end of the thaw.
@@ -335,6 +337,14 @@ final class WalletOwner {
       done.orders().forEach(world.checker()::promised);
       done.receipts().forEach(this::handToPayee);
     }
+  }
+
+  /**
+   * Split votes and a silent faulty authority block an account that is not provably frozen. Only an
+   * unfreeze ends that, so the end of a run must not depend on chance.
+   */
+  private boolean hasLostPatience() {
+    return !world.isInFaultPhase() && world.microsSinceFaultPhase() > PATIENCE_MICROS;
   }
 
   private void receive(WalletSession session) throws IOException, WalletException {
