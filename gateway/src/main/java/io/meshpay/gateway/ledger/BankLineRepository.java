@@ -36,7 +36,6 @@ public final class BankLineRepository {
     var _ =
         transactions.commit(
             connection -> {
-              transactions.lockForOrderedInsert(connection, "bank_line");
               try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
                 for (BankLine line : lines) {
                   int column = 1;
@@ -76,7 +75,7 @@ public final class BankLineRepository {
 
   /** All lines in the order in which they were stored; no line is inserted in between later. */
   public List<BankLine> all() throws LedgerException {
-    return transactions.commit(
+    return transactions.read(
         connection ->
             Sql.query(
                 connection,
@@ -111,7 +110,7 @@ public final class BankLineRepository {
 
   /** The credits whose idempotency keys begin with a prefix, which must contain no wildcard. */
   public List<CreditBooking> credits(String keyPrefix) throws LedgerException {
-    return transactions.commit(
+    return transactions.read(
         connection ->
             Sql.query(
                 connection,

@@ -40,8 +40,6 @@ public final class BasketIndex {
     var _ =
         transactions.commit(
             connection -> {
-              // Otherwise a basket and its payment, recorded at once, could miss each other.
-              transactions.lockForOrderedInsert(connection, "stall_payment");
               Sql.update(
                   connection,
                   """

@@ -39,7 +39,6 @@ final class JdbcLedger implements PrimaryLedger {
     long nowMillis = clockMillis.getAsLong();
     return transactions.commit(
         connection -> {
-          transactions.lockForOrderedInsert(connection, "credit");
           return bookings(connection, credits, nowMillis, true);
         });
   }
@@ -163,7 +162,7 @@ final class JdbcLedger implements PrimaryLedger {
 
   private List<BookedCredit> booked(String condition, Object value, int creditsMax)
       throws LedgerException {
-    return transactions.commit(
+    return transactions.read(
         connection ->
             Sql.query(
                 connection,
@@ -186,7 +185,7 @@ final class JdbcLedger implements PrimaryLedger {
 
   @Override
   public List<OwedCredit> owed(String gateway, int creditsMax) throws LedgerException {
-    return transactions.commit(
+    return transactions.read(
         connection ->
             Sql.query(
                 connection,
@@ -291,19 +290,19 @@ final class JdbcLedger implements PrimaryLedger {
 
   @Override
   public List<Turnover> turnover(long fromMillis, long toMillis) throws LedgerException {
-    return transactions.commit(
+    return transactions.read(
         connection -> JdbcLedgerTotals.turnover(connection, fromMillis, toMillis));
   }
 
   @Override
   public List<PeriodClosing> closings(long fromMillis, long toMillis) throws LedgerException {
-    return transactions.commit(
+    return transactions.read(
         connection -> JdbcLedgerTotals.closings(connection, fromMillis, toMillis));
   }
 
   @Override
   public List<Turnover> turnoverOf(String gateway) throws LedgerException {
-    return transactions.commit(connection -> JdbcLedgerTotals.of(connection, gateway));
+    return transactions.read(connection -> JdbcLedgerTotals.of(connection, gateway));
   }
 
   @Override

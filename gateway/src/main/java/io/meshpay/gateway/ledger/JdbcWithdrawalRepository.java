@@ -49,7 +49,6 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
     long nowMillis = clockMillis.getAsLong();
     return transactions.commit(
         connection -> {
-          transactions.lockForOrderedInsert(connection, "withdrawal");
           Long id = insert(connection, requested, nowMillis);
           if (id != null && !requested.isVoided()) {
             post(connection, id, requested, Postings.ISSUED, Postings.PAYABLE, nowMillis);
@@ -149,7 +148,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
 
   private List<BookedWithdrawal> list(String condition, int withdrawalsMax, Object... values)
       throws LedgerException {
-    return transactions.commit(connection -> select(connection, condition, withdrawalsMax, values));
+    return transactions.read(connection -> select(connection, condition, withdrawalsMax, values));
   }
 
   private static List<BookedWithdrawal> select(
@@ -255,7 +254,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   @Override
   public BankEntryResult preview(long id, BankEntry entry) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    return transactions.preview(connection -> effect(connection, id, entry, nowMillis).result());
+    return transactions.read(connection -> effect(connection, id, entry, nowMillis).result());
   }
 
   private static PayoutChange effect(
@@ -369,7 +368,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
 
   @Override
   public boolean isClaimed() throws LedgerException {
-    return transactions.commit(WithdrawalClaim::isValid);
+    return transactions.read(WithdrawalClaim::isValid);
   }
 
   private static BookedWithdrawal row(Connection connection, long id) throws SQLException {

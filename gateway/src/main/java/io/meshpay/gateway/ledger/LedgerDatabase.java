@@ -51,6 +51,9 @@ public final class LedgerDatabase {
   private static final Map<String, String> ATOMIC_MIGRATIONS =
       Map.of("flyway.postgresql.transactional.lock", "false");
 
+  /** The key is "MeshPay" in ASCII (PostgreSQL manual, "Advisory Locks"). */
+  private static final String WRITER_LOCK = "SELECT pg_advisory_xact_lock(21785119738077561)";
+
   private LedgerDatabase() {}
 
   /** Whether a location is a PostgreSQL URL rather than a file. */
@@ -133,7 +136,7 @@ public final class LedgerDatabase {
     return open(
         config,
         "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
-        "LOCK TABLE %s IN SHARE ROW EXCLUSIVE MODE",
+        WRITER_LOCK,
         name,
         clockMillis,
         registry);

@@ -128,7 +128,6 @@ public final class RecoveryRepository {
     var _ =
         transactions.commit(
             connection -> {
-              transactions.lockForOrderedInsert(connection, "credit");
               Map<String, List<Unpaid>> unpaid = unpaidByAccount(connection);
               List<MeshPayment> unassigned = new ArrayList<>();
               // Assignments go first, so that an equal payment cannot take their credits.

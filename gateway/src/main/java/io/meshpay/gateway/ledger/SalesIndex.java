@@ -56,7 +56,6 @@ public final class SalesIndex {
   public int record(List<StallPayment> payments) throws LedgerException {
     return transactions.commit(
         connection -> {
-          transactions.lockForOrderedInsert(connection, "stall_payment");
           int added = 0;
           for (StallPayment payment : payments) {
             if (insert(connection, payment)) {

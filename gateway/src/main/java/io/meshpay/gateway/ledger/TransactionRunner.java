@@ -3,12 +3,21 @@ package io.meshpay.gateway.ledger;
 import io.meshpay.protocol.file.FailureText;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Runs work on the ledger database in atomic JDBC transactions. */
+/**
+ * Runs work on the ledger database in JDBC transactions.
+ *
+ * <p>Transactions that write run one at a time, on PostgreSQL as on SQLite, so a decision needs no
+ * other lock, and rows become visible in id order. Whatever a thread does inside {@link
+ * #atomically} joins that transaction.
+ */
 public final class TransactionRunner {
   /** The work of one transaction. */
   @FunctionalInterface
@@ -16,13 +25,43 @@ public final class TransactionRunner {
     T run(Connection connection) throws SQLException;
   }
 
+  /**
+   * Reads and changes the ledger through any repositories. It must not wait for the mesh or for a
+   * lock.
+   */
+  @FunctionalInterface
+  public interface Decision<T, E extends Exception> {
+    T run() throws E, LedgerException;
+  }
+
+  /** Work that follows a commit. */
+  @FunctionalInterface
+  public interface Task {
+    void run() throws LedgerException;
+  }
+
+  private static final class Transaction {
+    final Connection connection;
+    final Set<Task> afterCommit = new LinkedHashSet<>();
+
+    /** A failed statement dooms the transaction even if its caller continues, as on PostgreSQL. */
+    @Nullable SQLException failure;
+
+    Transaction(Connection connection) {
+      this.connection = connection;
+    }
+  }
+
+  private static final ThreadLocal<Map<TransactionRunner, Transaction>> OPEN =
+      ThreadLocal.withInitial(IdentityHashMap::new);
+
   private final DatabaseCircuitBreaker database;
   private final @Nullable String lock;
   private final Runnable onFailure;
 
   /**
-   * @param lock the statement that serializes the writers of a table, with {@code %s} for its name;
-   *     null if the database serializes writers itself
+   * @param lock the statement that serializes writers until a transaction ends; null if the
+   *     database does that itself
    * @param onFailure called for each failed transaction
    */
   TransactionRunner(DataSource database, @Nullable String lock, Runnable onFailure) {
@@ -31,8 +70,36 @@ public final class TransactionRunner {
     this.onFailure = onFailure;
   }
 
+  /** Runs a decision in one transaction, which any exception rolls back. */
+  public <T, E extends Exception> T atomically(Decision<T, E> decision) throws E, LedgerException {
+    return isInTransaction() ? decision.run() : transact(decision, true);
+  }
+
+  /** Returns what a decision would return, and changes nothing. It must not be nested. */
+  public <T, E extends Exception> T preview(Decision<T, E> decision) throws E, LedgerException {
+    if (isInTransaction()) {
+      throw new IllegalStateException("a preview cannot be part of a transaction");
+    }
+    return transact(decision, false);
+  }
+
+  /** Returns whether this thread may see changes that are not committed yet. */
+  public boolean isInTransaction() {
+    return OPEN.get().containsKey(this);
+  }
+
+  /** Runs a task once this thread's transaction has committed, or now if there is none. */
+  public void afterCommit(Task task) throws LedgerException {
+    Transaction open = OPEN.get().get(this);
+    if (open == null) {
+      task.run();
+    } else {
+      open.afterCommit.add(task);
+    }
+  }
+
   public <T> T commit(Work<T> work) throws LedgerException {
-    return transact(work, true, false);
+    return atomically(() -> read(work));
   }
 
   /** Commits one statement, and returns the number of changed rows. */
@@ -46,16 +113,16 @@ public final class TransactionRunner {
     return read(connection -> Sql.query(connection, sql, mapper, parameters));
   }
 
-  /** Runs the work and rolls it back. */
-  <T> T preview(Work<T> work) throws LedgerException {
-    return transact(work, false, false);
-  }
-
-  /** Reads outside of a transaction, so that no lock is held between statements. */
+  /** Reads in this thread's transaction if there is one, and otherwise without any lock. */
   public <T> T read(Work<T> work) throws LedgerException {
-    try (Connection connection = database.connect(false)) {
-      return work.run(connection);
+    Transaction open = OPEN.get().get(this);
+    if (open == null) {
+      return readAlone(work, false);
+    }
+    try {
+      return work.run(open.connection);
     } catch (SQLException e) {
+      open.failure = e;
       throw failure(e);
     }
   }
@@ -65,28 +132,51 @@ public final class TransactionRunner {
    * reachable again.
    */
   <T> T probe(Work<T> work) throws LedgerException {
-    return transact(work, false, true);
+    return readAlone(work, true);
   }
 
-  private <T> T transact(Work<T> work, boolean isCommitted, boolean isProbe)
-      throws LedgerException {
+  private <T> T readAlone(Work<T> work, boolean isProbe) throws LedgerException {
     try (Connection connection = database.connect(isProbe)) {
+      return work.run(connection);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  private <T, E extends Exception> T transact(Decision<T, E> decision, boolean isCommitted)
+      throws E, LedgerException {
+    T result;
+    Transaction open;
+    try (Connection connection = database.connect(false)) {
+      open = new Transaction(connection);
       connection.setAutoCommit(false);
+      OPEN.get().put(this, open);
       try {
-        T result = work.run(connection);
-        if (isCommitted) {
-          connection.commit();
-        } else {
-          connection.rollback();
+        if (lock != null) {
+          var _ = Sql.query(connection, lock, _ -> true);
         }
-        return result;
-      } catch (SQLException | RuntimeException e) {
+        result = decision.run();
+        if (open.failure != null) {
+          throw open.failure;
+        }
+        if (!isCommitted) {
+          connection.rollback();
+          return result;
+        }
+        connection.commit();
+      } catch (Exception e) {
         rollBack(connection, e);
         throw e;
+      } finally {
+        OPEN.get().remove(this);
       }
     } catch (SQLException e) {
       throw failure(e);
     }
+    for (Task each : open.afterCommit) {
+      each.run();
+    }
+    return result;
   }
 
   private LedgerException failure(SQLException cause) {
@@ -101,15 +191,6 @@ public final class TransactionRunner {
       connection.rollback();
     } catch (SQLException e) {
       cause.addSuppressed(e);
-    }
-  }
-
-  /** Locks a table until the transaction ends, so that its rows become visible in id order. */
-  public void lockForOrderedInsert(Connection connection, String table) throws SQLException {
-    if (lock != null) {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(lock.formatted(table));
-      }
     }
   }
 }

@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
@@ -57,11 +58,10 @@ public final class SiteAccounts implements GatewaySite {
     Custody custody =
         Custody.open(
             files,
-            ledger.transactions(),
+            SiteLedger.of(ledger),
             calls(host, CUSTODIAL_FLOWS),
             host.key().publicKey(),
-            check::requireVerified,
-            System::currentTimeMillis);
+            check::requireVerified);
     shutdown.add("held accounts", _ -> custody.close());
     custody.serve(operations, host.key());
     CardOperations.register(
@@ -100,9 +100,7 @@ public final class SiteAccounts implements GatewaySite {
   @Override
   public Restored restore(PrimaryLedger ledger, ClientCalls calls, PublicKey gateway)
       throws OperatorException, IOException, LedgerException {
-    try (Custody site =
-        Custody.open(
-            files, ledger.transactions(), calls, gateway, () -> {}, System::currentTimeMillis)) {
+    try (Custody site = Custody.open(files, SiteLedger.of(ledger), calls, gateway, () -> {})) {
       site.restore();
       return new Restored(
           Stream.concat(

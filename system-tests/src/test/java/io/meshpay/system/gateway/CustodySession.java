@@ -7,8 +7,10 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
@@ -17,6 +19,7 @@ import io.meshpay.site.accounts.card.CardOperations;
 import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.LogCopyFile;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
@@ -63,10 +66,14 @@ final class CustodySession implements AutoCloseable {
             keys,
             directory.resolve("secret"),
             directory.resolve("wallets"),
-            directory.resolve("log"));
+            new LogCopyFile(directory.resolve("log")));
     custody =
         Custody.open(
-            files, ledger.transactions(), calls, gateway.publicKey(), () -> {}, clockMillis);
+            files,
+            SiteLedger.of(ledger, clockMillis, System::nanoTime, Waiting.ASLEEP),
+            calls,
+            gateway.publicKey(),
+            () -> {});
     custody.serve(operations, gateway);
     CardOperations.register(operations, custody, ledger.transactions(), calls, clockMillis);
   }

@@ -1,10 +1,12 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.ledger.ActionTable;
+import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Sql;
 import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,33 +16,41 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The record of who did what at a site, from which the {@link SiteState} follows. An action is
- * durable in the ledger and in the {@link ActionLogCopy} before its caller gets a response.
+ * durable in the ledger and in the {@link LogCopy} before its caller gets a response.
  *
- * <p>Thread-safe. A caller that decides an action from the state holds this object's monitor from
- * {@link #refresh} until the action is recorded.
+ * <p>Thread-safe. A caller that decides an action from the state does so in one transaction, in
+ * which it calls {@link #refresh}.
  */
 public final class ActionLog {
-  private static final int CALLER_CHARACTERS_MAX = 200;
+
   private static final int PAGE_ACTIONS_MAX = 1_000;
 
   private final TransactionRunner ledger;
-  private final ActionLogCopy copy;
-  private final LongSupplier clockMillis;
-  private volatile SiteState state = SiteState.EMPTY;
+  private final LogCopy copy;
+  private final LedgerClock clock;
+  private final TransactionRunner.Task publication = this::refresh;
 
-  // Guarded by this.
-  private long lastId;
+  /** The state after the committed actions up to an id. */
+  private record Snapshot(SiteState state, long lastId) {
+    Snapshot after(List<SiteAction> actions) {
+      List<SiteAction> added = actions.stream().filter(each -> each.id() > lastId).toList();
+      return added.isEmpty() ? this : new Snapshot(state.after(added), added.getLast().id());
+    }
+  }
+
+  private volatile Snapshot committed = new Snapshot(SiteState.EMPTY, 0);
+
+  // Guarded by this, which no thread holds while it waits for the ledger.
   private final List<SiteAction> uncopied = new ArrayList<>();
 
-  private ActionLog(TransactionRunner ledger, ActionLogCopy copy, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  private ActionLog(SiteLedger ledger, LogCopy copy) {
+    this.ledger = ledger.transactions();
     this.copy = copy;
-    this.clockMillis = clockMillis;
+    clock = ledger.clock();
   }
 
   /**
@@ -49,13 +59,13 @@ public final class ActionLog {
    * @param site identifies the site; a new log records it
    * @throws IllegalArgumentException if either belongs to another site; nothing is changed
    */
-  static ActionLog open(
-      TransactionRunner ledger, ActionLogCopy copy, String site, LongSupplier clockMillis)
+  static ActionLog open(SiteLedger ledger, LogCopy copy, String site)
       throws LedgerException, IOException {
-    ActionLog log = new ActionLog(ledger, copy, clockMillis);
+    ActionLog log = new ActionLog(ledger, copy);
     requireSite(site, log.find(SiteAction.OPEN_SITE), "the ledger");
     log.reconcile(site);
-    log.replay();
+    log.committed = log.readAfter(log.committed);
+    ledger.requests().beforeRepeat(log.publication);
     log.record(SiteAction.OPEN_SITE, SiteAction.GATEWAY, SiteAction.OPEN_SITE, "", 0, site);
     return log;
   }
@@ -77,8 +87,10 @@ public final class ActionLog {
         .forEach(key -> isCopied.put(key, false));
     List<SiteAction> lost = new ArrayList<>();
     copy.read(
-        each -> {
-          requireSite(site, each, copy.file().toString());
+        LogCopy.Kind.ACTION,
+        json -> {
+          SiteAction each = CustodyJson.MAPPER.readValue(json, SiteAction.class);
+          requireSite(site, each, "the copy of the action log (the gateway's .site-log file)");
           if (isCopied.put(each.key(), true) == null) {
             lost.add(each);
           }
@@ -86,8 +98,7 @@ public final class ActionLog {
     var _ = ledger.commit(connection -> restore(connection, lost));
     if (isCopied.containsValue(false)) {
       for (List<SiteAction> page = after(0); !page.isEmpty(); page = after(page.getLast().id())) {
-        copy.append(
-            page.stream().filter(each -> !isCopied.getOrDefault(each.key(), true)).toList());
+        copy(page.stream().filter(each -> !isCopied.getOrDefault(each.key(), true)).toList());
       }
     }
   }
@@ -107,34 +118,59 @@ public final class ActionLog {
     return restored;
   }
 
-  private synchronized void replay() throws LedgerException {
-    for (List<SiteAction> page = after(0); !page.isEmpty(); page = after(lastId)) {
-      apply(page);
+  private Snapshot readAfter(Snapshot known) throws LedgerException {
+    Snapshot snapshot = known;
+    for (List<SiteAction> page = after(known.lastId());
+        !page.isEmpty();
+        page = after(snapshot.lastId())) {
+      snapshot = snapshot.after(page);
     }
+    return snapshot;
   }
 
   /** Returns the state after the last action that this process has seen. It never blocks. */
   SiteState state() {
-    return state;
+    return committed.state();
   }
 
-  /** Returns the state, including any action whose commit seemed to fail but succeeded. */
-  synchronized SiteState refresh() throws LedgerException {
-    List<SiteAction> added = after(lastId);
-    apply(added);
-    uncopied.addAll(added);
+  /** Returns the state that the ledger has now. In a transaction, that includes its own actions. */
+  public SiteState refresh() throws LedgerException {
+    if (ledger.isInTransaction()) {
+      return readAfter(committed).state();
+    }
+    List<SiteAction> page;
+    do {
+      page = after(committed.lastId());
+      publish(page);
+    } while (page.size() == PAGE_ACTIONS_MAX);
+    return state();
+  }
+
+  private synchronized void publish(List<SiteAction> page) throws LedgerException {
+    page.stream().filter(each -> each.id() > committed.lastId()).forEach(uncopied::add);
+    committed = committed.after(page);
     try {
-      copy.append(uncopied);
+      copy(uncopied);
     } catch (IOException e) {
-      throw new LedgerException("cannot write " + copy.file() + ": " + FailureText.describe(e), e);
+      throw new LedgerException(
+          "cannot write the copy of the action log: " + FailureText.describe(e), e);
     }
     uncopied.clear();
-    return state;
   }
 
-  private synchronized void apply(List<SiteAction> actions) {
-    state = state.after(actions);
-    lastId = actions.isEmpty() ? lastId : actions.getLast().id();
+  private void copy(List<SiteAction> actions) throws IOException {
+    copy.append(
+        LogCopy.Kind.ACTION, actions.stream().map(CustodyJson.MAPPER::writeValueAsString).toList());
+  }
+
+  /** Runs a decision in one transaction of the ledger. */
+  public <T, E extends Exception> T atomically(TransactionRunner.Decision<T, E> decision)
+      throws E, LedgerException {
+    return ledger.atomically(decision);
+  }
+
+  boolean isInTransaction() {
+    return ledger.isInTransaction();
   }
 
   /**
@@ -156,10 +192,15 @@ public final class ActionLog {
   }
 
   /** Records a restore that nobody has announced, unless one is waiting for confirmation. */
-  synchronized void suspectRollback() throws LedgerException {
-    if (!refresh().isRestoreUnconfirmed()) {
-      record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
-    }
+  void suspectRollback() throws LedgerException {
+    var _ =
+        atomically(
+            () -> {
+              if (!refresh().isRestoreUnconfirmed()) {
+                record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
+              }
+              return true;
+            });
   }
 
   /** Records an action that creates or changes a stall. */
@@ -191,7 +232,7 @@ public final class ActionLog {
     return UUID.randomUUID().toString();
   }
 
-  private synchronized void append(
+  private void append(
       String key,
       String caller,
       String action,
@@ -200,18 +241,31 @@ public final class ActionLog {
       String details,
       String stallJson)
       throws LedgerException {
-    var _ = refresh();
-    String who =
-        SavedText.visible(caller.substring(0, Math.min(caller.length(), CALLER_CHARACTERS_MAX)));
-    SiteAction next =
-        new SiteAction(
-            lastId + 1, key, nowMillis(), who, action, stallId, units, details, stallJson);
-    var _ = ledger.commit(connection -> insert(connection, next.id(), next));
-    var _ = refresh();
+    var _ =
+        atomically(
+            () -> {
+              new ActionTable(ledger)
+                  .append(
+                      new ActionTable.Action(key, caller, action, stallId, units, details),
+                      stallJson,
+                      nowMillis(),
+                      clock.stamp());
+              ledger.afterCommit(publication);
+              return true;
+            });
   }
 
   long nowMillis() {
-    return clockMillis.getAsLong();
+    return clock.wallMillis();
+  }
+
+  /** Returns a subject's actions of one kind in the last so many milliseconds of steady time. */
+  List<SiteAction> recent(String subject, String action, long windowMillis) throws LedgerException {
+    return select(
+        "stall_id = ? AND action = ? AND steady_millis > ?",
+        subject,
+        action,
+        clock.steadyMillis() - windowMillis);
   }
 
   /** Returns the action with this key, or null. */
@@ -264,10 +318,11 @@ public final class ActionLog {
         connection,
         """
         INSERT INTO site_action
-          (id, request_key, at_millis, caller, action, stall_id, units, details, stall_json)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (request_key) DO NOTHING""",
+          (id, request_key, at_millis, steady_millis, caller, action, stall_id, units, details, stall_json)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (request_key) DO NOTHING""",
         id,
         action.key(),
+        action.atMillis(),
         action.atMillis(),
         action.caller(),
         action.action(),

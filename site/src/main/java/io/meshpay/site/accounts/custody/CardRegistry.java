@@ -143,68 +143,73 @@ public final class CardRegistry {
   private CustodialCard change(
       String key, String caller, String action, String serial, UnaryOperator<CustodialCard> change)
       throws SiteRefusal, LedgerException {
-    synchronized (actions) {
-      var _ = actions.refresh();
-      CustodialCard old = card(serial);
-      SiteAction earlier = actions.find(key);
-      if (earlier != null) {
-        if (!earlier.action().equals(action) || !earlier.stallId().equals(old.subject())) {
-          throw SiteRefusal.keyReused();
-        }
-        return old;
-      }
-      if (action.equals(SiteAction.BLOCK_CARD) && old.blocked()) {
-        return old;
-      }
-      requireNotReplaced(old);
-      CustodialCard changed = change.apply(old);
-      actions.change(key, caller, action, changed, "");
-      return changed;
-    }
+    return actions.atomically(
+        () -> {
+          CustodialCard old = card(serial);
+          SiteAction earlier = actions.find(key);
+          if (earlier != null) {
+            if (!earlier.action().equals(action) || !earlier.stallId().equals(old.subject())) {
+              throw SiteRefusal.keyReused();
+            }
+            return old;
+          }
+          if (action.equals(SiteAction.BLOCK_CARD) && old.blocked()) {
+            return old;
+          }
+          requireNotReplaced(old);
+          CustodialCard changed = change.apply(old);
+          actions.change(key, caller, action, changed, "");
+          return changed;
+        });
   }
 
   /**
-   * Blocks a card for good, and gives its PIN and the right to its money to another one. The old
-   * card's entry comes last and makes the replacement effective. Repeating it changes nothing.
+   * Blocks a card for good, and gives its PIN and the right to its money to another one. Repeating
+   * it changes nothing.
    */
   public void replace(String caller, String serial, String newSerial, Candidate candidate)
       throws SiteRefusal, LedgerException {
-    synchronized (actions) {
-      SiteState state = actions.refresh();
-      CustodialCard old = card(serial);
-      CustodialCard next = card(newSerial);
-      if (old.successor().equals(next.serial())) {
-        return;
-      }
-      requireNotReplaced(old);
-      if (candidate != Candidate.FORMER_SUCCESSOR) {
-        state.requireRestoreConfirmed();
-      }
-      if (candidate == Candidate.IN_USE
-          || next.blocked()
-          || next.serial().equals(old.serial())
-          || !predecessors(next).isEmpty()) {
-        throw new SiteRefusal("CARD_IN_USE", "the new card has been used; take a blank one");
-      }
-      if (predecessors(old).size() == PREDECESSORS_MAX) {
-        throw new SiteRefusal(
-            "TOO_MANY",
-            "this card has been replaced %d times; unblock it and move its money to a new card"
-                .formatted(PREDECESSORS_MAX));
-      }
-      actions.change(
-          ActionLog.randomKey(),
-          caller,
-          SiteAction.ISSUE_CARD,
-          new CustodialCard(next.serial(), false, old.pinHash(), old.serial(), ""),
-          old.serial());
-      actions.change(
-          ActionLog.randomKey(),
-          caller,
-          SiteAction.REPLACE_CARD,
-          new CustodialCard(old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
-          next.serial());
-    }
+    var _ =
+        actions.atomically(
+            () -> {
+              SiteState state = actions.refresh();
+              CustodialCard old = card(serial);
+              CustodialCard next = card(newSerial);
+              if (old.successor().equals(next.serial())) {
+                return false;
+              }
+              requireNotReplaced(old);
+              if (candidate != Candidate.FORMER_SUCCESSOR) {
+                state.requireRestoreConfirmed();
+              }
+              if (candidate == Candidate.IN_USE
+                  || next.blocked()
+                  || next.serial().equals(old.serial())
+                  || !predecessors(next).isEmpty()) {
+                throw new SiteRefusal(
+                    "CARD_IN_USE", "the new card has been used; take a blank one");
+              }
+              if (predecessors(old).size() == PREDECESSORS_MAX) {
+                throw new SiteRefusal(
+                    "TOO_MANY",
+                    "this card has been replaced %d times; unblock it and move its money to a new card"
+                        .formatted(PREDECESSORS_MAX));
+              }
+              actions.change(
+                  ActionLog.randomKey(),
+                  caller,
+                  SiteAction.ISSUE_CARD,
+                  new CustodialCard(next.serial(), false, old.pinHash(), old.serial(), ""),
+                  old.serial());
+              actions.change(
+                  ActionLog.randomKey(),
+                  caller,
+                  SiteAction.REPLACE_CARD,
+                  new CustodialCard(
+                      old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
+                  next.serial());
+              return true;
+            });
   }
 
   private static void requireNotReplaced(CustodialCard card) throws SiteRefusal {

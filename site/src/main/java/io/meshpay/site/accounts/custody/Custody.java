@@ -3,7 +3,7 @@ package io.meshpay.site.accounts.custody;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
@@ -14,12 +14,12 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.sales.SalesSite;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** The site whose keys a gateway keeps: its plan, stalls, action log and accounts. */
 public final class Custody implements AutoCloseable {
   private final SiteFiles files;
+  private final SiteLedger ledger;
   private final Token token;
   private final PublicKey feeAccount;
   private final ClientCalls calls;
@@ -34,14 +34,15 @@ public final class Custody implements AutoCloseable {
       ClientCalls calls,
       ActionLog actions,
       CustodialAccounts accounts,
-      TransactionRunner ledger) {
+      SiteLedger ledger) {
+    this.ledger = ledger;
     this.files = files;
     this.token = token;
     this.calls = calls;
     this.actions = actions;
     this.accounts = accounts;
     feeAccount = files.keys().feeAccount();
-    baskets = new BasketIndex(ledger);
+    baskets = new BasketIndex(ledger.transactions());
     recovery = new CustodyRecovery(files.keys(), actions, accounts);
   }
 
@@ -54,11 +55,10 @@ public final class Custody implements AutoCloseable {
    */
   public static Custody open(
       SiteFiles files,
-      TransactionRunner ledger,
+      SiteLedger ledger,
       ClientCalls calls,
       PublicKey gateway,
-      CustodialAccounts.SigningGuard guard,
-      LongSupplier clockMillis)
+      CustodialAccounts.SigningGuard guard)
       throws OperatorException, LedgerException, IOException {
     SitePlan plan = files.plan();
     Token token = calls.committee().tokenBySymbol(plan.token());
@@ -71,7 +71,7 @@ public final class Custody implements AutoCloseable {
     ActionLog actions;
     try {
       String identity = plan.secretFingerprint() + " " + plan.token();
-      actions = ActionLog.open(ledger, new ActionLogCopy(files.logCopy()), identity, clockMillis);
+      actions = ActionLog.open(ledger, files.logCopy(), identity);
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration(
           e.getMessage()
@@ -81,7 +81,13 @@ public final class Custody implements AutoCloseable {
     new PlanImport(plan, files.keys(), actions).run();
     CustodialAccounts accounts =
         new CustodialAccounts(
-            files.wallets(), files.keys(), calls, token.id(), ledger, actions, guard);
+            files.wallets(),
+            files.keys(),
+            calls,
+            token.id(),
+            ledger.transactions(),
+            actions,
+            guard);
     return new Custody(files, token, calls, actions, accounts, ledger);
   }
 
@@ -160,6 +166,10 @@ public final class Custody implements AutoCloseable {
             stalls().stream()
                 .map(each -> new SalesSite.StallAccount(each.id(), each.name(), each.account()))
                 .toList());
+  }
+
+  public SiteLedger ledger() {
+    return ledger;
   }
 
   public ActionLog actions() {

@@ -73,22 +73,25 @@ final class CustodyRecovery implements AutoCloseable {
   }
 
   private void adopt(String id, int number) throws LedgerException {
-    synchronized (actions) {
-      SiteState state = actions.refresh();
-      if (state.find(id) != null) {
-        return;
-      }
-      if (number > state.lastAddedNumber()) {
-        markRestored();
-      }
-      accounts.suspect(CustodialKeys.STALL_PREFIX + id);
-      StallSettings unknown = StallSettings.named("Recovered stall " + number);
-      actions.change(
-          SiteAction.GATEWAY,
-          SiteAction.RECOVER_STALL,
-          CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown),
-          "");
-    }
+    var _ =
+        actions.atomically(
+            () -> {
+              SiteState state = actions.refresh();
+              if (state.find(id) != null) {
+                return false;
+              }
+              if (number > state.lastAddedNumber()) {
+                markRestored();
+              }
+              accounts.suspect(CustodialKeys.STALL_PREFIX + id);
+              StallSettings unknown = StallSettings.named("Recovered stall " + number);
+              actions.change(
+                  SiteAction.GATEWAY,
+                  SiteAction.RECOVER_STALL,
+                  CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown),
+                  "");
+              return true;
+            });
   }
 
   void start() {

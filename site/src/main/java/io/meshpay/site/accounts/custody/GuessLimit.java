@@ -30,31 +30,36 @@ enum GuessLimit {
 
   /**
    * Refuses a wrong guess, and any guess after too many wrong ones. Guesses take turns, so that
-   * concurrent ones cannot exceed the limit.
+   * concurrent ones cannot exceed the limit. Do not call it in a transaction, which the refusal
+   * would roll back.
    *
    * @param subject the stall or card in the action log
    * @param counter tells the secrets of one subject apart
    */
   void check(ActionLog actions, String subject, String counter, String caller, boolean isRight)
       throws SiteRefusal, LedgerException {
-    synchronized (actions) {
-      long nowMillis = actions.nowMillis();
-      long windowMillis = TimeUnit.MINUTES.toMillis(WINDOW_MINUTES);
-      // The window extends both ways, so a clock that is corrected locks nothing for long.
-      long wrong =
-          actions.of(subject, action, nowMillis - windowMillis, nowMillis + windowMillis).stream()
-              .filter(each -> each.key().startsWith(counter + "/"))
-              .count();
-      if (wrong >= WRONG_GUESSES_MAX) {
-        throw new SiteRefusal(
-            lockedCode,
-            "too many wrong %ss were entered; try again in %d minutes"
-                .formatted(noun, WINDOW_MINUTES));
-      }
-      if (!isRight) {
-        actions.record(counter + "/" + ActionLog.randomKey(), caller, action, subject, 0, "");
-        throw new SiteRefusal(wrongCode, "the " + noun + " is wrong; no money has moved");
-      }
+    long windowMillis = TimeUnit.MINUTES.toMillis(WINDOW_MINUTES);
+    boolean isLocked =
+        actions.atomically(
+            () -> {
+              long wrong =
+                  actions.recent(subject, action, windowMillis).stream()
+                      .filter(each -> each.key().startsWith(counter + "/"))
+                      .count();
+              if (wrong < WRONG_GUESSES_MAX && !isRight) {
+                actions.record(
+                    counter + "/" + ActionLog.randomKey(), caller, action, subject, 0, "");
+              }
+              return wrong >= WRONG_GUESSES_MAX;
+            });
+    if (isLocked) {
+      throw new SiteRefusal(
+          lockedCode,
+          "too many wrong %ss were entered; try again in %d minutes"
+              .formatted(noun, WINDOW_MINUTES));
+    }
+    if (!isRight) {
+      throw new SiteRefusal(wrongCode, "the " + noun + " is wrong; no money has moved");
     }
   }
 }

@@ -4,17 +4,18 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The stalls' price lists. Each revision is an entry of the action log whose key contains its
  * number, so one lookup tells whether a cached list is current. Thread-safe; a caller that changes
- * a list holds the log's monitor.
+ * a list does so in a transaction.
  */
 final class PriceLists {
   static final String ACTION = "edit-prices";
@@ -25,43 +26,46 @@ final class PriceLists {
   private record Changes(List<Product> removed, List<Product> added) {}
 
   /** A stall's current list, and the products of all its revisions. */
-  private static final class History {
-    PriceList current = PriceList.EMPTY;
-    final Set<Product> listed = new HashSet<>();
-
-    void add(SiteAction action) {
+  private record History(PriceList current, Set<Product> listed) {
+    History after(SiteAction action) {
       PriceList list = CustodyJson.MAPPER.readValue(action.details(), Revision.class).list();
-      listed.addAll(list.products());
-      current = list.revision() > current.revision() ? list : current;
+      return new History(
+          list.revision() > current.revision() ? list : current,
+          Stream.concat(listed.stream(), list.products().stream())
+              .collect(Collectors.toUnmodifiableSet()));
     }
   }
 
   private final ActionLog actions;
-  private final Map<String, History> histories = new HashMap<>();
+  private final Map<String, History> histories = new ConcurrentHashMap<>();
 
   PriceLists(ActionLog actions) {
     this.actions = actions;
   }
 
-  synchronized PriceList current(String stallId) throws LedgerException {
+  PriceList current(String stallId) throws LedgerException {
     return history(stallId).current;
   }
 
   /** Returns the products of all revisions, because a till may report a sale after an edit. */
-  synchronized Set<Product> everListed(String stallId) throws LedgerException {
-    return Set.copyOf(history(stallId).listed);
+  Set<Product> everListed(String stallId) throws LedgerException {
+    return history(stallId).listed();
   }
 
   private History history(String stallId) throws LedgerException {
     History history = histories.get(stallId);
     if (history == null) {
-      history = new History();
-      actions.of(stallId, ACTION, Long.MIN_VALUE, Long.MAX_VALUE).forEach(history::add);
-      histories.put(stallId, history);
+      history = new History(PriceList.EMPTY, Set.of());
+      for (SiteAction each : actions.of(stallId, ACTION, Long.MIN_VALUE, Long.MAX_VALUE)) {
+        history = history.after(each);
+      }
     }
     SiteAction next;
     while ((next = actions.find(key(stallId, history.current.revision() + 1))) != null) {
-      history.add(next);
+      history = history.after(next);
+    }
+    if (!actions.isInTransaction()) {
+      histories.put(stallId, history);
     }
     return history;
   }

@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * @param logCopy the second copy of the action log
  */
 public record SiteFiles(
-    SitePlan plan, CustodialKeys keys, Path secretFile, Path wallets, Path logCopy) {
+    SitePlan plan, CustodialKeys keys, Path secretFile, Path wallets, LogCopy logCopy) {
   /**
    * Reads the files that a configuration names.
    *
@@ -37,7 +37,7 @@ public record SiteFiles(
         keys,
         site.secretFile(),
         wallet.resolveSibling(name + ".held"),
-        wallet.resolveSibling(name + ".site-log"));
+        LogCopyFile.beside(wallet));
   }
 
   private static SitePlan readPlan(Path file) throws OperatorException {

@@ -59,9 +59,7 @@ final class StallOperations {
       if (request.caller().isBlank()) {
         throw new IllegalArgumentException("the header X-Caller must name the organiser");
       }
-      synchronized (actions) {
-        return change.apply(request, actions.refresh());
-      }
+      return actions.atomically(() -> change.apply(request, actions.refresh()));
     };
   }
 
@@ -301,10 +299,11 @@ final class StallOperations {
   }
 
   /** Returns the login that the request with this key has created. */
-  private ObjectNode newLogin(String key) {
+  private ObjectNode newLogin(String key) throws LedgerException {
     String login = site.keys().login(key);
     String hash = CustodialKeys.loginHash(login);
-    Till till = Objects.requireNonNull(site.state().till(each -> each.loginHash().equals(hash)));
+    Till till =
+        Objects.requireNonNull(actions.refresh().till(each -> each.loginHash().equals(hash)));
     return CustodyJson.object()
         .put("stallId", till.stall().id())
         .put("terminalId", till.terminal().id())

@@ -3,8 +3,10 @@ package io.meshpay.site.accounts.custody;
 import static io.meshpay.site.accounts.custody.CustodialKeysTest.KEYS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteLedger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,15 +22,22 @@ final class CardRegistryTest {
 
   @Test
   void manyBlocksPassFromTheCopyToALedgerAndBack() throws Exception {
-    ActionLogCopy copy = new ActionLogCopy(folder.resolve("log"));
+    LogCopyFile copy = new LogCopyFile(folder.resolve("log"));
     for (int first = 1; first <= CARDS; first += 500) {
-      copy.append(IntStream.range(first, first + 500).mapToObj(CardRegistryTest::block).toList());
+      copy.append(
+          LogCopy.Kind.ACTION,
+          IntStream.range(first, first + 500)
+              .mapToObj(CardRegistryTest::block)
+              .map(CustodyJson.MAPPER::writeValueAsString)
+              .toList());
     }
     for (String name : List.of("first", "second")) {
       try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve(name), () -> 0)) {
-        var _ = ActionLog.open(ledger.transactions(), copy, "site", () -> 0);
+        var _ =
+            ActionLog.open(SiteLedger.of(ledger, () -> 0, () -> 0, Waiting.ASLEEP), copy, "site");
         Files.delete(copy.file());
-        ActionLog log = ActionLog.open(ledger.transactions(), copy, "site", () -> 0);
+        ActionLog log =
+            ActionLog.open(SiteLedger.of(ledger, () -> 0, () -> 0, Waiting.ASLEEP), copy, "site");
         CardRegistry cards = new CardRegistry(KEYS, log);
         for (int number = 1; number <= CARDS + 1; number++) {
           assertEquals(number <= CARDS, cards.card(serial(number)).blocked(), serial(number));

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.site.accounts.custody.CustodialStall.Status;
 import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
@@ -49,7 +51,9 @@ final class PlanImportTest {
 
   private ActionLog open(PrimaryLedger books, String site) throws Exception {
     return ActionLog.open(
-        books.transactions(), new ActionLogCopy(folder.resolve("log")), site, () -> 0);
+        SiteLedger.of(books, () -> 0, () -> 0, Waiting.ASLEEP),
+        new LogCopyFile(folder.resolve("log")),
+        site);
   }
 
   private static List<SiteAction> actions(ActionLog log) throws Exception {

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
@@ -54,7 +56,9 @@ final class PriceListsTest {
   private PriceLists start(PrimaryLedger books) throws Exception {
     return new PriceLists(
         ActionLog.open(
-            books.transactions(), new ActionLogCopy(folder.resolve("log")), "site", () -> 0));
+            SiteLedger.of(books, () -> 0, () -> 0, Waiting.ASLEEP),
+            new LogCopyFile(folder.resolve("log")),
+            "site"));
   }
 
   private List<Product> plan(Product... products) throws Exception {

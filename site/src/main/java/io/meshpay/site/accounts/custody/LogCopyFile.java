@@ -14,20 +14,29 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * A second copy of the action log, in an append-only file beside the gateway's wallet. A ledger
- * that is restored from a backup gets its later stalls, revocations, refunds and card blocks from
- * here.
+ * The {@link LogCopy} in an append-only file beside the gateway's wallet.
  *
- * <p>Each line is a checksum, the format's version and an action in JSON, separated by spaces.
+ * <p>Each line is a checksum, the number of its kind and JSON, separated by spaces.
  */
-record ActionLogCopy(Path file) {
-  private static final String VERSION = "1 ";
+public record LogCopyFile(Path file) implements LogCopy {
+  public static LogCopyFile beside(Path gatewayWallet) {
+    Path wallet = DurableFiles.target(gatewayWallet);
+    return new LogCopyFile(
+        wallet.resolveSibling(
+            String.valueOf(wallet.getFileName()).replace(".wallet", "") + ".site-log"));
+  }
 
-  /** Reads the actions in the file. Damaged lines are skipped; the ledger supplies them again. */
-  void read(Consumer<SiteAction> reader) throws IOException {
+  private static String prefix(Kind kind) {
+    return (kind.ordinal() + 1) + " ";
+  }
+
+  /** Damaged lines are skipped; the ledger still has them. */
+  @Override
+  public void read(Kind kind, Consumer<String> reader) throws IOException {
     if (!Files.exists(file)) {
       return;
     }
@@ -40,26 +49,25 @@ record ActionLogCopy(Path file) {
         if (!line.equals(withChecksum(content)) || content.isEmpty()) {
           continue;
         }
-        if (!content.startsWith(VERSION)) {
+        if (Stream.of(Kind.values()).map(LogCopyFile::prefix).noneMatch(content::startsWith)) {
           throw new IOException(file + " was written by a newer version; upgrade MeshPay");
         }
-        reader.accept(
-            CustodyJson.MAPPER.readValue(content.substring(VERSION.length()), SiteAction.class));
+        if (content.startsWith(prefix(kind))) {
+          reader.accept(content.substring(prefix(kind).length()));
+        }
       }
     }
   }
 
-  /** Durably appends actions. */
-  void append(List<SiteAction> actions) throws IOException {
-    if (actions.isEmpty()) {
+  @Override
+  public void append(Kind kind, List<String> entries) throws IOException {
+    if (entries.isEmpty()) {
       return;
     }
     StringBuilder lines = new StringBuilder();
-    for (SiteAction each : actions) {
+    for (String each : entries) {
       // The line break comes first, so that a torn line does not spoil the next one.
-      lines
-          .append('\n')
-          .append(withChecksum(VERSION + CustodyJson.MAPPER.writeValueAsString(each)));
+      lines.append('\n').append(withChecksum(prefix(kind) + each));
     }
     boolean isNew = !Files.exists(file);
     try (FileChannel channel =

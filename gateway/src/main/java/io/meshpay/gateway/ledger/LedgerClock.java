@@ -1,0 +1,63 @@
+package io.meshpay.gateway.ledger;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The two times of a ledger. Wall time dates entries for people. Steady time measures the windows
+ * of limits: it never goes back, also across restarts, and advances with the monotonic clock
+ * whatever the wall clock does. It follows a wall clock that is ahead of it, because nothing else
+ * shows how long the machine was off. Thread-safe.
+ */
+public final class LedgerClock {
+  private final TransactionRunner transactions;
+  private final LongSupplier wallMillis;
+  private final LongSupplier nanoClock;
+  // Guarded by this.
+  private long baseMillis;
+  private long baseNanos;
+
+  public LedgerClock(
+      TransactionRunner transactions, LongSupplier wallMillis, LongSupplier nanoClock)
+      throws LedgerException {
+    this.transactions = transactions;
+    this.wallMillis = wallMillis;
+    this.nanoClock = nanoClock;
+    baseMillis =
+        transactions.query("SELECT millis FROM steady_clock", row -> row.getLong(1)).getFirst();
+    baseNanos = nanoClock.getAsLong();
+  }
+
+  /** Returns epoch milliseconds, which may jump both ways. */
+  public long wallMillis() {
+    return wallMillis.getAsLong();
+  }
+
+  /** Returns the monotonic clock of this process, for time-outs. */
+  public long nanos() {
+    return nanoClock.getAsLong();
+  }
+
+  /** Returns the steady time, which equals the wall time as long as that has never been ahead. */
+  public synchronized long steadyMillis() {
+    long nowNanos = nanos();
+    long steadyMillis = baseMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - baseNanos);
+    long nowMillis = wallMillis();
+    if (nowMillis <= steadyMillis) {
+      return steadyMillis;
+    }
+    baseMillis = nowMillis;
+    baseNanos = nowNanos;
+    return nowMillis;
+  }
+
+  /**
+   * Returns the steady time for a row of the current transaction. No later start goes behind it.
+   */
+  public long stamp() throws LedgerException {
+    long steadyMillis = steadyMillis();
+    transactions.update(
+        "UPDATE steady_clock SET millis = ? WHERE millis < ?", steadyMillis, steadyMillis);
+    return steadyMillis;
+  }
+}

@@ -1,0 +1,32 @@
+package io.meshpay.gateway.site;
+
+import io.meshpay.client.session.Waiting;
+import io.meshpay.gateway.ledger.LedgerClock;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import java.util.function.LongSupplier;
+
+/** A ledger with what all site operations of one process share. */
+public record SiteLedger(
+    PrimaryLedger ledger, LedgerClock clock, KeyedLock locks, Requests requests) {
+  /** Uses the machine's clocks and threads. */
+  public static SiteLedger of(PrimaryLedger ledger) throws LedgerException {
+    return of(ledger, System::currentTimeMillis, System::nanoTime, Waiting.ASLEEP);
+  }
+
+  public static SiteLedger of(
+      PrimaryLedger ledger, LongSupplier wallMillis, LongSupplier nanoClock, Waiting waiting)
+      throws LedgerException {
+    KeyedLock locks = new KeyedLock(waiting, nanoClock);
+    return new SiteLedger(
+        ledger,
+        new LedgerClock(ledger.transactions(), wallMillis, nanoClock),
+        locks,
+        new Requests(ledger.transactions(), locks));
+  }
+
+  public TransactionRunner transactions() {
+    return ledger.transactions();
+  }
+}
