@@ -48,6 +48,8 @@ function useDetails(): (action: string, details: string) => string {
         return details === 'deposits' ? t.deposits : details;
       case 'replace-card':
         return t.replacedBy(grouped(details));
+      case 'register-card':
+        return '';
       case 'issue-card':
         return t.replaces(grouped(details));
       default:

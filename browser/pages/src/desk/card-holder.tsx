@@ -10,7 +10,7 @@ import type { Session } from './session.js';
 import { useRefusalReason, useText } from './text.js';
 
 export const PIN = /^\d{4,8}$/;
-const SERIAL = /^[1-9]\d{11}$/;
+const SERIAL = /^\d{12}$/;
 const STUB_CODE = /^\d{10}$/;
 const RECIPIENT_CHARACTERS_MAX = 200;
 

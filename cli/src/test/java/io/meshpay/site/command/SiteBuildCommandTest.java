@@ -65,7 +65,9 @@ final class SiteBuildCommandTest {
       assertTrue(sheets.add(sheet), "a sheet was overwritten");
       assertFalse(FilePermissions.isOpenToOthers(sheet));
       String html = Files.readString(sheet);
-      CardCode card = CardCode.of(keys, printed.at("/cards/1/serial").asString());
+      CardCode card =
+          CardCode.parse(keys, printed.at("/cards/1/link").asString().replaceFirst(".*#card=", ""));
+      assertEquals(card.serial(), printed.at("/cards/1/serial").asString());
       assertEquals(card.link("http://localhost:7405"), printed.at("/cards/1/link").asString());
       assertTrue(html.contains(QrCode.of(card.link("http://localhost:7405")).svg()));
       assertTrue(html.replace(" ", "").contains(card.stubCode()));

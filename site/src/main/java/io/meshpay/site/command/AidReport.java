@@ -94,7 +94,8 @@ final class AidReport {
                 .map(
                     each ->
                         new CardPrinter.Entry(
-                            CardCode.of(keys, each.serial()), each.recipient().label()))
+                            CardCode.of(keys, each.serial()).withNonce(each.nonce()),
+                            each.recipient().label()))
                 .toList();
     if (options.isReprinting) {
       sheets.addAll(printer.write(file, cards.apply(_ -> true)));

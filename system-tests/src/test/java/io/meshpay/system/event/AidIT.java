@@ -88,7 +88,7 @@ final class AidIT {
     List<String> serials = january.path("recipients").findValuesAsString("serial");
     CardCode first = CardCode.of(keys, serials.get(0));
     Path sheet = Path.of(january.at("/sheets/0").asString());
-    assertPrinted(sheet, serials);
+    assertPrinted(sheet, serials.stream().map(each -> CardCode.of(keys, each)).toList());
     assertTrue(Files.readString(sheet).contains("&lt;b&gt;أسرة"));
     assertFalse(Files.readString(directory.resolve("report.csv")).contains(first.stubCode()));
     Map<String, ?> sale =
@@ -108,7 +108,8 @@ final class AidIT {
     JsonNode february = cards(1, FEBRUARY, "--pay");
     assertEquals(List.of("blocked", "over_cap", "credited", "credited"), results(february));
     String newcomer = february.at("/recipients/3/serial").asString();
-    assertPrinted(Path.of(february.at("/sheets/0").asString()), List.of(newcomer));
+    assertPrinted(
+        Path.of(february.at("/sheets/0").asString()), List.of(CardCode.of(keys, newcomer)));
     CardCode spare = CardCode.random(keys);
     call(
         "/desk/card-replace",
@@ -119,7 +120,11 @@ final class AidIT {
     assertBalances(current, 6_500, 10_000, 6_000, 500);
 
     theLedgerIsRestored(backup);
-    assertPrinted(Path.of(cards(0, FEBRUARY, "--reprint").at("/sheets/0").asString()), current);
+    assertPrinted(
+        Path.of(cards(0, FEBRUARY, "--reprint").at("/sheets/0").asString()),
+        current.stream()
+            .map(each -> each.equals(spare.serial()) ? spare : CardCode.of(keys, each))
+            .toList());
     assertBalances(current, 6_500, 10_000, 6_000, 500);
     theGatewayIsKilledDuringALongList();
 
@@ -277,12 +282,12 @@ final class AidIT {
     assertEquals(before, call("/console/aid-periods", Map.of()));
   }
 
-  private void assertPrinted(Path sheet, List<String> serials) throws IOException {
+  private void assertPrinted(Path sheet, List<CardCode> cards) throws IOException {
     String url = MachineManifest.read(site.file("")).site().url();
     String html = Files.readString(sheet);
-    assertEquals(serials.size(), countCards(sheet));
-    for (String serial : serials) {
-      assertTrue(html.contains(QrCode.of(CardCode.of(keys, serial).link(url)).svg()), serial);
+    assertEquals(cards.size(), countCards(sheet));
+    for (CardCode card : cards) {
+      assertTrue(html.contains(QrCode.of(card.link(url)).svg()), card.serial());
     }
   }
 

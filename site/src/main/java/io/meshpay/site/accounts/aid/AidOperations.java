@@ -223,6 +223,7 @@ public final class AidOperations {
     boolean hasKey =
         credits.stream().anyMatch(each -> each.key().equals(line.credit().requestId()));
     return json.put("serial", line.card().serial())
+        .put("nonce", site.cards().nonce(line.card().serial()))
         .put("isRecovered", !booking.isNew() && !hasKey)
         .put("isNewCard", isNew)
         .put("isBlocked", line.card().blocked());

@@ -98,7 +98,8 @@ record CardDesk(Custody site, CardRegistry cards, CardFunds funds, TransactionRu
     CustodialCard blank = cards.scanned(request.text("newCard"));
     CustodialCard old = cards.card(request.text("serial"));
     try {
-      cards.replace(request.caller(), old.serial(), blank.serial(), funds.classify(blank, old));
+      cards.replace(
+          request.caller(), old.serial(), request.text("newCard"), funds.classify(blank, old));
       CustodialCard issued = cards.card(blank.serial());
       return describe(issued, funds.read(issued));
     } catch (IOException e) {

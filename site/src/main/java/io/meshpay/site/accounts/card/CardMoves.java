@@ -39,7 +39,7 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
   }
 
   ObjectNode moveForHolder(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    String serial = CardCode.parse(site.keys(), request.text("card")).serial();
+    String serial = site.cards().register(request.text("card")).serial();
     String stubCode = request.text("stubCode");
     String pin = request.textOrEmpty("pin");
     return move(

@@ -45,7 +45,7 @@ record CardPayments(
     Custody site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
   ObjectNode pay(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     PublicKey stall = site.till(request.caller()).stall().account();
-    String serial = CardCode.parse(site.keys(), request.text("card")).serial();
+    String serial = site.cards().verify(request.text("card")).serial();
     UUID sale = request.orderId("orderId");
     long units = request.positiveUnits("units");
     String pin = request.textOrEmpty("pin");

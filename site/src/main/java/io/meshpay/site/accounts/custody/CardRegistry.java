@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
  *
  * <ul>
  *   <li>A card that the action log does not mention is active, and has no PIN.
+ *   <li>Of the blank cards with one serial, only the first that is {@linkplain #register
+ *       registered} is accepted afterwards.
  *   <li>A replaced card is blocked for good. It has one successor, which takes over its PIN.
  *   <li>No card is {@link #usable} between a restore and its confirmation, because a block may be
  *       lost.
@@ -49,9 +51,57 @@ public final class CardRegistry {
     IN_USE
   }
 
-  /** Returns the card with these scanned digits; see {@link CardCode#parse}. */
+  /** Returns the card with these scanned digits, or refuses as {@link #verify} does. */
   public CustodialCard scanned(String digits) throws SiteRefusal, LedgerException {
-    return card(CardCode.parse(keys, digits).serial());
+    return card(verify(digits).serial());
+  }
+
+  /**
+   * Verifies scanned digits. Refuses with {@code CARD_MISREAD}, or with {@code UNKNOWN_CARD} if the
+   * site has not issued them or has registered another card with their serial.
+   */
+  public CardCode verify(String digits) throws SiteRefusal, LedgerException {
+    CardCode code = CardCode.parse(keys, digits);
+    String registered = nonce(code.serial());
+    if (!registered.isEmpty() && !registered.equals(code.nonce())) {
+      throw new SiteRefusal(
+          "UNKNOWN_CARD",
+          "another card with this number is in use; destroy this one, and take another");
+    }
+    return code;
+  }
+
+  /**
+   * Like {@link #verify}, and gives the serial to this card for good. Call it in the transaction
+   * that moves money to or from a scanned card.
+   */
+  public CardCode register(String digits) throws SiteRefusal, LedgerException {
+    CardCode code = verify(digits);
+    if (!code.hasNonce() || nonce(code.serial()).equals(code.nonce())) {
+      return code;
+    }
+    return actions.atomically(
+        () -> {
+          actions.record(
+              registration(code.serial()),
+              SiteAction.GATEWAY,
+              SiteAction.REGISTER_CARD,
+              CustodialCard.SUBJECT_PREFIX + code.serial(),
+              0,
+              code.nonce());
+          return verify(digits);
+        });
+  }
+
+  /** Returns the nonce that is registered for a serial, or an empty string. */
+  public String nonce(String serial) throws LedgerException {
+    SiteAction action =
+        CardCode.of(keys, serial).hasNonce() ? actions.find(registration(serial)) : null;
+    return action == null ? "" : action.details();
+  }
+
+  private static String registration(String serial) {
+    return SiteAction.REGISTER_CARD + ":" + serial;
   }
 
   /** Returns the card with this serial; see {@link CardCode#of}. */
@@ -91,9 +141,10 @@ public final class CardRegistry {
     return CardCode.of(keys, serial).account();
   }
 
-  /** Returns the account of a scanned card that may be given money. */
+  /** Registers a scanned card that may be given money, and returns its account. */
   public PublicKey payee(String digits) throws SiteRefusal, LedgerException {
-    return account(usable(CardCode.parse(keys, digits).serial()).serial());
+    var _ = usable(verify(digits).serial());
+    return register(digits).account();
   }
 
   /** Returns a card, provided that it is not blocked and that no restore can have lost a block. */
@@ -167,14 +218,14 @@ public final class CardRegistry {
    * Blocks a card for good, and gives its PIN and the right to its money to another one. Repeating
    * it changes nothing.
    */
-  public void replace(String caller, String serial, String newSerial, Candidate candidate)
+  public void replace(String caller, String serial, String newDigits, Candidate candidate)
       throws SiteRefusal, LedgerException {
     var _ =
         actions.atomically(
             () -> {
               SiteState state = actions.refresh();
               CustodialCard old = card(serial);
-              CustodialCard next = card(newSerial);
+              CustodialCard next = card(register(newDigits).serial());
               if (old.successor().equals(next.serial())) {
                 return false;
               }
@@ -235,8 +286,8 @@ public final class CardRegistry {
   /** Checks the code on a card's stub, in which spaces are ignored. */
   public void checkStubCode(CustodialCard card, String caller, String code)
       throws SiteRefusal, LedgerException {
-    String expected = CardCode.of(keys, card.serial()).stubCode();
-    guess(GuessLimit.STUB_CODE, card, caller, CardCode.isSame(expected, code.replace(" ", "")));
+    CardCode expected = CardCode.of(keys, card.serial()).withNonce(nonce(card.serial()));
+    guess(GuessLimit.STUB_CODE, card, caller, expected.isStubCode(code.replace(" ", "")));
   }
 
   /** Only guesses since the PIN was last set count. Setting it needs proof, unlike blocking. */

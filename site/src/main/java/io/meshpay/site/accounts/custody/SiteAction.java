@@ -40,6 +40,7 @@ public record SiteAction(
   static final String UNBLOCK_CARD = "unblock-card";
   static final String SET_CARD_PIN = "set-card-pin";
   static final String CLEAR_CARD_PIN = "clear-card-pin";
+  static final String REGISTER_CARD = "register-card";
   static final String ISSUE_CARD = "issue-card";
   static final String REPLACE_CARD = "replace-card";
   static final String WRONG_CARD_PIN = "wrong-card-pin";

@@ -27,14 +27,34 @@ final class CardCodeTest {
   }
 
   @Test
+  void derivationWithANonceIsStable() throws SiteRefusal {
+    String code = "01234567890187654321200154266686793777559939";
+
+    assertEquals(code, CardCode.of(KEYS, "012345678901").withNonce("87654321").digits());
+    assertEquals("3554519520", CardCode.parse(KEYS, code).stubCode());
+    assertEquals(CODE, CardCode.of(KEYS, "123456789012").withNonce("87654321").digits());
+  }
+
+  @Test
+  void theSecretAuthenticatesTheNonce() {
+    String digits = CardCode.of(KEYS, "012345678901").withNonce("87654321").digits();
+    String body = digits.substring(0, 42).replace("87654321", "87654418");
+
+    // The nonces differ by 97, so the check digits still fit.
+    assertRefused("UNKNOWN_CARD", body + digits.substring(42));
+  }
+
+  @Test
   void aMisreadIsToldFromTheCardOfAnotherSite() throws SiteRefusal {
     CustodialKeys other = CustodialKeys.parse(CustodialKeys.generateSecret());
     Random random = Seed.random();
     for (int round = 0; round < 1_000 * Seed.ROUNDS; round++) {
-      String serial = Long.toString(random.nextLong(100_000_000_000L, 1_000_000_000_000L));
-      String code = CardCode.of(KEYS, serial).digits();
+      String serial =
+          Long.toString(random.nextLong(1_000_000_000_000L, 2_000_000_000_000L)).substring(1);
+      String nonce = Integer.toString(random.nextInt(10_000_000, 100_000_000));
+      String code = CardCode.of(KEYS, serial).withNonce(nonce).digits();
       assertEquals(serial, CardCode.parse(KEYS, code).serial());
-      assertRefused("UNKNOWN_CARD", CardCode.of(other, serial).digits());
+      assertRefused("UNKNOWN_CARD", CardCode.of(other, serial).withNonce(nonce).digits());
       int at = random.nextInt(code.length());
       String typed = random.nextBoolean() ? "" : Character.toString(random.nextInt('!', 'A'));
       String misread = new StringBuilder(code).replace(at, at + 1, typed).toString();
