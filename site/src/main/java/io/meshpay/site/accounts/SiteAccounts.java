@@ -71,7 +71,7 @@ public final class SiteAccounts implements GatewaySite {
         calls(host, FlowSettings.DEFAULT),
         System::currentTimeMillis);
     SalesSubsystem sales =
-        SalesSubsystem.start(custody.forSales(), ledger, host.client(), System::currentTimeMillis);
+        SalesSubsystem.start(custody.forSales(), custody.ledger(), host.client());
     shutdown.add("sales", _ -> sales.close());
     sales.register(operations);
     new PayoutOperations(

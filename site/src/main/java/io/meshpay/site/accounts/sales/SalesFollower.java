@@ -3,10 +3,14 @@ package io.meshpay.site.accounts.sales;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.Waiting;
+import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallPayment;
 import io.meshpay.gateway.ledger.StallTotals;
+import io.meshpay.gateway.site.KeyedLock;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -14,6 +18,7 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +26,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionService;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +52,7 @@ final class SalesFollower {
 
   private static final long READ_WAIT_MILLIS = 2_000;
   private static final long CHECKPOINT_MILLIS = TimeUnit.MINUTES.toMillis(1);
-  private static final long RESCAN_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  private static final long RESCAN_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final int UNCONFIRMED_MAX = 256;
 
   private final StallAccount stall;
@@ -59,7 +62,9 @@ final class SalesFollower {
   private final StallHistory history;
   private final StallRecorder recorder;
   private final Executor readers;
-  private final LongSupplier clockMillis;
+  private final Waiting waiting;
+  private final KeyedLock locks;
+  private final LedgerClock clock;
 
   private final Map<String, Long> cursors = new ConcurrentHashMap<>();
 
@@ -71,7 +76,7 @@ final class SalesFollower {
 
   private SalesIndex.Checkpoint saved;
   private long completeMillis;
-  private long rescanMillis;
+  private @Nullable Long rescanNanos;
   private int suspectRounds;
   private @Nullable Signed previous;
   private volatile boolean isCurrent;
@@ -93,20 +98,22 @@ final class SalesFollower {
   SalesFollower(
       SalesSite site,
       StallAccount stall,
-      SalesIndex index,
+      SiteLedger ledger,
       ClientCalls calls,
       Executor readers,
-      LongSupplier clockMillis)
+      Waiting waiting)
       throws LedgerException {
     this.stall = stall;
-    this.index = index;
     this.calls = calls;
     this.readers = readers;
-    this.clockMillis = clockMillis;
+    this.waiting = waiting;
+    index = new SalesIndex(ledger.ledger());
+    locks = ledger.locks();
+    clock = ledger.clock();
     token = site.token().id();
     history = new StallHistory(calls::history, stall.key());
-    recorder = new StallRecorder(site, stall, index, clockMillis);
-    saved = index.checkpoint(stall.id(), clockMillis.getAsLong());
+    recorder = new StallRecorder(site, stall, ledger);
+    saved = index.checkpoint(stall.id(), clock.wallMillis());
     completeMillis = saved.completeMillis();
     cursors.putAll(saved.cursors());
   }
@@ -121,10 +128,15 @@ final class SalesFollower {
     return differenceUnits;
   }
 
-  /** Runs one round. Returns the stall's totals if they are exactly what a quorum has signed. */
-  synchronized @Nullable StallTotals round()
-      throws IOException, LedgerException, InterruptedException {
-    long startMillis = clockMillis.getAsLong();
+  /** Runs one round, after any that another thread is running. */
+  IndexState round() throws IOException, LedgerException {
+    try (var _ = locks.acquire("sales of " + stall.id())) {
+      return compare();
+    }
+  }
+
+  private IndexState compare() throws IOException, LedgerException {
+    long startMillis = clock.wallMillis();
     Signed signed = query();
     boolean isQuiet = signed != null && signed.equals(previous);
     previous = signed;
@@ -136,7 +148,7 @@ final class SalesFollower {
     }
     if (signed == null) {
       isCurrent = false;
-      return null;
+      return IndexState.INCOMPLETE;
     }
     if (signed.isAheadOf(totals)) {
       readUnlisted();
@@ -156,9 +168,12 @@ final class SalesFollower {
       checkpoint(startMillis);
     }
     if (isStuck) {
-      repair(isBehind, startMillis);
+      repair(isBehind);
     }
-    return isExplained && signed.isAgreed() ? totals : null;
+    if (isBehind || !isRead) {
+      return IndexState.INCOMPLETE;
+    }
+    return isExplained && signed.isAgreed() ? IndexState.EXACT : IndexState.COMPLETE;
   }
 
   private @Nullable Signed query() throws IOException {
@@ -169,34 +184,52 @@ final class SalesFollower {
   }
 
   /** Starts a read of every idle authority, and returns whether a quorum of them ended in time. */
-  private boolean readAuthorities() throws IOException, LedgerException, InterruptedException {
+  private boolean readAuthorities() throws IOException, LedgerException {
     Committee committee = calls.committee();
-    long earliestMillis = completeMillis;
-    CompletionService<Long> reads = new ExecutorCompletionService<>(readers);
-    int running = 0;
+    List<CompletableFuture<Long>> reads = new ArrayList<>();
     for (int i = 0; i < committee.members().size(); i++) {
-      int authority = i;
       if (reading.add(committee.members().get(i).name())) {
-        var _ = reads.submit(() -> read(committee, authority, earliestMillis));
-        running++;
+        reads.add(startRead(committee, i, completeMillis));
       }
     }
     long power = 0;
-    for (; running > 0 && power < committee.quorum(); running--) {
-      Future<Long> read = reads.poll(READ_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-      if (read == null) {
-        break;
-      }
-      try {
-        power += read.get();
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof LedgerException unavailable) {
-          throw unavailable;
+    try {
+      while (!reads.isEmpty() && power < committee.quorum()) {
+        waiting.await(
+            CompletableFuture.anyOf(reads.toArray(CompletableFuture<?>[]::new)), READ_WAIT_MILLIS);
+        List<CompletableFuture<Long>> ended = reads.stream().filter(Future::isDone).toList();
+        if (ended.isEmpty()) {
+          break;
         }
-        throw new IOException("cannot read the history of the stall " + stall.id(), e.getCause());
+        reads.removeAll(ended);
+        for (Future<Long> read : ended) {
+          power += read.get();
+        }
       }
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof LedgerException unavailable) {
+        throw unavailable;
+      }
+      throw new IOException("cannot read the history of the stall " + stall.id(), e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the gateway is stopping");
     }
     return power >= committee.quorum();
+  }
+
+  private CompletableFuture<Long> startRead(
+      Committee committee, int authority, long earliestMillis) {
+    CompletableFuture<Long> power = new CompletableFuture<>();
+    readers.execute(
+        () -> {
+          try {
+            power.complete(read(committee, authority, earliestMillis));
+          } catch (IOException | LedgerException | RuntimeException e) {
+            power.completeExceptionally(e);
+          }
+        });
+    return power;
   }
 
   /** Returns the authority's voting power if its new history was read to the end, or else 0. */
@@ -262,15 +295,15 @@ final class SalesFollower {
    * it downloads its history anew. If the index is ahead, an authority has listed a certificate
    * that the others never got. It is final, so they only need to receive it.
    */
-  private void repair(boolean isBehind, long nowMillis) throws IOException {
+  private void repair(boolean isBehind) throws IOException {
     if (!isBehind) {
       List<Certificate> certificates = new ArrayList<>();
       unconfirmed.drainTo(certificates);
       for (Certificate certificate : certificates) {
         var _ = calls.deliver(certificate);
       }
-    } else if (Math.abs(nowMillis - rescanMillis) >= RESCAN_MILLIS) {
-      rescanMillis = nowMillis;
+    } else if (rescanNanos == null || clock.nanos() - rescanNanos >= RESCAN_NANOS) {
+      rescanNanos = clock.nanos();
       cursors.clear();
     }
   }

@@ -7,14 +7,17 @@ import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.SalesIndex;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link SalesFollower} for every stall and the {@link MoneyAudit} in the background. */
+/**
+ * A {@link SalesFollower} for every stall, and the {@link MoneyAudit}. After {@link #start},
+ * threads run them. Otherwise the caller does, with {@link #runRound} and {@link #countMoney}.
+ */
 public final class SalesSubsystem implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SalesSubsystem.class);
   private static final FlowSettings SETTINGS =
@@ -42,52 +48,88 @@ public final class SalesSubsystem implements AutoCloseable {
   /** A result of the audit, and when it and the last one with a quorum were taken. */
   record Reading(MoneySummary money, long atNanos, @Nullable Long quorumAtNanos) {}
 
+  /** Background work. */
   @FunctionalInterface
-  private interface Task {
+  public interface Task {
     void run() throws IOException, LedgerException, InterruptedException;
   }
 
   private final SalesSite site;
   private final PrimaryLedger ledger;
-  private final SalesIndex index;
-  private final CommitteeFlows client;
+  private final SiteLedger siteLedger;
+  private final Executor readers;
+  private final Waiting waiting;
   private final ClientCalls calls;
   private final LongSupplier clockMillis;
   private final MoneyAudit audit;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService threads;
   private final Map<String, SalesFollower> followers = new ConcurrentHashMap<>();
   private final Wakeup auditWakeup = new Wakeup();
   private volatile CompletableFuture<Boolean> nextReading = new CompletableFuture<>();
   private volatile @Nullable Reading reading;
 
+  /**
+   * Creates a subsystem that starts no thread.
+   *
+   * @param readers runs the read of one authority's history, and may do so on the calling thread
+   * @param waiting how a round waits for those reads
+   */
+  public SalesSubsystem(
+      SalesSite site, SiteLedger ledger, ClientCalls calls, Executor readers, Waiting waiting) {
+    this(site, ledger, calls, readers, waiting, Executors.newVirtualThreadPerTaskExecutor());
+  }
+
   private SalesSubsystem(
-      SalesSite site, PrimaryLedger ledger, CommitteeFlows client, LongSupplier clockMillis) {
+      SalesSite site,
+      SiteLedger ledger,
+      ClientCalls calls,
+      Executor readers,
+      Waiting waiting,
+      ExecutorService threads) {
+    this.threads = threads;
     this.site = site;
-    this.ledger = ledger;
-    this.client = client;
-    this.clockMillis = clockMillis;
-    index = new SalesIndex(ledger);
-    calls =
+    this.ledger = ledger.ledger();
+    this.calls = calls;
+    this.readers = readers;
+    this.waiting = waiting;
+    siteLedger = ledger;
+    clockMillis = ledger.clock()::wallMillis;
+    audit = new MoneyAudit(site, this.ledger, calls, this::differenceUnits, ledger.clock()::nanos);
+  }
+
+  /** Starts counting in the background. Close the result before the client and the ledger. */
+  public static SalesSubsystem start(SalesSite site, SiteLedger ledger, CommitteeFlows client) {
+    ClientCalls calls =
         new ClientCalls(
             client,
             SETTINGS,
             () -> TimeUnit.NANOSECONDS.toMicros(System.nanoTime()),
             Waiting.ASLEEP,
             ClientCalls.ProgressDisplay.NONE);
-    audit = new MoneyAudit(site, ledger, calls, this::differenceUnits, System::nanoTime);
-  }
-
-  /**
-   * Starts counting. Close the result before the client and the ledger.
-   *
-   * @param clockMillis the gateway's clock, in epoch milliseconds
-   */
-  public static SalesSubsystem start(
-      SalesSite site, PrimaryLedger ledger, CommitteeFlows client, LongSupplier clockMillis) {
-    SalesSubsystem sales = new SalesSubsystem(site, ledger, client, clockMillis);
-    sales.repeat("list the stalls", new Wakeup(), STALL_LIST_MILLIS, sales::followAll);
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    SalesSubsystem sales =
+        new SalesSubsystem(site, ledger, calls, threads, Waiting.ASLEEP, threads);
+    Set<String> followed = new HashSet<>();
+    sales.repeat("list the stalls", STALL_LIST_MILLIS, () -> sales.followNew(client, followed));
     sales.repeat("count the money", sales.auditWakeup, IDLE_AUDIT_MILLIS, sales::takeReading);
     return sales;
+  }
+
+  /** Runs one round of every stall's follower. */
+  public void runRound() throws IOException, LedgerException {
+    for (StallAccount stall : site.stalls().list()) {
+      var _ = catchUp(stall);
+    }
+  }
+
+  /** Reads a stall's new payments into the index now. */
+  public IndexState catchUp(StallAccount stall) throws IOException, LedgerException {
+    SalesFollower follower = followers.get(stall.id());
+    if (follower == null) {
+      SalesFollower created = new SalesFollower(site, stall, siteLedger, calls, readers, waiting);
+      follower = followers.computeIfAbsent(stall.id(), _ -> created);
+    }
+    return follower.round();
   }
 
   /** Serves the console's operations that {@code docs/reference/site-api.md} describes. */
@@ -132,7 +174,8 @@ public final class SalesSubsystem implements AutoCloseable {
     return follower != null && follower.isCurrent();
   }
 
-  private long differenceUnits(StallAccount stall) {
+  /** Returns the signed balance less that of the index if they differ persistently, or else 0. */
+  public long differenceUnits(StallAccount stall) {
     SalesFollower follower = followers.get(stall.id());
     return follower == null ? 0 : follower.differenceUnits();
   }
@@ -156,28 +199,23 @@ public final class SalesSubsystem implements AutoCloseable {
     return money;
   }
 
-  private void followAll() throws LedgerException {
+  private void followNew(CommitteeFlows client, Set<String> followed) throws LedgerException {
     for (StallAccount stall : site.stalls().list()) {
-      var _ = follower(stall);
+      if (followed.add(stall.id())) {
+        Wakeup wakeup = new Wakeup();
+        if (followed.size() <= WATCHED_STALLS_MAX) {
+          client.watch(stall.key(), SETTINGS, wakeup);
+        }
+        repeat("follow the sales of " + stall.id(), wakeup, ROUND_MILLIS, () -> catchUp(stall));
+      }
     }
   }
 
-  private synchronized SalesFollower follower(StallAccount stall) throws LedgerException {
-    SalesFollower known = followers.get(stall.id());
-    if (known != null) {
-      return known;
-    }
-    SalesFollower follower = new SalesFollower(site, stall, index, calls, threads, clockMillis);
-    followers.put(stall.id(), follower);
-    Wakeup wakeup = new Wakeup();
-    if (followers.size() <= WATCHED_STALLS_MAX) {
-      client.watch(stall.key(), SETTINGS, wakeup);
-    }
-    repeat("follow the sales of " + stall.id(), wakeup, ROUND_MILLIS, follower::round);
-    return follower;
+  /** Runs a task on a thread until the subsystem is closed, and logs each new kind of failure. */
+  public void repeat(String purpose, long pauseMillis, Task task) {
+    repeat(purpose, new Wakeup(), pauseMillis, task);
   }
 
-  /** Runs a task until the subsystem is closed, and logs each new kind of failure. */
   private void repeat(String purpose, Wakeup wakeup, long pauseMillis, Task task) {
     threads.execute(
         () -> {

@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallPayment;
 import io.meshpay.gateway.ledger.StallPayment.Kind;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
@@ -14,7 +15,6 @@ import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies and dates the certified orders of one stall, and writes them to the index. */
@@ -22,13 +22,13 @@ final class StallRecorder {
   private final SalesSite site;
   private final StallAccount stall;
   private final SalesIndex index;
-  private final LongSupplier clockMillis;
+  private final SiteLedger ledger;
 
-  StallRecorder(SalesSite site, StallAccount stall, SalesIndex index, LongSupplier clockMillis) {
+  StallRecorder(SalesSite site, StallAccount stall, SiteLedger ledger) {
     this.site = site;
     this.stall = stall;
-    this.index = index;
-    this.clockMillis = clockMillis;
+    this.ledger = ledger;
+    index = new SalesIndex(ledger.ledger());
   }
 
   /**
@@ -37,9 +37,9 @@ final class StallRecorder {
    * @param orders in the order of execution
    * @param earliestMillis when the index was last complete
    */
-  synchronized int record(List<Order> orders, long earliestMillis) throws LedgerException {
+  int record(List<Order> orders, long earliestMillis) throws LedgerException {
     long[] claims = orders.stream().mapToLong(this::claimedMillis).toArray();
-    long[] times = ExecutionTimes.estimate(claims, earliestMillis, clockMillis.getAsLong());
+    long[] times = ExecutionTimes.estimate(claims, earliestMillis, ledger.clock().wallMillis());
     List<StallPayment> payments = new ArrayList<>();
     for (int i = 0; i < times.length; i++) {
       Order order = orders.get(i);
@@ -55,27 +55,32 @@ final class StallRecorder {
    * Records what a final thaw has paid to the stall. Of several duplicates it pays only the
    * largest, less any that was executed before (docs/spec/thaws.md).
    */
-  synchronized void recordThaw(ThawOrder thaw, long earliestMillis) throws LedgerException {
+  void recordThaw(ThawOrder thaw, long earliestMillis) throws LedgerException {
     for (TransferOrder paid : thaw.payments()) {
-      if (kind(paid) != Kind.SALE) {
-        continue;
+      if (kind(paid) == Kind.SALE) {
+        long atMillis = estimate(claimedMillis(paid), earliestMillis);
+        // A reader may be recording one of the duplicates.
+        var _ = ledger.transactions().atomically(() -> index.record(thawed(thaw, paid, atMillis)));
       }
-      long atMillis = estimate(claimedMillis(paid), earliestMillis);
-      long remainingUnits = paid.amount();
-      List<StallPayment> payments = new ArrayList<>();
-      for (TransferOrder listed : thaw.orders()) {
-        if (thaw.paymentFor(listed).equals(paid)) {
-          StallPayment recorded = index.find(stall.id(), listed.digest());
-          remainingUnits -= recorded == null ? 0 : recorded.units();
-          payments.add(payment(listed, Kind.DUPLICATE, 0, atMillis));
-        }
-      }
-      if (remainingUnits > 0) {
-        // The index keeps the first row of an order, and so drops this order's DUPLICATE.
-        payments.addFirst(payment(paid, Kind.SALE, remainingUnits, atMillis));
-      }
-      var _ = index.record(payments);
     }
+  }
+
+  private List<StallPayment> thawed(ThawOrder thaw, TransferOrder paid, long atMillis)
+      throws LedgerException {
+    long remainingUnits = paid.amount();
+    List<StallPayment> payments = new ArrayList<>();
+    for (TransferOrder listed : thaw.orders()) {
+      if (thaw.paymentFor(listed).equals(paid)) {
+        StallPayment recorded = index.find(stall.id(), listed.digest());
+        remainingUnits -= recorded == null ? 0 : recorded.units();
+        payments.add(payment(listed, Kind.DUPLICATE, 0, atMillis));
+      }
+    }
+    if (remainingUnits > 0) {
+      // The index keeps the first row of an order, and so drops this order's DUPLICATE.
+      payments.addFirst(payment(paid, Kind.SALE, remainingUnits, atMillis));
+    }
+    return payments;
   }
 
   /** Records that a payout has returned to the stall, at the time on the gateway's receipt. */
@@ -96,7 +101,7 @@ final class StallRecorder {
 
   private long estimate(long claimedMillis, long earliestMillis) {
     long[] claims = {claimedMillis};
-    return ExecutionTimes.estimate(claims, earliestMillis, clockMillis.getAsLong())[0];
+    return ExecutionTimes.estimate(claims, earliestMillis, ledger.clock().wallMillis())[0];
   }
 
   /** Returns null for an order of another token or account, and for a thaw. */

@@ -2,11 +2,11 @@ package io.meshpay.site.accounts.sales;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.flow.HistoryOutcome;
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerBackup;
@@ -15,6 +15,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallTotals;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
@@ -94,7 +95,12 @@ final class SalesIT {
 
   private void open(String file) throws Exception {
     ledger = LedgerDatabase.openFile(folder.resolve(file), nowMillis::get);
-    follower = new SalesFollower(site, stall, index(), mesh.calls, Runnable::run, nowMillis::get);
+    follower =
+        new SalesFollower(site, stall, siteLedger(), mesh.calls, Runnable::run, Waiting.ASLEEP);
+  }
+
+  private SiteLedger siteLedger() throws Exception {
+    return SiteLedger.of(ledger, nowMillis::get, System::nanoTime, Waiting.ASLEEP);
   }
 
   private SalesIndex index() {
@@ -103,7 +109,7 @@ final class SalesIT {
 
   /** Runs rounds until the index explains exactly what a quorum has signed. */
   private StallTotals catchUp() throws Exception {
-    Await.until(() -> follower.round() != null);
+    Await.until(() -> follower.round() == IndexState.EXACT);
     return index().totals(stall.id());
   }
 
@@ -167,7 +173,7 @@ final class SalesIT {
     mesh.pay(visitor, stall.key(), 200);
     for (int round = 0; round < SalesFollower.SUSPECT_ROUNDS_MAX; round++) {
       assertEquals(0, follower.differenceUnits());
-      assertNull(follower.round());
+      assertEquals(IndexState.INCOMPLETE, follower.round());
     }
     assertEquals(200, follower.differenceUnits());
     assertFalse(follower.isCurrent());
@@ -208,7 +214,7 @@ final class SalesIT {
                 ? listing(0, pending)
                 : listing(question.authority());
     mesh.pay(mesh.visitor(), stall.key(), 1_000);
-    assertNull(follower.round());
+    assertEquals(IndexState.INCOMPLETE, follower.round());
     assertEquals(133, index().totals(stall.id()).saleUnits());
 
     mesh.historyFault = (_, page) -> page;
@@ -290,7 +296,7 @@ final class SalesIT {
   @Test
   void theConsoleSeesASaleAndTheDeskABalance() throws Exception {
     SiteOperations operations = new SiteOperations();
-    try (SalesSubsystem sales = SalesSubsystem.start(site, ledger, mesh.flows, nowMillis::get)) {
+    try (SalesSubsystem sales = SalesSubsystem.start(site, siteLedger(), mesh.flows)) {
       sales.register(operations);
       mesh.pay(visitor, stall.key(), 350);
       Await.until(() -> call(operations, "sales", "day", "all").at("/total/sales").asInt() == 1);
