@@ -14,6 +14,7 @@ public final class Operations {
           // Cashiers
 
           // Stalls, sales, aid and logins
+          StallRequest.class, SalesRequest.class
 
           // Drawers and payouts
 

@@ -281,6 +281,16 @@ public final class ActionLog {
     return found.isEmpty() ? null : found.getFirst();
   }
 
+  /** Returns the last action before this one that changed its stall or card, or null. */
+  @Nullable SiteAction changeBefore(SiteAction action) throws LedgerException {
+    List<SiteAction> found =
+        select(
+            "stall_id = ? AND stall_json <> '' AND id < ? ORDER BY id DESC LIMIT 1",
+            action.stallId(),
+            action.id());
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
   /** Returns the last action of one kind about a stall or card, or null. */
   @Nullable SiteAction last(String subject, String action) throws LedgerException {
     List<SiteAction> found =

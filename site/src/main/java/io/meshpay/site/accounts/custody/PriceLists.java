@@ -3,6 +3,8 @@ package io.meshpay.site.accounts.custody;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.contract.StallRequest;
+import io.meshpay.site.contract.StallRequest.ProductChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +23,7 @@ final class PriceLists {
   static final String ACTION = "edit-prices";
 
   /** The details of an entry in the action log. */
-  private record Revision(PriceList list, Changes changes) {}
-
-  private record Changes(List<Product> removed, List<Product> added) {}
+  private record Revision(PriceList list, ProductChange changes) {}
 
   /** A stall's current list, and the products of all its revisions. */
   private record History(PriceList current, Set<Product> listed) {
@@ -136,7 +136,8 @@ final class PriceLists {
 
   private void record(String caller, String stallId, PriceList known, PriceList next)
       throws LedgerException {
-    Changes changes = new Changes(onlyIn(known, next), onlyIn(next, known));
+    ProductChange changes =
+        new ProductChange(describe(onlyIn(known, next)), describe(onlyIn(next, known)));
     String details = CustodyJson.MAPPER.writeValueAsString(new Revision(next, changes));
     actions.record(key(stallId, next.revision()), caller, ACTION, stallId, 0, details);
   }
@@ -145,9 +146,15 @@ final class PriceLists {
     return list.products().stream().filter(each -> !other.products().contains(each)).toList();
   }
 
-  /** Returns the products that an entry of the log has {@code removed} and {@code added}. */
-  static String changesIn(SiteAction action) {
-    return CustodyJson.MAPPER.readTree(action.details()).path("changes").toString();
+  /** Returns what an entry of the log has changed. */
+  static ProductChange changesIn(SiteAction action) {
+    return CustodyJson.MAPPER.readValue(action.details(), Revision.class).changes();
+  }
+
+  static List<StallRequest.Product> describe(List<Product> products) {
+    return products.stream()
+        .map(each -> new StallRequest.Product(each.name(), each.priceUnits(), each.depositUnits()))
+        .toList();
   }
 
   private static String key(String stallId, int revision) {

@@ -32,7 +32,8 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
     List<Product> products = new ArrayList<>();
     List<SaleItem> items = new ArrayList<>();
     for (SiteRequest line : request.objects("lines", LINES_MAX)) {
-      Product product = StallOperations.product(line);
+      Product product =
+          new Product(line.text("name"), line.units("priceUnits"), line.units("depositUnits"));
       products.add(product);
       items.add(counted(Kind.PRODUCT, product.name(), product.priceUnits(), line));
       items.add(counted(Kind.DEPOSIT, "", product.depositUnits(), line));

@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An entry of the action log.
  *
@@ -47,4 +49,18 @@ public record SiteAction(
   static final String WRONG_STUB_CODE = "wrong-stub-code";
   static final String RESTORE = "restore";
   static final String CONFIRM_RESTORE = "confirm-restore";
+
+  /** Returns the serial of the card that it concerns, or null. */
+  @Nullable String card() {
+    return stallId.startsWith(CustodialCard.SUBJECT_PREFIX)
+        ? stallId.substring(CustodialCard.SUBJECT_PREFIX.length())
+        : null;
+  }
+
+  /** Returns the stall afterwards; null if it changed none. */
+  @Nullable CustodialStall stall() {
+    return stallJson.isEmpty() || card() != null
+        ? null
+        : CustodyJson.MAPPER.readValue(stallJson, CustodialStall.class);
+  }
 }

@@ -51,9 +51,9 @@ public record SiteState(
     int lastNumber = lastAddedNumber;
     int restored = restores;
     for (SiteAction each : actions) {
-      if (!each.stallJson().isEmpty() && !each.stallId().startsWith(CustodialCard.SUBJECT_PREFIX)) {
-        byId.put(
-            each.stallId(), CustodyJson.MAPPER.readValue(each.stallJson(), CustodialStall.class));
+      CustodialStall stall = each.stall();
+      if (stall != null) {
+        byId.put(each.stallId(), stall);
         lastNumber = Math.max(lastNumber, CustodialStall.addedNumber(each.stallId()));
       }
       switch (each.action()) {

@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
@@ -96,7 +97,9 @@ public final class PayoutOperations {
       throws SiteRefusal, LedgerException, IOException {
     StallStatement statement = settler.statement(request.text("stall"));
     List<SaleItem> items = new BasketIndex(ledger.transactions()).of(statement.stall().id(), null);
-    return heading().setAll(statement.toJson()).set("items", ProductSales.totals(items));
+    return heading()
+        .setAll(statement.toJson())
+        .set("items", SiteJson.toTree(ProductSales.totals(items)));
   }
 
   private ObjectNode settle(SiteRequest request) throws SiteRefusal, LedgerException, IOException {

@@ -12,22 +12,22 @@ import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallPayment;
 import io.meshpay.gateway.ledger.StallTotals;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.SalesRequest;
+import io.meshpay.site.contract.SalesRequest.ExportPart;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The console's {@code export}: CSV files (RFC 4180) in parts, so that a file of any size needs
@@ -53,32 +53,22 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
     void write(StallAccount stall, LocalDate day, StallTotals totals) throws LedgerException;
   }
 
-  ObjectNode part(SiteRequest request) throws LedgerException {
-    String kind = request.text("kind");
-    String language = request.has("language") ? request.text("language") : "en";
-    if (!List.of("en", "de").contains(language)) {
-      throw new IllegalArgumentException("language must be en or de");
-    }
-    LocalDate day = SalesOperations.day(request);
+  ExportPart part(SalesRequest.Export request) throws LedgerException {
+    LocalDate day = SalesRequest.selectedDay(request.day());
     Part part =
-        new Part(day, request.has("after") ? request.units("after") : 0, language.equals("de"));
+        new Part(
+            day, Objects.requireNonNullElse(request.after(), 0L), "de".equals(request.language()));
     long next =
-        switch (kind) {
-          case "sales" -> part.sales();
-          case "totals" -> part.totals();
-          case "products" -> part.products();
-          case "top-ups" -> part.topUps();
-          case "withdrawals" -> part.withdrawals();
-          default ->
-              throw new IllegalArgumentException(
-                  "kind must be sales, totals, products, top-ups or withdrawals");
+        switch (request.kind()) {
+          case SALES -> part.sales();
+          case TOTALS -> part.totals();
+          case PRODUCTS -> part.products();
+          case TOP_UPS -> part.topUps();
+          case WITHDRAWALS -> part.withdrawals();
         };
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("fileName", kind + (day == null ? "" : "-" + day) + ".csv")
-        .put("mediaType", "text/csv")
-        .put("text", part.text.toString())
-        .put("next", next == END ? null : Long.toString(next));
+    String name = words(request.kind()).replace(' ', '-') + (day == null ? "" : "-" + day);
+    return new ExportPart(
+        name + ".csv", "text/csv", part.text.toString(), next == END ? null : next);
   }
 
   /** Writes one part. Each kind of file has a method, which returns the cursor of the next part. */

@@ -4,15 +4,17 @@ import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SaleItem;
 import io.meshpay.gateway.ledger.SaleItem.Kind;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.SalesRequest;
+import io.meshpay.site.contract.SalesRequest.ItemTotals;
+import io.meshpay.site.contract.SalesRequest.ProductReport;
+import io.meshpay.site.contract.SalesRequest.SoldProduct;
+import io.meshpay.site.contract.SalesRequest.StallItems;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The console's {@code products}: the takings of one stall or of all, by what was sold. */
 public final class ProductSales {
@@ -27,29 +29,25 @@ public final class ProductSales {
     this.baskets = baskets;
   }
 
-  ObjectNode report(SiteRequest request) throws LedgerException {
+  ProductReport report(SalesRequest.Products request) throws LedgerException {
     Map<String, List<SaleItem>> byStall =
-        baskets.sums(
-            request.has("stall") ? request.text("stall") : null, SalesOperations.day(request));
+        baskets.sums(request.stall(), SalesRequest.selectedDay(request.day()));
     List<SaleItem> all = byStall.values().stream().flatMap(List::stream).toList();
-    ObjectNode json = JsonNodeFactory.instance.objectNode().set("total", totals(all));
-    ArrayNode products = json.putArray("products");
-    for (SaleItem each : bestProducts(all)) {
-      products
-          .addObject()
-          .put("name", each.name())
-          .put("priceUnits", Long.toString(each.priceUnits()))
-          .put("quantity", each.quantity())
-          .put("units", Long.toString(each.units()));
-    }
-    ArrayNode stalls = json.putArray("stalls");
+    List<StallItems> stalls = new ArrayList<>();
     for (StallAccount stall : site.stalls().list()) {
       List<SaleItem> items = byStall.get(stall.id());
       if (items != null) {
-        stalls.add(totals(items).put("id", stall.id()).put("name", stall.name()));
+        stalls.add(new StallItems(stall.id(), stall.name(), totals(items)));
       }
     }
-    return json;
+    return new ProductReport(
+        totals(all),
+        bestProducts(all).stream()
+            .map(
+                each ->
+                    new SoldProduct(each.name(), each.priceUnits(), each.quantity(), each.units()))
+            .toList(),
+        stalls);
   }
 
   /** Adds up the products that several stalls sell under one name at one price. */
@@ -73,25 +71,19 @@ public final class ProductSales {
         .toList();
   }
 
-  /** Returns the signed sum of each kind of item, and their total as {@code netUnits}. */
-  public static ObjectNode totals(List<SaleItem> items) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    for (Kind kind : Kind.values()) {
-      long units = SaleItem.totalUnits(items.stream().filter(each -> each.kind() == kind).toList());
-      json.put(field(kind), Long.toString(units));
-    }
-    return json.put("netUnits", Long.toString(SaleItem.totalUnits(items)));
+  public static ItemTotals totals(List<SaleItem> items) {
+    return new ItemTotals(
+        sum(items, Kind.PRODUCT),
+        sum(items, Kind.KEYPAD),
+        sum(items, Kind.UNITEMISED),
+        sum(items, Kind.DEPOSIT),
+        sum(items, Kind.TIP),
+        sum(items, Kind.RETURNED_DEPOSIT),
+        sum(items, Kind.REFUND),
+        SaleItem.totalUnits(items));
   }
 
-  private static String field(Kind kind) {
-    return switch (kind) {
-      case PRODUCT -> "productUnits";
-      case KEYPAD -> "keypadUnits";
-      case UNITEMISED -> "unitemisedUnits";
-      case DEPOSIT -> "depositUnits";
-      case TIP -> "tipUnits";
-      case RETURNED_DEPOSIT -> "returnedUnits";
-      case REFUND -> "refundUnits";
-    };
+  private static long sum(List<SaleItem> items, Kind kind) {
+    return SaleItem.totalUnits(items.stream().filter(each -> each.kind() == kind).toList());
   }
 }

@@ -11,6 +11,7 @@ import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.SalesRequest;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
@@ -135,12 +136,13 @@ public final class SalesSubsystem implements AutoCloseable {
   /** Serves the console's operations that {@code docs/reference/site-api.md} describes. */
   public void register(SiteOperations operations) {
     SalesOperations own = new SalesOperations(this, site, ledger, calls, clockMillis);
+    ProductSales products = new ProductSales(site, new BasketIndex(ledger.transactions()));
     operations
-        .console("sales", own::sales)
-        .console("products", new ProductSales(site, new BasketIndex(ledger.transactions()))::report)
-        .console("money", _ -> own.money())
-        .console("export", new CsvExport(site, ledger)::part)
-        .console("balance", own::balance);
+        .serve(SalesRequest.Sales.class, (_, request) -> own.sales(request))
+        .serve(SalesRequest.Products.class, (_, request) -> products.report(request))
+        .serve(SalesRequest.Money.class, (_, _) -> own.money())
+        .serve(SalesRequest.Export.class, (_, request) -> new CsvExport(site, ledger).part(request))
+        .serve(SalesRequest.Balance.class, (_, request) -> own.balance(request));
   }
 
   /** Takes a new reading with every voucher, which may take some seconds. */

@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.sales;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerDatabase;
@@ -10,10 +11,11 @@ import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallPayment;
 import io.meshpay.gateway.ledger.StallPayment.Kind;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
-import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.SalesRequest;
 import io.meshpay.testing.TestCommittee;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -64,8 +66,12 @@ final class CsvExportTest {
             .put("language", language);
     StringBuilder text = new StringBuilder();
     do {
-      ObjectNode part = new CsvExport(SITE, ledger).part(new SiteRequest("", request));
+      ObjectNode part =
+          SiteJson.toTree(
+              new CsvExport(SITE, ledger)
+                  .part(SiteJson.readRequest(request.toString(), SalesRequest.Export.class)));
       text.append(part.path("text").asString());
+      assertTrue(part.has("next"), "the last part has a null");
       request.set("after", part.path("next"));
     } while (request.hasNonNull("after"));
     assertEquals(0, text.lastIndexOf(SavedText.MARK + "day"));

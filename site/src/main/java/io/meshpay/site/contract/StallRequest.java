@@ -1,0 +1,228 @@
+package io.meshpay.site.contract;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The console's operations on stalls, their price lists and tills, and its action log. None needs a
+ * quorum. A change whose {@code key} is optional takes effect again if it is repeated without one.
+ */
+@Request.Api("console")
+public sealed interface StallRequest {
+  /** The highest price, deposit or limit. The sum of a few cannot overflow. */
+  long UNITS_MAX = 999_999_999_999_999_999L;
+
+  @Request.Query
+  record Stalls() implements Request<StallList>, StallRequest {}
+
+  record AddStall(
+      String key,
+      String name,
+      @Nullable Integer feeBasisPoints,
+      @Nullable String payeeName,
+      @Nullable String iban,
+      @Decimal @Nullable Long refundLimitUnits)
+      implements Request<NewTerminal>, StallRequest {
+    public AddStall {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
+    }
+  }
+
+  /** Changes the settings that are given. An empty {@code iban} means cash. */
+  record EditStall(
+      @Nullable String key,
+      String stallId,
+      @Nullable String name,
+      @Nullable Integer feeBasisPoints,
+      @Nullable String payeeName,
+      @Nullable String iban,
+      @Decimal @Nullable Long refundLimitUnits)
+      implements Request<Stall>, StallRequest {
+    public EditStall {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
+    }
+  }
+
+  record RevokeStall(@Nullable String key, String stallId) implements Request<Stall>, StallRequest {
+    public RevokeStall {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  @Request.Query
+  record PriceList(String stallId) implements Request<Prices>, StallRequest {}
+
+  /**
+   * Replaces one product, provided that it still is what the caller has seen.
+   *
+   * @param before null to add a product
+   * @param after null to remove one
+   * @param position where it goes, from 0; null to keep its place, or to add it at the end
+   */
+  record EditProduct(
+      @Nullable String key,
+      String stallId,
+      @Nullable Product before,
+      @Nullable Product after,
+      @Nullable Integer position)
+      implements Request<Prices>, StallRequest {
+    public EditProduct {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  record AddTerminal(String key, String stallId, @Nullable String name)
+      implements Request<NewTerminal>, StallRequest {
+    public AddTerminal {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  record RevokeTerminal(@Nullable String key, String terminalId)
+      implements Request<Stall>, StallRequest {
+    public RevokeTerminal {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  /** Ends sales, or resumes them if {@code ended} is false. */
+  record EndSales(@Nullable String key, @Nullable Boolean ended)
+      implements Request<SalesState>, StallRequest {
+    public EndSales {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  record ConfirmRestore(@Nullable String key) implements Request<RestoreState>, StallRequest {
+    public ConfirmRestore {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  /**
+   * Reads the action log, newest first.
+   *
+   * @param before the {@code id} of an action, the {@code next} of a reply, or an empty string for
+   *     the newest
+   */
+  @Request.Query
+  record Actions(@Nullable Object before, @Nullable Integer limit)
+      implements Request<ActionPage>, StallRequest {
+    private static final int LIMIT_MAX = 500;
+
+    /** The web nodes of 1.0.0 appended a position in a log of their own. */
+    private static final Pattern CURSOR = Pattern.compile("([0-9]{0,18})(/[0-9]{1,9})?");
+
+    public Actions {
+      SiteJson.requireRange("limit", limit, 1, LIMIT_MAX);
+    }
+
+    /** Returns the id above the newest action of the page. */
+    public long endId() {
+      if (before instanceof Long id && id >= 0) {
+        return id;
+      }
+      Matcher cursor = CURSOR.matcher(before == null ? "" : before.toString());
+      if (!cursor.matches()) {
+        throw new IllegalArgumentException(
+            "before must be the id of an action, or the next of an earlier response");
+      }
+      return cursor.group(1).isEmpty() ? Long.MAX_VALUE : Long.parseLong(cursor.group(1));
+    }
+  }
+
+  record StallList(
+      String event,
+      String token,
+      String timeZone,
+      boolean salesEnded,
+      boolean restoreUnconfirmed,
+      List<Stall> stalls) {}
+
+  /** Only an open stall has a published name and working tills. */
+  enum StallStatus {
+    @JsonProperty("open")
+    OPEN,
+    @JsonProperty("removed")
+    REMOVED,
+    @JsonProperty("revoked")
+    REVOKED,
+    @JsonProperty("recovered")
+    RECOVERED
+  }
+
+  record Stall(
+      String id,
+      String address,
+      StallStatus status,
+      String name,
+      int feeBasisPoints,
+      String payeeName,
+      String iban,
+      @Decimal long refundLimitUnits,
+      @Decimal long refundRemainingUnits,
+      List<Terminal> terminals) {}
+
+  record Terminal(String id, String name, boolean revoked) {}
+
+  /** The login and PIN are derived from the request's key, and are not stored. */
+  record NewTerminal(
+      String stallId, String terminalId, String terminalName, String login, String pin) {}
+
+  record Product(String name, @Decimal long priceUnits, @Decimal long depositUnits) {}
+
+  record Prices(int revision, List<Product> products) {}
+
+  record SalesState(boolean salesEnded) {}
+
+  record RestoreState(boolean restoreUnconfirmed) {}
+
+  /**
+   * A page of the action log.
+   *
+   * @param complete always true; the page of 1.0.0 warns without it
+   * @param next absent on the last page
+   */
+  record ActionPage(List<Action> actions, boolean complete, @Nullable String next) {}
+
+  /**
+   * Who did what.
+   *
+   * @param subject the name of the stall, cashier or login that it concerns, or the serial of the
+   *     card
+   * @param details one value, such as the name of a till. Where the action has {@code settings} or
+   *     {@code products}, it repeats them as a text
+   * @param card the serial, if it concerns a card
+   */
+  record Action(
+      long id,
+      long atMillis,
+      String caller,
+      String action,
+      String stallId,
+      String subject,
+      @Decimal long units,
+      String details,
+      @Nullable String card,
+      @Nullable SettingsChange settings,
+      @Nullable ProductChange products) {}
+
+  record Settings(
+      String name,
+      int feeBasisPoints,
+      String payeeName,
+      String iban,
+      @Decimal long refundLimitUnits) {}
+
+  record SettingsChange(Settings before, Settings after) {}
+
+  record ProductChange(List<Product> removed, List<Product> added) {}
+}
