@@ -1,21 +1,15 @@
 package io.meshpay.gateway.ledger;
 
-import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteConfig;
-import org.sqlite.SQLiteConnection;
 
 /**
  * The production ledger in an in-memory SQLite database, with hooks for fault injection. It
@@ -37,51 +31,21 @@ public final class InMemoryLedger implements AutoCloseable {
     void run() throws SQLException;
   }
 
-  /** An empty ledger. Migrating takes longer than a whole simulation, so it is done once. */
-  private static final byte[] TEMPLATE = migrate();
-
-  private SQLiteConnection database;
   private final LongSupplier clockMillis;
+  private @Nullable InMemoryDatabase database;
   private long version;
 
   public InMemoryLedger(LongSupplier clockMillis) {
     this.clockMillis = clockMillis;
-    database = load(TEMPLATE);
-  }
-
-  /**
-   * Each image gets a new connection. SQLite 3.53 crashes if a connection that has used {@code
-   * pragma_database_list} uses it again after loading another image.
-   */
-  private static SQLiteConnection load(byte[] image) {
-    SQLiteConfig config = new SQLiteConfig();
-    config.enforceForeignKeys(true);
     try {
-      SQLiteConnection loaded = (SQLiteConnection) config.createConnection("jdbc:sqlite::memory:");
-      loaded.deserialize("main", image);
-      return loaded;
+      database = InMemoryDatabase.empty();
     } catch (SQLException e) {
       throw new IllegalStateException("cannot create an in-memory ledger", e);
     }
   }
 
-  private static byte[] migrate() {
-    try {
-      Path file = Files.createTempFile("meshpay-ledger", ".books");
-      try {
-        LedgerDatabase.openFile(file, () -> 0).close();
-        byte[] image = Files.readAllBytes(file);
-        // A database in memory has no write-ahead log. These two bytes select the rollback journal
-        // (https://www.sqlite.org/fileformat2.html, "File format version numbers").
-        image[18] = 1;
-        image[19] = 1;
-        return image;
-      } finally {
-        Files.delete(file);
-      }
-    } catch (IOException | LedgerException e) {
-      throw new IllegalStateException("cannot create a ledger in the temporary directory", e);
-    }
+  private InMemoryDatabase database() {
+    return Objects.requireNonNull(database, "the ledger is closed");
   }
 
   /** Opens the ledger without faults. */
@@ -98,47 +62,72 @@ public final class InMemoryLedger implements AutoCloseable {
    */
   public PrimaryLedger open(Runnable beforeTransaction, Hook atCommit) {
     DataSource pool =
-        proxy(
+        InMemoryDatabase.proxy(
             DataSource.class,
             (_, _, _) -> {
               beforeTransaction.run();
-              return borrow(atCommit);
+              return InMemoryDatabase.proxy(Connection.class, new Loan(atCommit));
             });
     return new JdbcLedger(new TransactionRunner(pool, null, () -> {}), () -> {}, clockMillis);
   }
 
-  private Connection borrow(Hook atCommit) throws SQLException {
-    long changesBefore = database.getDatabase().total_changes();
-    return proxy(
-        Connection.class,
-        (_, method, arguments) -> {
-          if (method.getName().equals("close")) {
-            if (!database.getAutoCommit()) {
-              database.rollback();
-              database.setAutoCommit(true);
-            }
-          } else if (!method.getName().equals("commit")) {
-            return forward(method, arguments);
-          } else if (database.getDatabase().total_changes() != changesBefore) {
-            atCommit.run();
-            database.setAutoCommit(true); // Commits.
-            version++;
-            atCommit.run();
-          }
-          return null;
-        });
-  }
+  /** A connection from the pool, with the methods that the ledger uses. */
+  private final class Loan implements InvocationHandler {
+    private final Hook atCommit;
+    private boolean isInTransaction;
+    private long changesBefore;
 
-  private Object forward(Method method, Object[] arguments) throws Throwable {
-    try {
-      return method.invoke(database, arguments);
-    } catch (InvocationTargetException e) {
-      throw e.getTargetException();
+    Loan(Hook atCommit) {
+      this.atCommit = atCommit;
     }
-  }
 
-  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    @Override
+    public @Nullable Object invoke(Object self, Method method, Object[] arguments)
+        throws SQLException {
+      switch (method.getName()) {
+        case "prepareStatement" -> {
+          return database().prepare((String) arguments[0]);
+        }
+        case "setAutoCommit" -> begin();
+        case "commit" -> commit();
+        case "rollback", "close" -> rollBack();
+        case "getMetaData" -> {
+          return database().metaData();
+        }
+        default -> throw new UnsupportedOperationException(method.getName());
+      }
+      return null;
+    }
+
+    private void begin() throws SQLException {
+      database().execute("SAVEPOINT loan");
+      isInTransaction = true;
+      changesBefore = database().changes();
+    }
+
+    private void commit() throws SQLException {
+      boolean hasChanged = database().changes() != changesBefore;
+      if (hasChanged) {
+        atCommit.run();
+      }
+      end();
+      if (hasChanged) {
+        version++;
+        atCommit.run();
+      }
+    }
+
+    private void rollBack() throws SQLException {
+      if (isInTransaction) {
+        database().execute("ROLLBACK TO loan");
+        end();
+      }
+    }
+
+    private void end() throws SQLException {
+      isInTransaction = false;
+      database().execute("RELEASE loan");
+    }
   }
 
   /** Returns a number that increases with each change. */
@@ -149,7 +138,7 @@ public final class InMemoryLedger implements AutoCloseable {
   /** Returns a consistent copy. */
   public byte[] backup() {
     try {
-      return database.serialize("main");
+      return database().image();
     } catch (SQLException e) {
       throw new IllegalStateException("cannot copy an in-memory ledger", e);
     }
@@ -158,10 +147,11 @@ public final class InMemoryLedger implements AutoCloseable {
   /** Replaces the contents with a backup. */
   public void restore(byte[] backup) {
     close();
-    database = load(backup);
     try {
+      database = new InMemoryDatabase(backup);
+
       // A restored file has another inode, but all databases in memory have the same identity.
-      Sql.update(database, "UPDATE withdrawal_claim SET storage = 'the replaced file'");
+      database.execute("UPDATE withdrawal_claim SET storage = 'the replaced file'");
     } catch (SQLException e) {
       throw new IllegalStateException("cannot restore an in-memory ledger", e);
     }
@@ -192,11 +182,14 @@ public final class InMemoryLedger implements AutoCloseable {
         ids);
   }
 
-  /** Frees the database's native memory. */
+  /** Releases the database. Closing it again does nothing. */
   @Override
   public void close() {
     try {
-      database.close();
+      if (database != null) {
+        database.close();
+        database = null;
+      }
     } catch (SQLException e) {
       throw new IllegalStateException("cannot close an in-memory ledger", e);
     }

@@ -11,6 +11,7 @@ import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.VerifiedSignatures;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;

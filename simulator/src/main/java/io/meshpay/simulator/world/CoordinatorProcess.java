@@ -22,6 +22,7 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.simulator.engine.SignatureMode;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;

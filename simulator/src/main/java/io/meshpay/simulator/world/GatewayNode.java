@@ -41,6 +41,7 @@ import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;

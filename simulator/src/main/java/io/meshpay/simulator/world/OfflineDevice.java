@@ -7,6 +7,7 @@ import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;

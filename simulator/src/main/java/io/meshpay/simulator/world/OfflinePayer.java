@@ -8,6 +8,7 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;

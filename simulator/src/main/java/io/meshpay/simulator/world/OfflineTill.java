@@ -4,6 +4,7 @@ import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.simulator.engine.SimulatedThread;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.simulator.engine.EventScheduler;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;

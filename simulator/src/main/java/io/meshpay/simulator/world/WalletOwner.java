@@ -14,6 +14,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.invariant.InvariantChecker;

@@ -1,7 +1,6 @@
-package io.meshpay.simulator.world;
+package io.meshpay.simulator.engine;
 
 import io.meshpay.client.session.Waiting;
-import io.meshpay.simulator.engine.EventScheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -11,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * take turns and never run at the same time, so events happen one at a time and in the same order
  * in every run.
  */
-final class SimulatedThread implements Waiting {
+public final class SimulatedThread implements Waiting {
   /** Thrown from a blocking call when the thread has been terminated. */
-  static final class TerminatedException extends InterruptedException {
+  public static final class TerminatedException extends InterruptedException {
     private static final long serialVersionUID = 1L;
   }
 
   /** The code that the thread runs. */
   @FunctionalInterface
-  interface Body {
+  public interface Body {
     void execute(SimulatedThread simulatedThread) throws Exception;
   }
 
   /** Receives the thread's state changes, on the scheduler's thread. */
-  interface Observer {
+  public interface Observer {
     /** Called when the thread blocks. */
     void onBlocked();
 
@@ -49,7 +48,7 @@ final class SimulatedThread implements Waiting {
   private volatile boolean isTerminated;
   private volatile boolean hasEnded;
 
-  SimulatedThread(EventScheduler timeline, Body body, Observer observer) {
+  public SimulatedThread(EventScheduler timeline, Body body, Observer observer) {
     this.timeline = timeline;
     this.observer = observer;
     thread = Thread.ofVirtual().unstarted(() -> run(body));
@@ -73,7 +72,7 @@ final class SimulatedThread implements Waiting {
   }
 
   /** Starts the thread and runs it until it blocks or exits. */
-  void start() {
+  public void start() {
     pausedScheduler = Thread.currentThread();
     thread.start();
     awaitYield();
@@ -113,27 +112,27 @@ final class SimulatedThread implements Waiting {
   }
 
   /** Throws if this thread has been terminated. */
-  void throwIfTerminated() throws TerminatedException {
+  public void throwIfTerminated() throws TerminatedException {
     if (isTerminated) {
       throw new TerminatedException();
     }
   }
 
   /** Terminates the thread at its current blocking call. */
-  void end() {
+  public void end() {
     isTerminated = true;
     resume();
   }
 
   /** Sleeps until {@link #wake} is called. */
-  void sleepUntilWoken() throws TerminatedException {
+  public void sleepUntilWoken() throws TerminatedException {
     sleeps++;
     isWakeable = true;
     pause();
   }
 
   /** Sleeps until {@link #wake} is called, or at most for the given time. */
-  void sleepUntilWoken(long micros) throws TerminatedException {
+  public void sleepUntilWoken(long micros) throws TerminatedException {
     long current = ++sleeps;
     isWakeable = true;
     timeline.after(
@@ -147,7 +146,7 @@ final class SimulatedThread implements Waiting {
   }
 
   /** Runs the thread now if it is in {@link #sleepUntilWoken}. */
-  void wake() {
+  public void wake() {
     if (isWakeable) {
       isWakeable = false;
       resume();
