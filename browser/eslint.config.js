@@ -24,7 +24,9 @@ const noImportCycle = {
   },
 };
 
-export default defineConfig({ ignores: ['target', 'client/dist', 'src'] }, js.configs.recommended, {
+const ignores = ['target', 'client/dist', 'src', 'pages/src/common/contract.ts'];
+
+export default defineConfig({ ignores }, js.configs.recommended, {
   files: ['**/*.ts', '**/*.tsx'],
   extends: [typescript.configs.recommendedTypeChecked],
   languageOptions: { parserOptions: { projectService: true } },

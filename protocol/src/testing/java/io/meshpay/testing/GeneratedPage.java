@@ -57,6 +57,19 @@ public final class GeneratedPage {
     }
   }
 
+  /** Checks or rewrites a whole generated file, whose path starts at the repository's root. */
+  public static void checkFile(String path, String text) throws IOException {
+    Path file = DOCS.resolveSibling(path);
+    if (WRITE) {
+      Files.writeString(file, text);
+    } else {
+      assertEquals(
+          text,
+          Files.readString(file),
+          "%s is stale. Regenerate it with:%n%s%n".formatted(path, COMMAND));
+    }
+  }
+
   /** Returns the current text of a region. */
   public static synchronized String read(String page, String region) throws IOException {
     String text = Files.readString(DOCS.resolve(page));

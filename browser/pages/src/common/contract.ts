@@ -1,0 +1,285 @@
+// The JSON of the site API (docs/reference/site-api.md). TypeScriptTypesTest generates this file
+// from io.meshpay.site.contract; do not edit it.
+
+/** A whole number in decimal digits. */
+export type Decimal = string;
+
+export interface ConsoleOperations {
+  'actions': { request: StallRequest.Actions; reply: StallRequest.ActionPage; isQuery: true };
+  'add-stall': { request: StallRequest.AddStall; reply: StallRequest.NewTerminal; isQuery: false };
+  'add-terminal': { request: StallRequest.AddTerminal; reply: StallRequest.NewTerminal; isQuery: false };
+  'balance': { request: SalesRequest.Balance; reply: SalesRequest.AccountBalance; isQuery: true };
+  'confirm-restore': { request: StallRequest.ConfirmRestore; reply: StallRequest.RestoreState; isQuery: false };
+  'edit-product': { request: StallRequest.EditProduct; reply: StallRequest.Prices; isQuery: false };
+  'edit-stall': { request: StallRequest.EditStall; reply: StallRequest.Stall; isQuery: false };
+  'end-sales': { request: StallRequest.EndSales; reply: StallRequest.SalesState; isQuery: false };
+  'export': { request: SalesRequest.Export; reply: SalesRequest.ExportPart; isQuery: true };
+  'money': { request: SalesRequest.Money; reply: SalesRequest.MoneyReport; isQuery: true };
+  'price-list': { request: StallRequest.PriceList; reply: StallRequest.Prices; isQuery: true };
+  'products': { request: SalesRequest.Products; reply: SalesRequest.ProductReport; isQuery: true };
+  'revoke-stall': { request: StallRequest.RevokeStall; reply: StallRequest.Stall; isQuery: false };
+  'revoke-terminal': { request: StallRequest.RevokeTerminal; reply: StallRequest.Stall; isQuery: false };
+  'sales': { request: SalesRequest.Sales; reply: SalesRequest.SalesReport; isQuery: true };
+  'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
+}
+
+export declare namespace SalesRequest {
+  interface AccountBalance {
+    units: string;
+    lockedUnits: string;
+    pendingUnits: Decimal;
+  }
+  interface Balance {
+    address: string;
+  }
+  interface DaySales extends SalesRequest.SalesFigures {
+    day: string;
+  }
+  interface Export {
+    kind: SalesRequest.ExportKind;
+    day?: string;
+    language?: string;
+    after?: Decimal;
+  }
+  type ExportKind = 'sales' | 'totals' | 'products' | 'top-ups' | 'withdrawals';
+  interface ExportPart {
+    fileName: string;
+    mediaType: string;
+    text: string;
+    next: Decimal | null;
+  }
+  interface Flow {
+    inUnits: Decimal;
+    outUnits: Decimal;
+    netUnits: Decimal;
+  }
+  interface Funds {
+    totalUnits: Decimal;
+    cash: SalesRequest.Flow;
+    bank: SalesRequest.Flow;
+    vouchers: SalesRequest.Flow;
+    aid: SalesRequest.Flow;
+    other: SalesRequest.Flow;
+    returned: SalesRequest.Flow;
+  }
+  interface HourSales extends SalesRequest.SalesFigures {
+    startMillis: number;
+  }
+  interface ItemTotals {
+    productUnits: Decimal;
+    keypadUnits: Decimal;
+    unitemisedUnits: Decimal;
+    depositUnits: Decimal;
+    tipUnits: Decimal;
+    returnedUnits: Decimal;
+    refundUnits: Decimal;
+    netUnits: Decimal;
+  }
+  interface Money {}
+  interface MoneyReason {
+    code: string;
+    units: Decimal;
+    stall?: string;
+    stallName?: string;
+  }
+  interface MoneyReport {
+    status: SalesRequest.MoneyStatus;
+    ageMillis: number;
+    quorumAgeMillis: number | null;
+    signedUnits: Decimal | null;
+    differenceUnits: Decimal;
+    safePayoutsUnits: Decimal;
+    owed: SalesRequest.Owed;
+    held: SalesRequest.Funds;
+    reasons: SalesRequest.MoneyReason[];
+  }
+  type MoneyStatus = 'balanced' | 'checking' | 'unbalanced' | 'unknown';
+  interface Owed {
+    visitorsUnits: Decimal;
+    stallsUnits: Decimal;
+    vouchersUnits: Decimal;
+    feesUnits: Decimal;
+    withdrawalsUnits: Decimal;
+    totalUnits: Decimal;
+  }
+  interface ProductReport {
+    total: SalesRequest.ItemTotals;
+    products: SalesRequest.SoldProduct[];
+    stalls: SalesRequest.StallItems[];
+  }
+  interface Products {
+    day?: string;
+    stall?: string;
+  }
+  interface Sales {
+    day?: string;
+  }
+  interface SalesFigures {
+    sales: number;
+    saleUnits: Decimal;
+    refunds: number;
+    refundUnits: Decimal;
+    netUnits: Decimal;
+  }
+  interface SalesReport {
+    day: string;
+    today: string;
+    timeZone: string;
+    dayStart: string;
+    days: SalesRequest.DaySales[];
+    total: SalesRequest.SalesFigures;
+    stalls: SalesRequest.StallSales[];
+    incompleteStalls: string[];
+    hours: SalesRequest.HourSales[];
+  }
+  interface SoldProduct {
+    name: string;
+    priceUnits: Decimal;
+    quantity: number;
+    units: Decimal;
+  }
+  interface StallItems extends SalesRequest.ItemTotals {
+    id: string;
+    name: string;
+  }
+  interface StallSales extends SalesRequest.SalesFigures {
+    id: string;
+    name: string;
+  }
+}
+
+export declare namespace StallRequest {
+  interface Action {
+    id: number;
+    atMillis: number;
+    caller: string;
+    action: string;
+    stallId: string;
+    subject: string;
+    units: Decimal;
+    details: string;
+    card?: string;
+    settings?: StallRequest.SettingsChange;
+    products?: StallRequest.ProductChange;
+  }
+  interface ActionPage {
+    actions: StallRequest.Action[];
+    complete: boolean;
+    next?: string;
+  }
+  interface Actions {
+    before?: unknown;
+    limit?: number;
+  }
+  interface AddStall {
+    key: string;
+    name: string;
+    feeBasisPoints?: number;
+    payeeName?: string;
+    iban?: string;
+    refundLimitUnits?: Decimal;
+  }
+  interface AddTerminal {
+    key: string;
+    stallId: string;
+    name?: string;
+  }
+  interface ConfirmRestore {
+    key?: string;
+  }
+  interface EditProduct {
+    key?: string;
+    stallId: string;
+    before?: StallRequest.Product;
+    after?: StallRequest.Product;
+    position?: number;
+  }
+  interface EditStall {
+    key?: string;
+    stallId: string;
+    name?: string;
+    feeBasisPoints?: number;
+    payeeName?: string;
+    iban?: string;
+    refundLimitUnits?: Decimal;
+  }
+  interface EndSales {
+    key?: string;
+    ended?: boolean;
+  }
+  interface NewTerminal {
+    stallId: string;
+    terminalId: string;
+    terminalName: string;
+    login: string;
+    pin: string;
+  }
+  interface PriceList {
+    stallId: string;
+  }
+  interface Prices {
+    revision: number;
+    products: StallRequest.Product[];
+  }
+  interface Product {
+    name: string;
+    priceUnits: Decimal;
+    depositUnits: Decimal;
+  }
+  interface ProductChange {
+    removed: StallRequest.Product[];
+    added: StallRequest.Product[];
+  }
+  interface RestoreState {
+    restoreUnconfirmed: boolean;
+  }
+  interface RevokeStall {
+    key?: string;
+    stallId: string;
+  }
+  interface RevokeTerminal {
+    key?: string;
+    terminalId: string;
+  }
+  interface SalesState {
+    salesEnded: boolean;
+  }
+  interface Settings {
+    name: string;
+    feeBasisPoints: number;
+    payeeName: string;
+    iban: string;
+    refundLimitUnits: Decimal;
+  }
+  interface SettingsChange {
+    before: StallRequest.Settings;
+    after: StallRequest.Settings;
+  }
+  interface Stall {
+    id: string;
+    address: string;
+    status: StallRequest.StallStatus;
+    name: string;
+    feeBasisPoints: number;
+    payeeName: string;
+    iban: string;
+    refundLimitUnits: Decimal;
+    refundRemainingUnits: Decimal;
+    terminals: StallRequest.Terminal[];
+  }
+  interface StallList {
+    event: string;
+    token: string;
+    timeZone: string;
+    salesEnded: boolean;
+    restoreUnconfirmed: boolean;
+    stalls: StallRequest.Stall[];
+  }
+  type StallStatus = 'open' | 'removed' | 'revoked' | 'recovered';
+  interface Stalls {}
+  interface Terminal {
+    id: string;
+    name: string;
+    revoked: boolean;
+  }
+}
