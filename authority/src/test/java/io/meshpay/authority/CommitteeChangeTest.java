@@ -208,7 +208,8 @@ final class CommitteeChangeTest {
       Machine absent = committee.machine(3);
       SegmentPolicy policy = new SegmentPolicy("delete", null, 0, List.of(absent.config.name()));
       for (Machine other : others) {
-        other.configure(new JournalConfig("commit", false, 1 << 20, 1, 1L << 40, policy), 1000);
+        other.configure(
+            new JournalConfig("commit", false, 1 << 20, 1, 1L << 40).with(policy), 1000);
         other.start();
       }
       int paid = 0;

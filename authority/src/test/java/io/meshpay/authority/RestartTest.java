@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
@@ -20,9 +21,12 @@ import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.testing.Await;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -187,6 +191,36 @@ final class RestartTest extends RestartTestBase {
     Files.delete(segment);
     Files.createFile(segment);
     assertRefused("restore that file from a backup taken after the last vote.");
+  }
+
+  /** The files are those that a power failure leaves, because both slots were fsynced. */
+  @Test
+  void fsyncedMarkTellsACorruptLastCommitFromATornWrite() throws Exception {
+    Path data = folder.config.data();
+    AuthorityConfig config = folder.with(AuthorityFixture.JOURNAL.withSyncedMark());
+    Authority first = AuthorityFixture.start(config);
+    TransferCertificate unconfirmed = executeOneAndCertifyAnother(first);
+    byte[] mark = Files.readAllBytes(data.resolve("durable"));
+    assertTrue(first.stop());
+    ByteBuffer slots = ByteBuffer.wrap(mark).order(ByteOrder.LITTLE_ENDIAN);
+    assertEquals(Set.of(2L, 3L), Set.of(slots.getLong(0), slots.getLong(4096)));
+    mark[slots.getLong(0) == 2 ? 0 : 4096] ^= 1; // The next commit has torn the older slot.
+    Files.write(data.resolve("durable"), mark);
+    Files.delete(data.resolve("clean-stop.toml"));
+    Path segment = data.resolve("journal/00000000000000000001.journal");
+    byte[] bytes = Files.readAllBytes(segment);
+    int last = IntStream.range(0, bytes.length).filter(i -> bytes[i] != 0).max().orElseThrow();
+
+    bytes[last] ^= 1;
+    Files.write(segment, bytes);
+    assertRefused("no valid record 3, but 3 records were durable");
+
+    bytes[last] ^= 1;
+    bytes[last + 100] = 1;
+    Files.write(segment, bytes);
+    Authority second = AuthorityFixture.start(config);
+    assertResumes(second, unconfirmed);
+    assertTrue(second.stop());
   }
 
   private Authority startToRead() throws Exception {

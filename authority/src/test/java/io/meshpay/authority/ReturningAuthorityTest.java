@@ -96,7 +96,7 @@ final class ReturningAuthorityTest {
         folder(member).resolve("data"),
         Mesh.on("127.0.0.1", ports[member]),
         new Http("127.0.0.1", free.get(4 + member)),
-        new JournalConfig("commit", false, 1 << 20, 1, 1L << 40, policy),
+        new JournalConfig("commit", false, 1 << 20, 1, 1L << 40).with(policy),
         template.config.limits(),
         template.config.verifier());
   }

@@ -94,7 +94,7 @@ public final class SimulateCommand implements Callable<Integer> {
       description =
           "Inject only these faults instead of the scenario's; \"none\" disables all. The"
               + " faults are loss, repetition, delay, partition, power-cut, kill, disk-failure,"
-              + " slow-disk, full-disk, clock, wallet-kill, gateway-kill, faulty-authorities,"
+              + " corrupt-commit, slow-disk, full-disk, clock, wallet-kill, gateway-kill, faulty-authorities,"
               + " thief, wallet-disk, transient-errors, separate-ledgers, ledger-restore,"
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
               + " client-flood, full-account-map, recycled-cent, committee-change, two-operators,"

@@ -27,7 +27,9 @@ import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableDisk;
+import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
@@ -165,6 +167,8 @@ enum InjectedBug {
   SEGMENTS_ARE_PRUNED_BEFORE_ALL_HAVE_THEM(
       "pruned-segments,partition,kill",
       new Patch("", PruneGuard.class, "deletablePosition", "asWanted")),
+  A_CORRUPT_LAST_COMMIT_IS_TAKEN_FOR_A_TORN_WRITE(
+      "corrupt-commit", new Patch(DurableMark.class.getName(), DiskFile.class, "force", "nothing")),
   AN_OLDER_COPY_IS_NOT_REFUSED(
       "old-copy,kill", new Patch("", DataLossGuard.class, "requireNewest", "nothing")),
   /** The stop renews the data id although the peers had kept the copy from voting. */

@@ -146,8 +146,10 @@ public final class StateLoader {
           journal.recovery().offset(),
           journal.recovery().file(),
           cleanStop == null
-              ? "a torn write from the last stop, which was never acknowledged (unless"
-                  + " the disk corrupted the end of the journal)"
+              ? "a torn write from the last stop, which was never acknowledged"
+                  + (hasDurableMark && journal.requiresMark()
+                      ? ""
+                      : " (unless the disk corrupted the end of the journal)")
               : "the last stop was clean, so these bytes are not an interrupted write;"
                   + " check the disk");
     }
@@ -200,10 +202,16 @@ public final class StateLoader {
         hasDurableMark ? DurableMark.read(folder) : 0);
   }
 
-  private void maintainDurableMark(Journal journal) {
+  private void maintainDurableMark(Journal journal) throws IOException {
     try {
-      journal.maintain(DurableMark.open(folder));
+      journal.maintainMark(folder);
     } catch (IOException e) {
+      if (journal.requiresMark()) {
+        throw new IOException(
+            "cannot write %s, which journal.syncMark requires: %s. Free some space, or check the disk"
+                .formatted(markers.folder().resolve(DurableMark.FILE), FailureText.describe(e)),
+            e);
+      }
       // A full disk must not prevent a start.
       LOG.warn(
           "cannot write {}: {}. Until the next start, corruption of the journal's last records"

@@ -4,17 +4,25 @@ import static io.meshpay.core.lifecycle.LifecycleFixture.DATA;
 import static io.meshpay.core.lifecycle.LifecycleFixture.JOURNAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.core.data.SimulatedDiskTree;
 import io.meshpay.core.lifecycle.Lifecycle.Mode;
 import io.meshpay.core.lifecycle.Lifecycle.Phase;
 import io.meshpay.core.lifecycle.Lifecycle.Start;
 import io.meshpay.core.lifecycle.LifecycleFixture.Run;
+import io.meshpay.state.journal.write.DurableMark;
+import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.journal.write.JournalFailedException;
+import io.meshpay.state.journal.write.JournalSync;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,5 +118,48 @@ final class StateLoaderTest {
     String backup = wasClean ? "that reaches position 2" : "taken after the last vote";
     var _ = machine.assertRefused(this::verify, backup + ". If there is none, see");
     machine.assertStartRefused(backup + ". If there is none, see");
+  }
+
+  /** The power fails at each write or fsync of the mark, during a start and three votes. */
+  @Test
+  void fsyncedMarkCoversEveryAcknowledgedVoteAfterAPowerFailure() throws IOException {
+    for (int round = 0; round < 400; round++) {
+      LifecycleFixture each = new LifecycleFixture(machine.random.split());
+      each.sync = JournalSync.COMMIT_AND_MARK;
+      each.runTo(Phase.RUNNING).vote();
+      each.disk.kill();
+      each.disk.disk(DATA).failAfter(round % 40);
+      long acknowledged = 1;
+      @Nullable Journal journal = null;
+      try {
+        Run run = each.runTo(Phase.RUNNING);
+        journal = run.state().journal();
+        for (; acknowledged < 4; acknowledged++) {
+          run.vote();
+        }
+      } catch (IOException | UncheckedIOException | JournalFailedException failure) {
+        assertTrue(String.valueOf(failure.getMessage()).contains("simulated"), failure::toString);
+      }
+      if (journal != null) {
+        assertEquals(acknowledged, journal.durablePosition());
+      }
+      each.disk.crash();
+
+      assertTrue(DurableMark.read(each.disk.disk(DATA)) >= acknowledged);
+      assertTrue(each.runTo(Phase.RECOVERED).state().ledger().journalPosition() >= acknowledged);
+    }
+  }
+
+  @Test
+  void fsyncedMarkThatCannotBeWrittenPreventsTheStart() throws IOException {
+    machine.runAndStop(1);
+    machine.sync = JournalSync.COMMIT_AND_MARK;
+    machine.disk.disk(DATA).fill();
+
+    IOException failure = assertThrows(IOException.class, () -> machine.runTo(Phase.RECOVERED));
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("journal.syncMark requires"));
+    machine.disk.kill();
+    assertEquals(1, machine.runTo(Phase.RUNNING).state().ledger().journalPosition());
   }
 }

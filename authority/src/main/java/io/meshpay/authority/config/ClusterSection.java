@@ -58,6 +58,11 @@ public record ClusterSection(Path file, String machine, Path tls, @Nullable Stri
                   + " \"commit\"")
               .formatted(source, config.journal().sync()));
     }
+    if (config.journal().syncsMark()) {
+      throw OperatorException.configuration(
+          source
+              + ": a cluster cannot use journal.syncMark, because its replicas rely on the Raft log and have no such file. Set syncMark = false");
+    }
     if (!config.journal().segments().keepsAll()) {
       throw OperatorException.configuration(
           ("%s: a cluster cannot use journal.segments = \"%s\", because cross-shard credits and"

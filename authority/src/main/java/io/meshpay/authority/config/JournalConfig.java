@@ -6,6 +6,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,7 @@ import java.util.Locale;
  * @param snapshotBytes the journal growth (at least one segment) after which a new snapshot is
  *     taken; this limits how much recovery must replay
  * @param segments the retention policy for segments that recovery no longer needs
+ * @param syncsMark whether a {@code commit} also fsyncs the file {@code durable}
  */
 public record JournalConfig(
     String sync,
@@ -33,8 +35,10 @@ public record JournalConfig(
     int segmentBytes,
     long snapshotSeconds,
     long snapshotBytes,
-    SegmentPolicy segments) {
+    SegmentPolicy segments,
+    boolean syncsMark) {
   public static final List<String> SYNCS = List.of("commit", "interval", "none");
+  private static final String SITE_MANIFEST = "machine.json";
   private static final int SEGMENT_STEP = 4096;
   private static final int GROUP_BYTES_MAX = 1 << 20;
   public static final int SEGMENT_LOW = 1 << 20;
@@ -48,12 +52,19 @@ public record JournalConfig(
   /** Creates a configuration that keeps all segments. */
   public JournalConfig(
       String sync, boolean isUnsafe, int segmentBytes, long snapshotSeconds, long snapshotBytes) {
-    this(sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, SegmentPolicy.KEEP);
+    this(sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, SegmentPolicy.KEEP, false);
   }
 
   /** Returns a copy with another retention policy. */
   public JournalConfig with(SegmentPolicy policy) {
-    return new JournalConfig(sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, policy);
+    return new JournalConfig(
+        sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, policy, syncsMark);
+  }
+
+  /** Returns a copy that fsyncs the mark. */
+  public JournalConfig withSyncedMark() {
+    return new JournalConfig(
+        sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, segments, true);
   }
 
   /** Converts this to the journal's own settings, for certificates of any length. */
@@ -63,10 +74,11 @@ public record JournalConfig(
 
   /** Converts this to the journal's own settings, for certificates up to the given length. */
   public JournalSettings toSettings(int certificateBytesMax) {
+    JournalSync mode = JournalSync.valueOf(sync.toUpperCase(Locale.ROOT));
     return new JournalSettings(
         segmentBytes,
         GROUP_BYTES_MAX,
-        JournalSync.valueOf(sync.toUpperCase(Locale.ROOT)),
+        syncsMark && mode == JournalSync.COMMIT ? JournalSync.COMMIT_AND_MARK : mode,
         Math.min(certificateBytesMax, Layout.VAR_DATA_BYTES_MAX));
   }
 
@@ -97,7 +109,13 @@ public record JournalConfig(
         Math.toIntExact(segmentBytes),
         table.number("snapshotSeconds", 1, SNAPSHOT_SECONDS_HIGH, DEFAULT.snapshotSeconds()),
         table.number("snapshotBytes", SEGMENT_LOW, SNAPSHOT_BYTES_HIGH, DEFAULT.snapshotBytes()),
-        SegmentPolicy.parse(table, folder, data));
+        SegmentPolicy.parse(table, folder, data),
+        table.flag("syncMark", isAtSite(folder)));
+  }
+
+  /** An upgrade changes no configuration, so a site of version 1.0.0 is known by its manifest. */
+  private static boolean isAtSite(Path folder) {
+    return Files.isRegularFile(folder.resolve("..").resolve(SITE_MANIFEST));
   }
 
   String toToml(Path folder) {
@@ -112,6 +130,9 @@ public record JournalConfig(
     """
             .formatted(
                 TomlText.quoted(sync), unsafeLine, segmentBytes, snapshotSeconds, snapshotBytes)
+        + (syncsMark
+            ? "syncMark = true  # a second fsync, so that corruption is never taken for a torn write\n"
+            : "")
         + segments.toToml(folder);
   }
 }

@@ -18,8 +18,10 @@ import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.PrunableSegment;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.format.SegmentName;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
+import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.snapshot.SnapshotStore;
@@ -37,6 +39,8 @@ import java.util.function.Supplier;
 
 /** The data directory of one ledger on a {@link SimulatedMachine}. */
 public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
+  private static final int TAIL_BYTES = 256;
+
   private final SimulatedMachine machine;
   private final EpochStart start;
   private final int authority;
@@ -117,6 +121,11 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   }
 
   @Override
+  protected JournalSync journalSync() {
+    return machine.journalSync();
+  }
+
+  @Override
   public void deleteAccounts() {
     hasVoted = false; // The key's epoch is over.
   }
@@ -155,6 +164,7 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   /** Returns a single machine's directory on an independent copy of the machine. */
   public SimulatedAuthorityStorage copy(boolean losesPower) {
     SimulatedMachine other = new SimulatedMachine(machine.image().files(), random.split());
+    other.journalSync(journalSync());
     if (losesPower) {
       other.files().crash();
     }
@@ -192,6 +202,20 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
         .disk(Objects.requireNonNull(file.getParent()))
         .flip(String.valueOf(file.getFileName()), random.nextLong(bits));
     return "a flipped bit in " + file;
+  }
+
+  /** Flips a bit near the end of the journal, which is usually in its last commit. */
+  public void corruptTail() throws IOException {
+    String segment =
+        journal.list().stream().filter(name -> !name.equals(SegmentName.SPARE)).toList().getLast();
+    byte[] bytes = machine.files().read(folder().resolve(DataMarkerFiles.JOURNAL).resolve(segment));
+    int end = bytes.length;
+    while (bytes[end - 1] == 0) {
+      end--;
+    }
+    journal.flip(
+        segment,
+        Byte.SIZE * (long) end - 1 - random.nextInt(Byte.SIZE * Math.min(end, TAIL_BYTES)));
   }
 
   /** Opens a journal reader, which tolerates concurrent appends. */

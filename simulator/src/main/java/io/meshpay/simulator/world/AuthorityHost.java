@@ -23,6 +23,7 @@ import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.replica.JournalHistory;
 import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
+import io.meshpay.state.journal.write.JournalSync;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,9 @@ final class AuthorityHost implements Node {
     clock = world.scheduler().new Clock();
     machine = new SimulatedMachine(random.split());
     machine.allowCrashes(world.has(Fault.LIFECYCLE_CRASH) ? random.nextInt(2) : 0);
+    if (world.has(Fault.CORRUPT_COMMIT)) {
+      machine.journalSync(JournalSync.COMMIT_AND_MARK);
+    }
   }
 
   SimulatedMachine machine() {

@@ -6,6 +6,7 @@ import io.meshpay.core.change.member.ChangeLedger;
 import io.meshpay.core.change.member.PipelineLedger;
 import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.DataRefusedException;
 import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.AuthorityIdentity;
@@ -52,6 +53,7 @@ final class AuthorityNode {
   private static final int BATCH_SLOTS_MAX = 4;
   private static final int LEAVES_MAX = 2;
   private static final int RESPONSES_PER_DURABILITY_CHECK = 200;
+  private static final int RESPONSES_PER_CORRUPTION = 50;
 
   private final SimulatedWorld world;
   private final AuthorityHost host;
@@ -421,25 +423,38 @@ final class AuthorityNode {
         },
         () -> {
           if (SeededRandom.oneIn(RESPONSES_PER_DURABILITY_CHECK, random)) {
-            checkDurability();
+            checkDurability(false);
+          }
+          if (world.has(Fault.CORRUPT_COMMIT)
+              && SeededRandom.oneIn(RESPONSES_PER_CORRUPTION, random)) {
+            checkDurability(true);
           }
         });
   }
 
   /**
    * Checks that a power loss at this moment would preserve the state behind every response sent.
+   *
+   * @param corruptsTail whether the disk also corrupts the last commit, so that the start may be
+   *     refused
    */
-  private void checkDurability() {
+  private void checkDurability(boolean corruptsTail) {
     SimulatedAuthorityStorage left = storage.copy(true);
     if (left.markers().isNew() && left.markers().isBackup()) {
       return; // Data that was revoked before its first vote has signed nothing, and does not start.
     }
     try {
+      if (corruptsTail) {
+        left.corruptTail();
+      }
       Ledger ledger =
           left.recover(left.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.NORMAL)).ledger();
       epoch.checker().checkDurable(index, ledger, new AccountView(left.tokens()));
     } catch (IOException e) {
-      throw Invariant.DURABLE_VOTE.violation(name() + " could not restart: " + e, e);
+      if (!corruptsTail || !(e instanceof DataRefusedException)) {
+        throw Invariant.DURABLE_VOTE.violation(name() + " could not restart: " + e, e);
+      }
+      trace("refuses a copy with a corrupt last commit");
     }
   }
 

@@ -111,6 +111,8 @@ public enum Fault {
                   random, node -> node.storage().journalDisk().failAfter(random.nextInt(20))));
     }
   },
+  /** The authorities fsync their marks, and copies of them lose power and their last commit. */
+  CORRUPT_COMMIT(Fault.COSTLY),
   SLOW_DISK {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {

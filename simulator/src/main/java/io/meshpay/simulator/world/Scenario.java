@@ -128,6 +128,7 @@ public record Scenario(
               CALM.with(
                   EnumSet.of(
                       Fault.DISK_FAILURE,
+                      Fault.CORRUPT_COMMIT,
                       Fault.SLOW_DISK,
                       Fault.FULL_DISK,
                       Fault.POWER_CUT,

@@ -123,6 +123,7 @@ final class ClusterCreateCommandTest {
     for (List<String> setting :
         List.of(
             List.of("segments = \"keep\"", "segments = \"delete\"", "journal.segments"),
+            List.of("sync = \"commit\"", "syncMark = true", "journal.syncMark"),
             List.of("sync = \"commit\"", "unsafe = true\nsync = \"none\"", "journal.sync"),
             List.of("# interface", "interface", "mesh.interface"))) {
       Files.writeString(config, valid);

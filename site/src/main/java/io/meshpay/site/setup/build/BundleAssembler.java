@@ -104,7 +104,8 @@ final class BundleAssembler {
             tuning.mesh(place),
             tuning.http(place.httpHost(), place.httpPort()),
             new JournalConfig(
-                journal.sync(), false, SEGMENT_BYTES, journal.snapshotSeconds(), SNAPSHOT_BYTES),
+                    journal.sync(), false, SEGMENT_BYTES, journal.snapshotSeconds(), SNAPSHOT_BYTES)
+                .withSyncedMark(),
             tuning.limits(0),
             new AuthorityConfig.Verifier(tuning.verifierName(), VERIFIER_TABLE_BYTES));
     add(directory, CommitteeLayout.AUTHORITY_CONFIG, REPLACE, config.toToml(directory));

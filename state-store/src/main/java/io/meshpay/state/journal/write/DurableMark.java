@@ -13,29 +13,56 @@ import java.nio.ByteOrder;
  * Records the journal's durable position in a file beside it. Without that, recovery cannot tell a
  * corrupt last group from a torn write, and would discard votes that it has already sent.
  *
- * <p>The file holds the position and its complement, as two little-endian 64-bit integers. It is
- * written after each fsync of the journal and before the responses, but is itself never fsynced,
- * which would double the latency of a commit. It is therefore exact after a crash of the process,
- * and after a power failure it lags by the kernel's writeback delay (30 s by default; see
- * dirty_expire_centisecs in Linux's Documentation/admin-guide/sysctl/vm.rst). It is never ahead, so
- * a missing, stale or corrupt mark only weakens the check.
+ * <p>A slot holds the position and its complement, as two little-endian 64-bit integers. One is
+ * written after each fsync of the journal and before the responses. The mark is never ahead, so a
+ * missing, stale or corrupt one only weakens the check.
+ *
+ * <ul>
+ *   <li>With {@link JournalSync#COMMIT_AND_MARK}, two slots take turns, and each write is fsynced.
+ *       A power failure can tear only a slot on which no response depends yet.
+ *   <li>Otherwise there is one slot, which is never fsynced. It is exact after a crash of the
+ *       process, and after a power failure it lags by the kernel's writeback delay (30 s by
+ *       default; see dirty_expire_centisecs in Linux's Documentation/admin-guide/sysctl/vm.rst).
+ * </ul>
  */
 public final class DurableMark implements Closeable {
   public static final String FILE = "durable";
 
   private static final int BYTES = 2 * Long.BYTES;
 
-  private final DiskFile file;
-  private final ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES).order(ByteOrder.LITTLE_ENDIAN);
-  private long position = -1;
+  /** The slots share no page and no sector, so a torn write cannot damage both. */
+  private static final int SECOND_SLOT = 4096;
 
-  private DurableMark(DiskFile file) {
+  private final DiskFile file;
+  private final boolean isFsynced;
+  private final ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES).order(ByteOrder.LITTLE_ENDIAN);
+  private int nextSlot;
+  private volatile long position;
+
+  private DurableMark(DiskFile file, boolean isFsynced) {
     this.file = file;
+    this.isFsynced = isFsynced;
   }
 
-  /** Opens the mark in a directory for writing, and creates it if necessary. */
-  public static DurableMark open(Disk disk) throws IOException {
-    return new DurableMark(disk.exists(FILE) ? disk.open(FILE) : disk.create(FILE, BYTES));
+  /** Opens the mark in a directory, creates it if necessary, and records a durable position. */
+  static DurableMark open(Disk disk, boolean isFsynced, long durablePosition) throws IOException {
+    DiskFile file = disk.exists(FILE) ? disk.open(FILE) : disk.create(FILE, BYTES);
+    try {
+      DurableMark mark = new DurableMark(file, isFsynced);
+      if (isFsynced) {
+        // The newer slot must be on disk, and stay intact, while the older one is overwritten.
+        file.force();
+        mark.nextSlot = read(file, 0) < read(file, SECOND_SLOT) ? 0 : SECOND_SLOT;
+        // Writing both slots now allocates their space, so no commit meets a full disk.
+        mark.write(durablePosition);
+      }
+      mark.write(durablePosition);
+      return mark;
+    } catch (IOException e) {
+      try (file) {
+        throw e;
+      }
+    }
   }
 
   /** Returns the recorded position, or 0 if the mark is missing or corrupt. */
@@ -43,25 +70,48 @@ public final class DurableMark implements Closeable {
     if (!disk.exists(FILE)) {
       return 0;
     }
-    ByteBuffer stored = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
     try (ReadableFile file = disk.openToRead(FILE)) {
-      boolean isIntact =
-          file.readFully(stored, 0) == BYTES && stored.getLong(0) == ~stored.getLong(Long.BYTES);
-      return isIntact ? Math.max(0, stored.getLong(0)) : 0;
+      return Math.max(read(file, 0), read(file, SECOND_SLOT));
     }
   }
 
-  /** Records a position that the journal has fsynced. Thread-safe. */
-  synchronized void advance(long durablePosition) {
-    if (durablePosition <= position) {
-      return;
+  private static long read(ReadableFile file, int slot) throws IOException {
+    ByteBuffer stored = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    boolean isIntact =
+        file.readFully(stored, slot) == BYTES && stored.getLong(0) == ~stored.getLong(Long.BYTES);
+    return isIntact ? Math.max(0, stored.getLong(0)) : 0;
+  }
+
+  /**
+   * Records a position that the journal has fsynced. Thread-safe.
+   *
+   * @throws IOException only if the mark is fsynced
+   */
+  synchronized void advance(long durablePosition) throws IOException {
+    if (durablePosition > position) {
+      write(durablePosition);
+    }
+  }
+
+  private void write(long durablePosition) throws IOException {
+    bytes.clear().putLong(0, durablePosition).putLong(Long.BYTES, ~durablePosition);
+    if (isFsynced) {
+      file.writeFully(bytes, nextSlot);
+      file.force();
+      nextSlot = SECOND_SLOT - nextSlot;
+    } else {
+      try {
+        file.writeFully(bytes, 0);
+      } catch (IOException _) {
+        // The votes are durable without the mark, and the next commit writes it again.
+      }
     }
     position = durablePosition;
-    try {
-      file.writeFully(bytes.clear().putLong(0, position).putLong(Long.BYTES, ~position), 0);
-    } catch (IOException _) {
-      // The votes are durable without the mark, and the next commit writes it again.
-    }
+  }
+
+  /** Returns the last position that was recorded. Thread-safe. */
+  long position() {
+    return position;
   }
 
   @Override

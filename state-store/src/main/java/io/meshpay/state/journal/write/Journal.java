@@ -6,6 +6,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.format.CertificateCompressor;
 import io.meshpay.state.journal.format.CertificateLayout;
@@ -421,12 +422,16 @@ public final class Journal implements ChangeSink, Closeable {
   }
 
   /** Keeps a mark at the durable position from now on, and closes it with the journal. */
-  public void maintain(DurableMark opened) {
-    mark = opened;
-    advanceMark();
+  public void maintainMark(Disk folder) throws IOException {
+    mark = DurableMark.open(folder, requiresMark(), segments.durablePosition());
   }
 
-  private void advanceMark() {
+  /** Returns whether a change is durable only once the mark covers it. */
+  public boolean requiresMark() {
+    return sync == JournalSync.COMMIT_AND_MARK;
+  }
+
+  private void advanceMark() throws IOException {
     DurableMark current = mark;
     if (current != null) {
       current.advance(segments.durablePosition());
@@ -435,7 +440,7 @@ public final class Journal implements ChangeSink, Closeable {
 
   private boolean isFsyncDue() {
     return switch (sync) {
-      case COMMIT -> true;
+      case COMMIT, COMMIT_AND_MARK -> true;
       case NONE -> false;
       case INTERVAL -> {
         long now = environment.nanoClock().getAsLong();
@@ -463,7 +468,8 @@ public final class Journal implements ChangeSink, Closeable {
 
   /** Returns the last durable position. Thread-safe. */
   public long durablePosition() {
-    return segments.durablePosition();
+    DurableMark required = requiresMark() ? mark : null;
+    return required == null ? segments.durablePosition() : required.position();
   }
 
   /** Returns the number of record bytes written since the journal was opened. Thread-safe. */
@@ -558,6 +564,7 @@ public final class Journal implements ChangeSink, Closeable {
       if (!isBroken()) {
         segments.write(position);
         segments.force();
+        advanceMark();
       }
     } finally {
       failure = failure == null ? new IOException("closed") : failure;

@@ -2,8 +2,14 @@ package io.meshpay.state.journal.write;
 
 /** Controls when a journal commit calls fsync. A completed segment is always fsynced. */
 public enum JournalSync {
-  /** Fsync at every commit, so committed data is never lost. This is the only safe mode. */
+  /** Fsync at every commit, so committed data is never lost. */
   COMMIT,
+
+  /**
+   * Like {@link #COMMIT}, and then fsync the {@link DurableMark}, so that corruption of the last
+   * commit is never taken for a torn write.
+   */
+  COMMIT_AND_MARK,
 
   /**
    * Fsync at the first commit after {@link Journal#INTERVAL_NANOS}. A power loss discards later
