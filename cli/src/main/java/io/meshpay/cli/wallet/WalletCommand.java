@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
       WalletWithdrawalsCommand.class,
       WalletResumeCommand.class,
       WalletUnfreezeCommand.class,
+      WalletReclaimCommand.class,
       WalletReceiveCommand.class,
       WalletVerifyCommand.class,
       WalletHistoryCommand.class,

@@ -79,6 +79,24 @@ final class WalletCommandTest extends WalletCommandFixture {
   }
 
   @Test
+  void anExportedWalletSignsNothingUntilItIsReclaimed() throws Exception {
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(alice))) {
+      wallet.setExported(true);
+    }
+    String exported = Files.readString(alice);
+    Result refused = pay("1");
+    assertEquals(2, refused.exitCode(), refused.err());
+    assertTrue(refused.err().contains("meshpay wallet reclaim"), refused.err());
+    assertEquals(exported, Files.readString(alice));
+    assertBalance("100.00", alice);
+
+    assertEquals("reclaimed", run("reclaim", "--wallet", alice, "--json").text("status"));
+    assertTrue(Files.readString(alice).contains("\"meshpay-wallet\",\n  \"version\" : 1,"));
+    assertEquals(0, pay("1").exitCode());
+    assertBalance("99.00", alice);
+  }
+
+  @Test
   void paysOverUdp() {
     assertEquals(0, pay("1", "--udp").exitCode());
     assertBalance("99.00", alice);

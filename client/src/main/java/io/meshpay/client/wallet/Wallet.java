@@ -232,8 +232,27 @@ public final class Wallet implements AutoCloseable {
     return order;
   }
 
+  /**
+   * Durably records whether another device may hold this wallet's key, as after printing its
+   * recovery card. An exported wallet signs no payment or withdrawal, because two devices that use
+   * one sequence number freeze the account. It can still receive, resume and unfreeze.
+   */
+  public void setExported(boolean isExported) throws IOException {
+    if (files.document().isExported() != isExported) {
+      files.replace(files.document().withExported(isExported));
+    }
+  }
+
   private long nextNumber(Committee committee, long least) throws WalletException {
     checkLedger(committee);
+    if (files.document().isExported()) {
+      throw new WalletException(
+          Reason.UNSUITABLE,
+          ("cannot pay from %s: its recovery card was printed, and a file and a phone that both pay can"
+                  + " freeze the account. Pay with the phone. If no phone uses the card, run \"meshpay"
+                  + " wallet reclaim\" on this wallet")
+              .formatted(files.name()));
+    }
     if (files.document().thaw() != null) {
       throw new WalletException(
           Reason.UNSUITABLE,

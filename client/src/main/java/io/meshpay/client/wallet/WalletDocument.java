@@ -50,12 +50,14 @@ import tools.jackson.databind.node.ObjectNode;
  * "cancellation": {"order": digest, "signature": hex}, until a cancelled withdrawal has ended
  * "thaw": {"order": base64url, "certificate": receipt text, optional}, while the account is
  *         being unfrozen
+ * "exported": true once the key is on a recovery card; absent otherwise
  * </pre>
  *
  * <p>A wallet with an unfinished withdrawal has version 2, because earlier releases would lose the
  * withdrawal. A wallet with a cancellation has version 3, because earlier releases would have the
  * withdrawal paid out. A wallet with a thaw has version 4, because earlier releases would sign
- * another order with its sequence number.
+ * another order with its sequence number. An exported wallet has version 5, because earlier
+ * releases would pay from it.
  *
  * @param keyDocument the text of the key document
  * @param account the public key in the key document
@@ -71,12 +73,14 @@ record WalletDocument(
     @Nullable PendingOrder pending,
     @Nullable OpenWithdrawal withdrawal,
     @Nullable Cancellation cancellation,
-    @Nullable PendingThaw thaw) {
+    @Nullable PendingThaw thaw,
+    boolean isExported) {
   private static final String FORMAT = "meshpay-wallet";
   private static final int VERSION = 1;
   private static final int VERSION_WITH_WITHDRAWAL = 2;
   private static final int VERSION_WITH_CANCELLATION = 3;
   private static final int VERSION_WITH_THAW = 4;
+  private static final int VERSION_EXPORTED = 5;
   private static final List<OrderKind> KINDS = List.of(OrderKind.TRANSFER, OrderKind.WITHDRAWAL);
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
@@ -94,7 +98,8 @@ record WalletDocument(
         null,
         null,
         null,
-        null);
+        null,
+        false);
   }
 
   /** Returns a copy with another ledger. */
@@ -142,6 +147,11 @@ record WalletDocument(
     return with(copy -> copy.thaw = other);
   }
 
+  /** Returns a copy that is exported or not. */
+  WalletDocument withExported(boolean exported) {
+    return with(copy -> copy.isExported = exported);
+  }
+
   private WalletDocument with(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
@@ -156,7 +166,8 @@ record WalletDocument(
         copy.pending,
         copy.withdrawal,
         copy.cancellation,
-        copy.thaw);
+        copy.thaw,
+        copy.isExported);
   }
 
   /** A mutable copy of the fields that change. */
@@ -170,6 +181,7 @@ record WalletDocument(
     @Nullable OpenWithdrawal withdrawal = withdrawal();
     @Nullable Cancellation cancellation = cancellation();
     @Nullable PendingThaw thaw = thaw();
+    boolean isExported = isExported();
   }
 
   /** Returns the signed withdrawal that has no gateway receipt yet, or null. */
@@ -265,11 +277,17 @@ record WalletDocument(
         node.put("certificate", new Receipt(certificate).text());
       }
     }
+    if (isExported) {
+      root.put("exported", true);
+    }
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private int version() {
+    if (isExported) {
+      return VERSION_EXPORTED;
+    }
     if (thaw != null) {
       return VERSION_WITH_THAW;
     }
@@ -293,7 +311,7 @@ record WalletDocument(
         throw new WalletException(Reason.DAMAGED, "it is not a MeshPay wallet");
       }
       int version = root.path("version").asInt(0);
-      if (version > VERSION_WITH_THAW) {
+      if (version > VERSION_EXPORTED) {
         throw new WalletException(
             Reason.DAMAGED, "it was written by a newer version of MeshPay; upgrade to open it");
       }
@@ -333,7 +351,8 @@ record WalletDocument(
         root.has("pending") ? pending(root.path("pending")) : null,
         root.has("withdrawal") ? withdrawal(root.path("withdrawal")) : null,
         root.has("cancellation") ? cancellation(root.path("cancellation")) : null,
-        root.has("thaw") ? thaw(root.path("thaw"), account) : null);
+        root.has("thaw") ? thaw(root.path("thaw"), account) : null,
+        root.path("exported").asBoolean(false));
   }
 
   private static Cancellation cancellation(JsonNode node) {

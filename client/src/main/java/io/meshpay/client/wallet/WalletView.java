@@ -74,6 +74,11 @@ public final class WalletView {
     return KeyDocument.isEncrypted(document.keyDocument());
   }
 
+  /** Returns whether the wallet is {@linkplain Wallet#setExported exported}. */
+  public boolean isExported() {
+    return document.isExported();
+  }
+
   /**
    * Returns the private key.
    *

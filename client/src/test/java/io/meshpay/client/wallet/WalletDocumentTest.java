@@ -24,7 +24,7 @@ final class WalletDocumentTest {
     String text = new String(fresh.toBytes(), StandardCharsets.UTF_8);
     assertEquals(fresh.account(), parse(text).account());
     // The first version field is the wallet's, and the second is its key's.
-    String newer = text.replaceFirst("\"version\" : 1", "\"version\" : 5");
+    String newer = text.replaceFirst("\"version\" : 1", "\"version\" : 6");
     String message =
         String.valueOf(assertThrows(WalletException.class, () -> parse(newer)).getMessage());
     assertTrue(message.contains("was written by a newer version of MeshPay"), message);

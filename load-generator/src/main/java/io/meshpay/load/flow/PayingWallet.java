@@ -84,6 +84,9 @@ record PayingWallet(
             "has a pending payment; finish it with: "
                 + Launcher.command("wallet", "resume", "--wallet", file, "--committee", "FILE"));
       }
+      if (view.isExported()) {
+        return new PayingWallet(name, view.account(), null, "has a printed recovery card");
+      }
       return new PayingWallet(name, view.account(), view.unlock(null), null);
     } catch (WalletException e) {
       throw new UncheckedIOException(new IOException(e.getMessage(), e));

@@ -38,8 +38,8 @@ import tools.jackson.databind.node.ObjectNode;
     name = "recovery-cards",
     description = {
       "Export wallet files as printable recovery cards, which a phone opens.",
-      "Never pay from a file after you have handed out its card: two copies of a wallet can freeze"
-          + " its account."
+      "An exported file no longer pays, because two copies of a wallet can freeze its account."
+          + " \"wallet reclaim\" undoes that."
     })
 public final class RecoveryCardsCommand extends WebSubcommand {
   private static final int WALLETS_MAX = 10_000;
@@ -72,7 +72,7 @@ public final class RecoveryCardsCommand extends WebSubcommand {
     ArrayNode problems = json.putArray("problems");
     for (Path file : walletFiles()) {
       try {
-        SigningKey key = key(file, committee);
+        SigningKey key = export(file, committee);
         String seed = Base64.getUrlEncoder().withoutPadding().encodeToString(key.exportSeed());
         String link = config.origin() + "/#restore=" + seed;
         cards.add(sheet.recoveryCard(link, owner(file)));
@@ -98,8 +98,8 @@ public final class RecoveryCardsCommand extends WebSubcommand {
         "Recovery cards: %d. Print %s, and then delete it: its codes can spend the money."
             .formatted(cards.size(), sheetFile));
     output.warn(
-        "do not pay from these wallet files again, because a file and a phone that both pay can"
-            + " freeze the account. Keep them locked away; later lists still credit them");
+        "these wallet files no longer pay, but still hold their keys. Keep them locked away; later"
+            + " lists still credit them");
     return problems.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -127,7 +127,8 @@ public final class RecoveryCardsCommand extends WebSubcommand {
     return List.copyOf(files);
   }
 
-  private static SigningKey key(Path file, Committee committee)
+  /** Returns the key once the file refuses to pay, so that no card exists for a file that pays. */
+  private static SigningKey export(Path file, Committee committee)
       throws WalletException, IOException {
     try (DiskWalletStorage storage = new DiskWalletStorage(file);
         Wallet wallet = Wallet.open(storage)) {
@@ -136,7 +137,9 @@ public final class RecoveryCardsCommand extends WebSubcommand {
       if (obstacle != null) {
         throw new IOException(obstacle);
       }
-      return wallet.unlock(null);
+      SigningKey key = wallet.unlock(null);
+      wallet.setExported(true);
+      return key;
     }
   }
 

@@ -8,6 +8,7 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.client.request.QrCode;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletView;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.site.setup.bundle.PrivateFiles;
@@ -57,11 +58,14 @@ final class RecoveryCardsTest {
     for (JsonNode card : result.path("cards")) {
       String link = card.path("link").asString();
       byte[] seed = Base64.getUrlDecoder().decode(link.replaceFirst(".*/#restore=", ""));
-      assertEquals(
-          Wallet.view(new DiskWalletStorage(Path.of(card.path("wallet").asString()))).account(),
-          SigningKey.fromSeed(seed).publicKey());
+      WalletView wallet =
+          Wallet.view(new DiskWalletStorage(Path.of(card.path("wallet").asString())));
+      assertEquals(wallet.account(), SigningKey.fromSeed(seed).publicKey());
+      assertTrue(wallet.isExported());
       assertTrue(html.contains(QrCode.of(link).svg()));
     }
+    assertFalse(
+        Wallet.view(new DiskWalletStorage(net.resolve("wallets/0004.wallet"))).isExported());
     assertTrue(html.contains(">visitor-one<"));
     assertFalse(FilePermissions.isOpenToOthers(sheet));
     assertEquals("EXISTS", CommandRun.runJson(2, command).path("code").asString());
