@@ -88,7 +88,7 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await grill.expectUnpaid('An earlier payment is missing');
     await expectAccount(site, phone.wallet, { balance: '20.00', orders: 0 });
     await button(grill.page, 'Cancel sale').click();
-    await grill.expectUnpaid('A phone has already confirmed this sale');
+    await grill.expectUnpaid('The payment may still arrive');
     await button(phone.page, 'Show earlier codes').click();
     expect(await phone.code('Earlier code 1 of 1')).toBe(unscanned);
     await grill.camera.show(unscanned);
@@ -101,13 +101,14 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await bar.expectUnpaid('This code is for another sale');
     await expectAccount(site, phone.wallet, { balance: '17.00', orders: 2 });
 
-    // The code of a cancelled sale does not pay its replacement, and does not block it either.
+    // The code of a cancelled sale does not pay its replacement, and is refunded.
     const cancelled = await phone.pay(atGrill);
     await button(grill.page, 'Cancel sale').click();
     await grill.camera.clear();
     const replacement = await grill.charge('2');
     await grill.camera.show(cancelled);
-    await grill.expectUnpaid('This code has just paid you 2.00');
+    await grill.expectUnpaid('This code is for a cancelled sale');
+    await grill.expectUnpaid('also paid 2.00 USD for an earlier sale. It has been refunded');
     await grill.camera.show(await phone.pay(replacement));
     await grill.expectPaid();
 
@@ -116,9 +117,38 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await bar.expectUnpaid('This code is for another sale');
     await phone.setOnline(true);
     await bar.expectPaid();
-    await expectAccount(site, phone.wallet, { balance: '11.00', orders: 5 });
+    await expectAccount(site, phone.wallet, { balance: '13.00', orders: 5 });
     await bar.expectTakings('3.00');
-    await grill.expectTakings('6.00');
+    await grill.expectTakings('4.00', 1);
+  });
+
+  test('gets a mistyped, cancelled sale back, beyond the refund limit', async ({
+    site,
+    openCustodialTill,
+    openPhone,
+  }) => {
+    const [phone, till] = await Promise.all([openPhone('100.00'), openCustodialTill()]);
+    const mistyped = await till.charge('75');
+    await preparePayment(phone.page, mistyped);
+    await expect(phone.page.getByRole('main')).toContainText('you get your money back');
+    await expect(phone.page.getByRole('main')).not.toContainText('Confirming is final');
+    await payButton(phone.page).click();
+    await phone.code();
+    await button(till.page, 'Cancel sale').click();
+
+    await till.camera.show(await phone.pay(await till.charge('7.50')));
+    await till.expectUnpaid('An earlier payment is missing');
+    await button(phone.page, 'Show earlier codes').click();
+    const earlier = await phone.code('Earlier code 1 of 1');
+    await expect(phone.page.getByRole('main')).toContainText('75.00');
+    await till.camera.show(earlier);
+    await till.expectPaid();
+    await expect(till.page.getByRole('main')).toContainText(
+      'also paid 75.00 USD for an earlier sale. It has been refunded',
+    );
+    await expect(button(till.page, 'View or refund')).toBeHidden();
+    await till.expectTakings('7.50', 1);
+    await expectAccount(site, phone.wallet, { balance: '92.50', orders: 2 });
   });
 
   test('pays once although its tab is killed at each step', async ({

@@ -111,9 +111,10 @@ export class Till extends Device {
     await this.finish();
   }
 
-  async expectTakings(balance: string): Promise<void> {
+  /** `refunds` is the number of orders that the stall has made. */
+  async expectTakings(balance: string, refunds = 0): Promise<void> {
     const account = this.site.custodialAccount(`stall-${this.terminal.stallId}`);
-    await expectAccount(this.site, account, { balance, orders: 0 });
+    await expectAccount(this.site, account, { balance, orders: refunds });
     expect(this.paid.shown).toEqual(this.paid.expected);
   }
 }

@@ -23,6 +23,21 @@ export interface ConsoleOperations {
   'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
 }
 
+export interface TillOperations {
+  'cancel-sale': { request: SaleRequest.CancelSale; reply: Request.Done; isQuery: false };
+}
+
+export declare namespace Request {
+  interface Done {}
+}
+
+export declare namespace SaleRequest {
+  interface CancelSale {
+    orderId: string;
+    units: Decimal;
+  }
+}
+
 export declare namespace SalesRequest {
   interface AccountBalance {
     units: string;

@@ -16,6 +16,7 @@ import {
   useSite,
 } from '../common/index.js';
 import { type Product, verifyPriceList } from '../common/price-list.js';
+import { saleId } from '../common/sale-id.js';
 import { BasketScreen, type EditBasket, useWording } from './BasketScreen.js';
 import { ProductGrid } from './ProductGrid.js';
 import { ReturnScreen } from './ReturnScreen.js';
@@ -104,7 +105,8 @@ export function CounterScreen(props: {
 
   async function charge(): Promise<void> {
     const items = isItemised(basket) ? basket : undefined;
-    const orderId = await model.openSale(token, total, referenceOf(basket, words), items);
+    const id = login && saleId(login.terminal.id, total);
+    const orderId = await model.openSale(token, total, referenceOf(basket, words), items, id);
     if (items) await session?.report(orderId, items);
     clear();
     props.onSale(orderId);

@@ -24,6 +24,8 @@ export function OpenSalesScreen(props: {
         return surplus.length > 0 ? [t.paidRepeatedly, 'alert'] : [t.paid, 'check'];
       case 'wrongAmount':
         return [t.wrongAmount, 'alert'];
+      case 'cancelled':
+        return [sale.cancellation === 'accepted' ? t.beingRefunded : t.saleCancelled, 'refund'];
       case 'refunded':
         return [t.refunded, 'refund'];
       case 'waiting':

@@ -14,6 +14,7 @@ import {
 } from '../common/index.js';
 import { GatewayRefundScreen } from './GatewayRefundScreen.js';
 import type { Payment } from './ledger.js';
+import { useSaleText } from './sale-text.js';
 import { useLoginText } from './login-text.js';
 import type { TillSession } from './session.js';
 import { useText } from './text.js';
@@ -28,7 +29,7 @@ interface PaymentProps {
 /** The details of one payment, from which it can be refunded. */
 export function PaymentScreen(props: PaymentProps & { session: TillSession | undefined }): VNode {
   const { model, session, payment, onBack } = props;
-  const t = { ...useText(), ...useLoginText() };
+  const t = { ...useText(), ...useLoginText(), ...useSaleText() };
   const f = useFormat();
   const [isRefunding, setRefunding] = useState(session?.unconfirmedRefundOf(payment) !== undefined);
   if (isRefunding) {
@@ -52,7 +53,7 @@ export function PaymentScreen(props: PaymentProps & { session: TillSession | und
     rows.push([label, <Money amount={-refund.entry.amount} token={refund.entry.token} />]);
   }
   const canRefund = model.canRefund || session !== undefined;
-  const refundButton = canRefund && refundable > 0n && (
+  const refundButton = canRefund && refundable > 0n && !payment.isBeingRefunded && (
     <Button
       kind="secondary"
       icon="refund"
@@ -67,6 +68,9 @@ export function PaymentScreen(props: PaymentProps & { session: TillSession | und
       <Money amount={entry.amount} token={entry.token} size="large" />
       <Facts rows={rows} />
       {refundable === 0n && <Notice kind="info">{t.fullyRefunded}</Notice>}
+      {payment.isBeingRefunded && (
+        <Notice kind="info">{t.automaticRefund(f.money(refundable, entry.token))}</Notice>
+      )}
       {refundable > 0n && !canRefund && <Notice kind="info">{t.watchCannotRefund}</Notice>}
       {session?.unconfirmedRefundOf(payment) && (
         <Notice kind="warning">{t.unconfirmedBanner}</Notice>

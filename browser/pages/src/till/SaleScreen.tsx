@@ -20,7 +20,7 @@ import { useWording } from './BasketScreen.js';
 import { StepNotice } from './StepNotice.js';
 import { describe } from './basket.js';
 import type { Checkout } from './checkout.js';
-import type { Sale, SaleState } from './ledger.js';
+import type { Payment, Sale, SaleState } from './ledger.js';
 import { useSaleText } from './sale-text.js';
 import { useText } from './text.js';
 import type { Completeness } from './till-model.js';
@@ -39,7 +39,7 @@ interface SaleProps {
 /** One sale: its QR code until a verified certificate names it, and then the result. */
 export function SaleScreen(props: SaleProps): VNode {
   const { state, onBack } = props;
-  const t = useText();
+  const t = { ...useText(), ...useSaleText() };
   const f = useFormat();
   const { request, createdMillis } = state.sale;
   const close = (): Promise<void> => props.onClose(state);
@@ -47,11 +47,11 @@ export function SaleScreen(props: SaleProps): VNode {
   const description = <Items sale={state.sale} />;
   const surplus = (
     <List>
-      {state.surplus.map(({ entry, millis }) => (
+      {state.surplus.map(({ entry, millis, isBeingRefunded }) => (
         <Row
           key={entry.key}
           icon="refund"
-          title={t.viewOrRefund}
+          title={isBeingRefunded ? t.beingRefunded : t.viewOrRefund}
           detail={f.time(millis)}
           end={<Money amount={entry.amount} token={entry.token} />}
           onClick={() => props.onPayment(entry.key)}
@@ -67,7 +67,7 @@ export function SaleScreen(props: SaleProps): VNode {
 
   switch (state.status) {
     case 'paid': {
-      const hasSurplus = state.surplus.length > 0;
+      const needsRefund = state.surplus.some(({ isBeingRefunded }) => !isBeingRefunded);
       return (
         <Screen
           title={t.paid}
@@ -80,7 +80,12 @@ export function SaleScreen(props: SaleProps): VNode {
             <CardBalance checkout={props.checkout} sale={state.sale} />
             <p class="muted">{t.saleAt(f.time(createdMillis))}</p>
           </Outcome>
-          {hasSurplus && <Notice kind="warning">{t.paidRepeatedlyHelp}</Notice>}
+          <Collected id={request.orderId} {...props} />
+          {state.surplus.length > 0 && (
+            <Notice kind="warning">
+              {needsRefund ? t.paidRepeatedlyHelp : t.duplicateRefunded}
+            </Notice>
+          )}
           {isPaidLate(state) && <Notice kind="warning">{t.paidLate}</Notice>}
           {surplus}
         </Screen>
@@ -98,6 +103,17 @@ export function SaleScreen(props: SaleProps): VNode {
         </Screen>
       );
     }
+    case 'cancelled':
+      return (
+        <Screen title={t.saleCancelled} onBack={onBack} actions={closeButton}>
+          {amount}
+          {description}
+          <Notice kind="warning">
+            {state.sale.cancellation === 'accepted' ? t.cancelledRefunded : t.cancelledUnanswered}
+          </Notice>
+          {surplus}
+        </Screen>
+      );
     case 'refunded':
       return (
         <Screen title={t.refunded} onBack={onBack} actions={closeButton}>
@@ -122,8 +138,10 @@ function WaitingScreen(props: SaleProps): VNode {
   const link = formatLink(location.origin, { kind: 'request', request });
   const step = checkout.stepOf(id);
   const isWorking = checkout.isWorking(id);
-  // Money may be on its way. Cancelling the sale, or offering its code, would invite a second payment.
+  // Money may be on its way. Offering the sale's code would invite a second payment.
   const isCommitted = isWorking || attempt !== undefined;
+  const isCompensated = checkout.isCompensated(state.sale);
+  const canCancel = isCompensated ? !isWorking : !isCommitted;
   const hasCode = !attempt && step?.kind !== 'pin';
 
   function status(): VNode {
@@ -161,8 +179,8 @@ function WaitingScreen(props: SaleProps): VNode {
           </Button>
           <Button
             kind="quiet"
-            disabled={isCommitted}
-            onClick={() => (waitingCode ? setCancelling(true) : props.onClose(state))}
+            disabled={!canCancel}
+            onClick={() => ((attempt ?? waitingCode) ? setCancelling(true) : props.onClose(state))}
           >
             {t.cancelSale}
           </Button>
@@ -171,14 +189,15 @@ function WaitingScreen(props: SaleProps): VNode {
     >
       <Money amount={request.amount} token={request.token} size="large" />
       <Items sale={state.sale} />
-      {isCancelling && !isCommitted && (
+      {isCancelling && canCancel && (
         <div class="stack">
-          <Notice kind="warning">{t.orderWaiting}</Notice>
+          <Notice kind="warning">{isCompensated ? t.cancelUnconfirmed : t.orderWaiting}</Notice>
           <Button onClick={() => props.onClose(state)}>{t.cancelAnyway}</Button>
         </div>
       )}
       {/* A refusal comes first, so that it is in view on a small screen. */}
       {step && status()}
+      {step?.kind !== 'otherPaid' && <Collected id={id} {...props} />}
       {hasCode && <QrCode text={link} label={t.paymentCode} />}
       {!step && status()}
       <CodeReader
@@ -190,6 +209,39 @@ function WaitingScreen(props: SaleProps): VNode {
       {props.areCardsPaused && !step && !attempt && <Notice kind="warning">{t.cardsPaused}</Notice>}
       <LinkActions link={link} />
     </Screen>
+  );
+}
+
+/** Names each amount that this customer's codes have paid beside the sale, and what becomes of it. */
+function Collected(props: SaleProps & { id: string }): VNode {
+  const t = { ...useText(), ...useSaleText() };
+  const f = useFormat();
+
+  function outcome({ sale, refundable, isBeingRefunded }: Payment): string {
+    if (refundable === 0n) return t.collectedRefunded;
+    if (isBeingRefunded) return t.collectedBeingRefunded;
+    if (sale?.cancellation === 'unanswered') return t.collectedUnanswered;
+    return sale?.closedWith ? t.collectedCancelled : t.collectedKept;
+  }
+
+  return (
+    <>
+      {props.checkout.collectedFor(props.id).map((payment) => {
+        const { entry, refundable, isBeingRefunded } = payment;
+        return (
+          <div class="stack" key={entry.key}>
+            <Notice kind="warning">
+              <strong>{t.collected(f.money(entry.amount, entry.token))}</strong> {outcome(payment)}
+            </Notice>
+            {refundable > 0n && !isBeingRefunded && (
+              <Button kind="secondary" onClick={() => props.onPayment(entry.key)}>
+                {t.viewOrRefund}
+              </Button>
+            )}
+          </div>
+        );
+      })}
+    </>
   );
 }
 

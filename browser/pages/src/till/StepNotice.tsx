@@ -64,7 +64,7 @@ export function StepNotice(props: {
       return (
         <div class="stack">
           <Notice kind="warning">
-            {step.kind === 'sameCard' ? t.sameCard(step.card.serial.slice(-4)) : t.orderWaiting}
+            {step.kind === 'sameCard' ? t.sameCard(step.card.serial.slice(-4)) : t.cardBesideOrder}
           </Notice>
           <Button onClick={() => checkout.chargeCard(orderId, step.card)}>{t.chargeCard}</Button>
         </div>

@@ -154,7 +154,10 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
   );
   // A payment that needs no attention appears above the product buttons, so that no tap is lost.
   const isPlainlyPaid =
-    state?.status === 'paid' && state.surplus.length === 0 && !isPaidLate(state);
+    state?.status === 'paid' &&
+    state.surplus.length === 0 &&
+    !isPaidLate(state) &&
+    checkout.collectedFor(state.sale.request.orderId).length === 0;
   const paid =
     isPlainlyPaid && products.length > 0 && !session?.login.salesEnded ? state : undefined;
 
@@ -180,8 +183,8 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
         );
       case 'sale': {
         if (paid) return undefined;
-        const close = (shown: SaleState): Promise<void> => model.closeSale(shown).then(home);
-        // Going back from a new code means correcting it. If it is paid after all, the sale reopens.
+        const close = (shown: SaleState): Promise<void> => checkout.close(shown).then(home);
+        // Going back from a new code means correcting it, which cancels the sale.
         const back = (): void => {
           if (!view.isNew) return show({ name: 'sales' });
           if (state?.status !== 'waiting') return home();

@@ -3,7 +3,7 @@ import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
 
 export interface LoginResponse {
-  readonly terminal: { readonly name: string };
+  readonly terminal: { readonly id: string; readonly name: string };
   readonly stall: { readonly address: string; readonly name: string };
   /** In hexadecimal. */
   readonly readKey: string;
@@ -116,6 +116,12 @@ export const requestCard = (code: string, card: string): Promise<Reply<CardDetai
 
 export const reportBasket = (code: string, basket: BasketReport): Promise<Reply<unknown>> =>
   call('basket', code, basket);
+
+/** A refusal means that the gateway will not refund the sale's payments as cancelled. */
+export const reportCancellation = (
+  code: string,
+  sale: { orderId: string; units: string },
+): Promise<Reply<unknown>> => call('cancel-sale', code, sale);
 
 /** With only an `orderId`, it finds out whether that return was paid, and never starts one. */
 export const requestReturn = (

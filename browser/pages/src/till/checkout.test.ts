@@ -4,11 +4,14 @@ import {
   type TransferOrder,
   encodeCertificate,
   formatOrderCode,
+  randomOrderId,
   toHex,
 } from '@meshpay/client';
 import { afterEach, expect, it, vi } from 'vitest';
 import { USD, World } from '../../../client/test/wallet/world.js';
+import { isSaleOf, saleId } from '../common/sale-id.js';
 import { Checkout } from './checkout.js';
+import type { SaleState } from './ledger.js';
 import { TillModel } from './till-model.js';
 import { type Login, TillSession } from './session.js';
 
@@ -65,10 +68,19 @@ class Counter {
     return this;
   }
 
-  async open(): Promise<string> {
-    const id = await this.model.openSale(USD, 10n, '');
+  async open(orderId = saleId('till', 10n)): Promise<string> {
+    const id = await this.model.openSale(USD, 10n, '', undefined, orderId);
     this.checkout.show(id);
     return id;
+  }
+
+  state(id: string): SaleState {
+    return this.model.ledger.sales.find(({ sale }) => sale.request.orderId === id) as SaleState;
+  }
+
+  /** Runs `resume` until the gateway's answers are stored. */
+  async resume(): Promise<void> {
+    await this.world.run(this.checkout.resume().then(() => new Promise((end) => setTimeout(end))));
   }
 
   order(id: string, payer = this.world.fundedKey(), number = 0n): TransferOrder {
@@ -227,4 +239,61 @@ it('asks before the previous sale’s card pays again, also after a reload', asy
   const third = await till.open();
   expect(await till.present(third, `200000000002${SECRET}`, true)).toEqual(['waiting', 'sameCard']);
   expect(till.calls).toEqual(['card-pay']);
+});
+
+it('makes the sale ids that the gateway checks', () => {
+  const id = saleId('0123456789abcdef', 450n, Uint8Array.of(0xab, 0xcd, 0xef), 1_800_000_000);
+  expect(id).toBe('abcdef5c-6a87-851e-b374-736b49d20000');
+  expect([450n, 451n].map((amount) => isSaleOf(id, amount))).toEqual([true, false]);
+});
+
+it('reports a cancellation after a reload, and never counts a payment that the gateway refunds', async () => {
+  const till = await new Counter().reload();
+  const cancelled = await till.open();
+  await till.checkout.close(till.state(cancelled));
+  await till.reload();
+  till.answers = { 'cancel-sale': {} };
+  const id = await till.open();
+  expect(await till.present(id, till.order(cancelled))).toEqual(['waiting', 'otherCancelled']);
+  expect(till.state(cancelled).status).toBe('cancelled');
+  expect(till.checkout.collectedFor(id)).toMatchObject([
+    { entry: { amount: 10n }, isBeingRefunded: true },
+  ]);
+
+  // A restored gateway has lost the cancellation, so the seller must refund.
+  till.answers = { 'cancel-sale': { code: 'SALE_PAID' } };
+  await till.resume();
+  expect(till.state(cancelled)).toMatchObject({
+    status: 'paid',
+    isOpen: true,
+    payments: [{ isBeingRefunded: false }],
+  });
+});
+
+it('finishes the card payment of a cancelled sale only when the gateway has answered', async () => {
+  const till = await new Counter().reload();
+  const id = await till.open();
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'card']);
+  await till.checkout.close(till.state(id));
+  till.answers = { 'card-sale': till.paid(till.order(id)) };
+  await till.resume();
+  expect(till.calls).not.toContain('card-sale');
+  till.answers['cancel-sale'] = {};
+  await till.resume();
+  await till.resume();
+  expect(till.state(id).status).toBe('cancelled');
+});
+
+it('expects the refund of a second payment only for a sale id', async () => {
+  const till = await new Counter().reload();
+  const refunded: boolean[][] = [];
+  for (const id of [await till.open(), await till.open(randomOrderId())]) {
+    await till.present(id, till.order(id));
+    await till.present(id, till.order(id));
+    refunded.push(till.state(id).payments.map(({ isBeingRefunded }) => isBeingRefunded));
+  }
+  expect(refunded).toEqual([
+    [false, true],
+    [false, false],
+  ]);
 });

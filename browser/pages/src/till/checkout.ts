@@ -4,6 +4,8 @@
 // - Attempted: its stored `attempt` is being sent, or has an unknown outcome, about which `resume`
 //   asks again. A refusal makes the sale payable again, and a `Step` says why.
 // - Paid: the account has verified a payment for it.
+// - Cancelled: the seller has closed it unpaid. The stored sale is the outbox entry, which `resume`
+//   reports until the gateway answers. Only a refusal lets a payment count for it again.
 //
 // Invariants:
 //
@@ -30,15 +32,26 @@ import {
   randomOrderId,
   toHex,
 } from '@meshpay/client';
-import { type CardPaid, requestCard, requestCardPayment, requestCardSale } from './api.js';
+import { isSaleOf } from '../common/sale-id.js';
+import {
+  type CardPaid,
+  reportCancellation,
+  requestCard,
+  requestCardPayment,
+  requestCardSale,
+} from './api.js';
+import { type Payment, type Sale, type SaleState, isCancelled } from './ledger.js';
 import type { TillSession } from './session.js';
 import type { TillModel } from './till-model.js';
+
+/** How long a scanned code waits for the gateway to learn that its sale is cancelled. */
+const CANCELLATION_WAIT_MILLIS = 3000;
 
 /** Why the last code that was presented for a sale has not paid it. */
 export type Step = Readonly<
   | { kind: 'notACode' | 'otherSale' | 'alreadyUsed' | 'earlierMissing' | 'earlierDelivered' }
   | { kind: 'otherPaid'; key: string; payment: HistoryEntry }
-  | { kind: 'otherUnknown'; key: string }
+  | { kind: 'otherUnknown' | 'otherCancelled'; key: string }
   | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
   | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
   | { kind: 'sameCard'; card: CardLink; isStillPresented: boolean }
@@ -66,6 +79,9 @@ export class Checkout {
   private readonly running = new Map<string, number>();
   private shown: { readonly id: string; hasCard?: boolean } | undefined;
   private readonly resuming = new Set<string>();
+  /** The keys of the other sales' orders that were scanned for a sale, by its id. */
+  private readonly collected = new Map<string, Set<string>>();
+  private reporting: Promise<void> | undefined;
 
   constructor(
     private readonly model: TillModel,
@@ -85,6 +101,24 @@ export class Checkout {
   /** What the gateway says is left on the card that has paid the sale. */
   cardBalanceOf(id: string): bigint | undefined {
     return this.cardBalances.get(id);
+  }
+
+  /** What the codes scanned for this sale have paid the stall for other sales. */
+  collectedFor(id: string): Payment[] {
+    const keys = this.collected.get(id);
+    return keys ? this.model.ledger.payments.filter(({ entry }) => keys.has(entry.key)) : [];
+  }
+
+  /** Whether the gateway refunds what is paid for this sale after its cancellation. */
+  isCompensated({ request }: Sale): boolean {
+    return this.session !== undefined && isSaleOf(request.orderId, request.amount);
+  }
+
+  /** Closes a sale as it is on display. If that is unpaid, the sale is cancelled. */
+  async close(state: SaleState): Promise<void> {
+    const isUnpaid = state.payments.length === 0 && this.isCompensated(state.sale);
+    await this.model.closeSale(state, isUnpaid ? { cancellation: 'unanswered' } : {});
+    void this.reportCancellations();
   }
 
   /** Call this while a sale is on screen. Returns the function that forgets its card. */
@@ -123,8 +157,10 @@ export class Checkout {
 
   /** Asks again about the attempts whose outcome is unknown. It never starts a card payment. */
   async resume(): Promise<void> {
+    void this.reportCancellations();
     const due = this.model.ledger.sales
-      .filter(({ sale }) => sale.attempt)
+      // Finishing a payment first would make the gateway refuse its cancellation.
+      .filter(({ sale }) => sale.attempt && sale.cancellation !== 'unanswered')
       .map(({ sale }) => sale.request.orderId)
       .filter((id) => !this.isWorking(id) && !this.resuming.has(id));
     await Promise.all(
@@ -134,6 +170,45 @@ export class Checkout {
         if (step) this.report(id, step);
       }),
     );
+  }
+
+  private reportCancellations(): Promise<void> {
+    return (this.reporting ??= this.sendCancellations().finally(
+      () => (this.reporting = undefined),
+    ));
+  }
+
+  /** An accepted one is repeated while its refund is missing, because a restore can lose it. */
+  private async sendCancellations(): Promise<void> {
+    const { model, session } = this;
+    if (!session) return;
+    for (const { sale, status } of model.ledger.sales) {
+      if (sale.cancellation !== 'unanswered' && status !== 'cancelled') continue;
+      const { orderId, amount } = sale.request;
+      const { kind } = await reportCancellation(session.login.code, {
+        orderId,
+        units: String(amount),
+      });
+      if (kind !== 'ok' && kind !== 'refused') return;
+      const cancellation = kind === 'ok' ? 'accepted' : 'refused';
+      if (cancellation !== sale.cancellation) await model.updateSale(orderId, { cancellation });
+    }
+  }
+
+  /** Delivers an order that does not pay this sale, and remembers it for the sale's screen. */
+  private async collect(id: string, order: TransferOrder): Promise<SubmitResult> {
+    const isUnanswered = this.model.ledger.sales.some(
+      ({ sale }) => sale.request.orderId === order.id && sale.cancellation === 'unanswered',
+    );
+    if (isUnanswered) {
+      const timeout = new Promise((resolve) => setTimeout(resolve, CANCELLATION_WAIT_MILLIS));
+      await Promise.race([this.reportCancellations(), timeout]);
+    }
+    const key = toHex(order.digest);
+    if (!this.model.ledger.payments.some(({ entry }) => entry.key === key)) {
+      this.collected.set(id, (this.collected.get(id) ?? new Set<string>()).add(key));
+    }
+    return this.deliver(order);
   }
 
   private async presentCard(id: string, card: CardLink, isStillPresented: boolean): Promise<void> {
@@ -175,7 +250,7 @@ export class Checkout {
     order: TransferOrder,
     waiting: TransferOrder,
   ): Promise<Step | undefined> {
-    const result = await this.deliver(order);
+    const result = await this.collect(id, order);
     // A superseded order has lost its sequence number, so it no longer blocks the next one.
     if (result.status === 'refused' && result.code !== 'superseded') {
       if (result.code !== 'badSignature')
@@ -192,8 +267,10 @@ export class Checkout {
     const [key, step] = [toHex(order.digest), this.stepOf(id)];
     const isRescanned = step && 'key' in step && step.key === key;
     const isUsed = this.model.ledger.payments.some(({ entry }) => entry.key === key);
-    const result = await this.deliver(order);
+    const result = await this.collect(id, order);
     if (isUsed && !isRescanned) return { kind: 'alreadyUsed' };
+    const other = this.model.ledger.sales.find(({ sale }) => sale.request.orderId === order.id);
+    if (isCancelled(other?.sale)) return { kind: 'otherCancelled', key };
     if (result.status === 'otherSale' && result.payment) {
       return { kind: 'otherPaid', key, payment: result.payment };
     }

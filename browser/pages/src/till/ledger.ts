@@ -6,6 +6,7 @@ import {
   equalBytes,
   refundNumber,
 } from '@meshpay/client';
+import { isSaleOf } from '../common/sale-id.js';
 import type { Basket } from './basket.js';
 import { type Booking, type WatchedDay, book } from './booking.js';
 
@@ -23,6 +24,8 @@ export interface Sale {
   readonly attempt?: Readonly<{ kind: 'order'; code: string } | { kind: 'card'; id: string }>;
   /** An order code that waits for its payer's earlier orders. Anyone can sign one, so it blocks nothing. */
   readonly waitingCode?: string;
+  /** The gateway's answer to the sale's cancellation. It refuses one that a payment has overtaken. */
+  readonly cancellation?: 'unanswered' | 'accepted' | 'refused';
 }
 
 export interface Refund extends Booking {
@@ -38,12 +41,19 @@ export interface Payment extends Booking {
   readonly refundable: bigint;
   /** The idempotency key of the next refund. */
   readonly nextRefundNumber: number;
+  /** Whether the gateway will refund the rest by itself, because it is cancelled or a duplicate. */
+  readonly isBeingRefunded: boolean;
 }
+
+type Received = Omit<Payment, 'isBeingRefunded'>;
 
 export interface SaleState {
   readonly sale: Sale;
-  /** `waiting` means that this terminal has seen no payment, not that none exists. */
-  readonly status: 'waiting' | 'paid' | 'wrongAmount' | 'refunded';
+  /**
+   * `waiting` means that this terminal has seen no payment, not that none exists. `cancelled` means
+   * that the stall has a payment which the gateway may refund, so the sale must not count as paid.
+   */
+  readonly status: 'waiting' | 'paid' | 'wrongAmount' | 'cancelled' | 'refunded';
   /** All payments under the sale's order id, oldest first. */
   readonly payments: readonly Payment[];
   /** The unrefunded payments that repeat the sale's payment or have another amount or token. */
@@ -73,7 +83,7 @@ export function buildLedger(
   const sentByRecipient = groupBy(sent, ({ counterparty }) => counterparty);
   const isTopUp = ({ id, order }: HistoryEntry): boolean =>
     !salesById.has(id) && committee.gateways.some(({ key }) => equalBytes(key, order.sender));
-  const payments = history
+  const received = history
     .filter((entry) => entry.kind === 'received' && !isTopUp(entry))
     .sort((a, b) => Number(a.recordedMicros - b.recordedMicros))
     .map((entry) =>
@@ -84,6 +94,11 @@ export function buildLedger(
         watched,
       ),
     );
+  const receivedById = groupBy(received, ({ entry }) => entry.id);
+  const payments = received.map((payment) => ({
+    ...payment,
+    isBeingRefunded: isBeingRefunded(payment, receivedById.get(payment.entry.id) ?? []),
+  }));
   const paymentsById = groupBy(payments, ({ entry }) => entry.id);
   const counted = new Set(
     payments.flatMap(({ entry, refunds }) => [entry, ...refunds.map((each) => each.entry)]),
@@ -102,7 +117,7 @@ function toPayment(
   sale: Sale | undefined,
   sent: HistoryEntry[],
   watched: readonly WatchedDay[],
-): Payment {
+): Received {
   const booking = book(
     millisOf(entry.recordedMicros),
     sale?.createdMillis ?? millisOf(entry.timestampMicros),
@@ -131,14 +146,33 @@ function toPayment(
   };
 }
 
+/** The rule of the gateway's `AutomaticRefunds`. `ofSale` has the same order id, oldest first. */
+function isBeingRefunded(payment: Received, ofSale: readonly Received[]): boolean {
+  const { entry, sale, refundable } = payment;
+  if (refundable === 0n || (sale && sale.request.token.id !== entry.token.id)) return false;
+  if (sale?.cancellation === 'accepted') return true;
+  const kept = ofSale.find(
+    (each) =>
+      each.refundable > 0n &&
+      each.entry.amount === entry.amount &&
+      each.entry.token.id === entry.token.id,
+  );
+  return kept !== payment && isSaleOf(entry.id, entry.amount);
+}
+
+/** Whether the gateway has accepted the sale's cancellation, or may have. */
+export function isCancelled(sale: Sale | undefined): boolean {
+  return sale?.cancellation === 'accepted' || sale?.cancellation === 'unanswered';
+}
+
 function toSaleState(sale: Sale, payments: readonly Payment[]): SaleState {
   const isExact = ({ entry }: Payment): boolean => sale.request.isPaidBy(entry.order);
   const kept = payments.filter(({ refundable }) => refundable > 0n);
-  const accepted = kept.find(isExact);
+  const accepted = isCancelled(sale) ? undefined : kept.find(isExact);
   const surplus = kept.filter((payment) => payment !== accepted);
   let status: SaleState['status'] = 'waiting';
   if (accepted !== undefined) status = 'paid';
-  else if (surplus.length > 0) status = 'wrongAmount';
+  else if (surplus.length > 0) status = isCancelled(sale) ? 'cancelled' : 'wrongAmount';
   else if (payments.some(isExact)) status = 'refunded';
   const { closedWith } = sale;
   const isOpen = !closedWith || kept.some(({ entry }) => !closedWith.includes(entry.key));

@@ -34,7 +34,29 @@ export const useSaleText = defineText(
       'This code is for another sale at this stall, and its money may be on its way. Check the open sales before you charge again.',
     orderWaiting:
       'A phone has already confirmed this sale, and its payment may still arrive. The customer could pay twice. Continue anyway?',
+    cardBesideOrder:
+      'A phone has already confirmed this sale. If its payment arrives too, the second payment is refunded automatically.',
+    cancelUnconfirmed:
+      'The payment may still arrive. It is then refunded automatically, or the sale reopens for you to refund it.',
     cancelAnyway: 'Cancel anyway',
+    otherCancelled:
+      'This code is for a cancelled sale and does not pay this one. The customer must scan your code.',
+    saleCancelled: 'Sale cancelled',
+    beingRefunded: 'Being refunded',
+    automaticRefund: (amount: string) =>
+      `${amount} is being refunded automatically. Do not pay cash.`,
+    duplicateRefunded:
+      'This sale was paid more than once. The extra payments are being refunded automatically.',
+    cancelledRefunded:
+      'A payment arrived after you cancelled this sale, and is being refunded automatically. Do not hand over the goods.',
+    cancelledUnanswered:
+      'This cancelled sale was paid. The till is asking the organiser’s server whether it refunds the payment. Do not hand over the goods or pay cash.',
+    collected: (amount: string) => `The customer has also paid ${amount} for an earlier sale.`,
+    collectedRefunded: 'It has been refunded.',
+    collectedBeingRefunded: 'It is being refunded automatically.',
+    collectedUnanswered: 'You cancelled that sale, but its automatic refund is not confirmed yet.',
+    collectedCancelled: 'You cancelled that sale, so refund it.',
+    collectedKept: 'Refund it if that sale did not take place.',
     alreadyUsed:
       'This code was already used for another sale. The customer must scan your code for this one.',
     earlierMissing:
@@ -124,7 +146,30 @@ export const useSaleText = defineText(
       'Dieser Code gehört zu einem anderen Verkauf dieses Stands, und das Geld ist womöglich unterwegs. Prüfen Sie die offenen Verkäufe, bevor Sie erneut kassieren.',
     orderWaiting:
       'Ein Handy hat diesen Verkauf schon bestätigt, und die Zahlung kann noch ankommen. Der Gast könnte doppelt zahlen. Trotzdem fortfahren?',
+    cardBesideOrder:
+      'Ein Handy hat diesen Verkauf schon bestätigt. Kommt auch seine Zahlung an, wird die zweite automatisch erstattet.',
+    cancelUnconfirmed:
+      'Die Zahlung kann noch ankommen. Dann wird sie automatisch erstattet, oder der Verkauf öffnet sich wieder, damit Sie sie erstatten.',
     cancelAnyway: 'Trotzdem abbrechen',
+    otherCancelled:
+      'Dieser Code gehört zu einem abgebrochenen Verkauf und bezahlt diesen nicht. Der Gast muss Ihren Code scannen.',
+    saleCancelled: 'Verkauf abgebrochen',
+    beingRefunded: 'Wird erstattet',
+    automaticRefund: (amount) =>
+      `${amount} werden automatisch erstattet. Zahlen Sie nicht bar aus.`,
+    duplicateRefunded:
+      'Dieser Verkauf wurde mehrfach bezahlt. Die überzähligen Zahlungen werden automatisch erstattet.',
+    cancelledRefunded:
+      'Nach dem Abbruch ist eine Zahlung angekommen. Sie wird automatisch erstattet. Geben Sie die Ware nicht aus.',
+    cancelledUnanswered:
+      'Dieser abgebrochene Verkauf wurde bezahlt. Die Kasse fragt den Server des Veranstalters, ob er die Zahlung erstattet. Geben Sie weder Ware noch Bargeld aus.',
+    collected: (amount) => `Der Gast hat außerdem ${amount} für einen früheren Verkauf gezahlt.`,
+    collectedRefunded: 'Der Betrag wurde erstattet.',
+    collectedBeingRefunded: 'Der Betrag wird automatisch erstattet.',
+    collectedUnanswered:
+      'Sie haben ihn abgebrochen, aber die automatische Erstattung ist noch nicht bestätigt.',
+    collectedCancelled: 'Sie haben ihn abgebrochen, erstatten Sie also den Betrag.',
+    collectedKept: 'Erstatten Sie den Betrag, falls dieser Verkauf nicht zustande kam.',
     alreadyUsed:
       'Dieser Code wurde schon für einen anderen Verkauf benutzt. Der Gast muss Ihren Code scannen.',
     earlierMissing:

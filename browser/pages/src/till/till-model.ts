@@ -28,7 +28,7 @@ export type Completeness = 'checking' | 'complete' | 'unknown';
 /**
  * The state of a till: its sales, the stall's verified history, and whether that is complete.
  *
- * A sale is `waiting`, `paid`, `wrongAmount` or `refunded`, and is open or closed.
+ * A sale is `waiting`, `paid`, `wrongAmount`, `cancelled` or `refunded`, and is open or closed.
  *
  * - That status is never stored. `buildLedger` derives it from the sale and the verified history.
  * - A sale is durable before its code is shown.
@@ -148,16 +148,18 @@ export class TillModel {
     amount: bigint,
     reference: string,
     basket?: Basket,
+    orderId?: string,
   ): Promise<string> {
-    const request = new PaymentRequest({ payee: this.account.publicKey, token, amount, reference });
+    const payee = this.account.publicKey;
+    const request = new PaymentRequest({ payee, token, amount, reference, orderId });
     await this.inTurn(() => this.save({ request, createdMillis: Date.now(), basket }));
     return request.orderId;
   }
 
   /** Takes the state on display, so that a payment that nobody has seen reopens the sale. */
-  closeSale({ sale, payments }: SaleState): Promise<void> {
+  closeSale({ sale, payments }: SaleState, change: Partial<Sale> = {}): Promise<void> {
     const closedWith = payments.map(({ entry }) => entry.key);
-    return this.updateSale(sale.request.orderId, { closedWith });
+    return this.updateSale(sale.request.orderId, { ...change, closedWith });
   }
 
   saleOf(orderId: string): Sale {

@@ -127,7 +127,9 @@ export function OrderList(props: {
 }
 
 /** Names an order by verified facts only. A reference is the payee's text, and could pose as a name. */
-export function useOrderTitle(): (order: ListedOrder) => string {
+export function useOrderTitle(): (
+  order: Pick<ListedOrder, 'kind' | 'counterparty' | 'refundOf'>,
+) => string {
   const t = useText();
   const { committee } = useSite();
   const stallName = useStallName();

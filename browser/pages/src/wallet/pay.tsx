@@ -22,6 +22,7 @@ import {
   useStallName,
 } from '../common/index.js';
 import { useConnectionState } from '../common/connection.js';
+import { isSaleOf } from '../common/sale-id.js';
 import { ConditionNotice, type Failure, FailureNotice } from './failure.js';
 import { orderMillis } from './history.js';
 import { HOME, type Payment, type ScreenProps, useNavigateWhileShown } from './navigation.js';
@@ -57,6 +58,8 @@ const useText = defineText(
       'Confirming is final. If the network does not answer, you show a code. Even if no till scans it, you pay later, and only the payee can refund it.',
     offline:
       'You are offline, so you show a code next. Confirming is final: even if no till scans it, you pay later, and only the stall can refund it.',
+    compensated: 'If the stall cancels this sale, you get your money back.',
+    offlineCompensated: 'You are offline, so you show a code next.',
     topUpUnseen: 'If you have just topped up, join the site’s Wi-Fi so that the wallet sees it.',
     needsSale:
       'Without a connection, you cannot pay this code, because it has no amount. Ask the stall to enter the sale at its till, or join the site’s Wi-Fi.',
@@ -83,6 +86,8 @@ const useText = defineText(
       'Die Bestätigung ist endgültig. Antwortet das Netz nicht, zeigen Sie einen Code. Auch wenn ihn keine Kasse scannt, zahlen Sie später, und nur der Empfänger kann erstatten.',
     offline:
       'Sie sind offline und zeigen gleich einen Code. Die Bestätigung ist endgültig: Auch wenn ihn keine Kasse scannt, zahlen Sie später, und nur der Stand kann erstatten.',
+    compensated: 'Bricht der Stand diesen Verkauf ab, erhalten Sie Ihr Geld zurück.',
+    offlineCompensated: 'Sie sind offline und zeigen gleich einen Code.',
     topUpUnseen:
       'Falls Sie gerade aufgeladen haben: Gehen Sie ins WLAN vor Ort, damit das Wallet es sieht.',
     needsSale:
@@ -207,6 +212,8 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   const items = reference.split(ITEM_SEPARATOR);
   const isUnsynced = isOffline && view.storage === 'ready' && !view.offline.isSynced;
   const showsCode = isOffline && hasSale && !isUnsynced && !isTooLow;
+  // A stall with its own key has no gateway that refunds for it, and uses other ids.
+  const isCompensated = isVerified && hasSale && isSaleOf(orderId, amount);
   const action =
     step === 'paying' ? (
       <Spinner label={t.paying} />
@@ -237,7 +244,7 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
       {isUnsynced && hasSale && <ConditionNotice failure="notSynced" />}
       {showsCode && (
         <Notice>
-          <span class="explains-offline">{t.offline}</span>
+          <span class="explains-offline">{isCompensated ? t.offlineCompensated : t.offline}</span>
         </Notice>
       )}
       {recent && <Notice kind="warning">{t.repetition(format.time(orderMillis(recent)))}</Notice>}
@@ -248,8 +255,9 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         <p class="center muted small">{t.to}</p>
         <Party address={payee} />
       </Card>
+      {isCompensated && <p class="center muted small">{t.compensated}</p>}
       {/* Any payment of a sale can end as a shown code, whatever the connection seems to be. */}
-      {hasSale && !showsCode && <p class="center small">{t.finalSale}</p>}
+      {hasSale && !showsCode && !isCompensated && <p class="center small">{t.finalSale}</p>}
       {!isVerified && <Notice kind="warning">{t.unverified}</Notice>}
       {isVerified && !hasSale && <p class="center muted small">{t.final}</p>}
       {items.length > 1 ? (

@@ -1,7 +1,16 @@
-import { type OrderSummary, formatOrderCode } from '@meshpay/client';
+import { type OrderSummary, formatAddress, formatOrderCode } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { Button, Money, Notice, QrCode, Screen, defineText, useFormat } from '../common/index.js';
+import {
+  Button,
+  Money,
+  Notice,
+  QrCode,
+  Screen,
+  defineText,
+  useFormat,
+  useSite,
+} from '../common/index.js';
 import { useWakeLock } from '../till/wake-lock.js';
 import { OrderList, useOrderTitle } from './history.js';
 import type { WalletView } from './wallet-view.js';
@@ -21,7 +30,7 @@ const useText = defineText(
     done: 'Done',
     list: 'Shown at a till',
     listHint:
-      'These are already taken off your balance. The wallet confirms them when it is back on the Wi-Fi. If a sale did not take place, ask the stall for a refund then.',
+      'These are already taken off your balance. The wallet confirms them when it is back on the Wi-Fi. If a sale did not take place and no refund follows, ask the stall.',
     unfunded: (amount: string) =>
       `Another device has spent money from this wallet. Top up at least ${amount}, so that these payments can finish and you can pay again.`,
   },
@@ -38,7 +47,7 @@ const useText = defineText(
     done: 'Fertig',
     list: 'An einer Kasse gezeigt',
     listHint:
-      'Diese Beträge sind schon vom Guthaben abgezogen. Das Wallet bestätigt sie, sobald es wieder im WLAN ist. Kam ein Kauf nicht zustande, bitten Sie dann am Stand um eine Erstattung.',
+      'Diese Beträge sind schon vom Guthaben abgezogen. Das Wallet bestätigt sie, sobald es wieder im WLAN ist. Kam ein Kauf nicht zustande und folgt keine Erstattung, fragen Sie am Stand.',
     unfunded: (amount) =>
       `Ein anderes Gerät hat Geld aus diesem Wallet ausgegeben. Laden Sie mindestens ${amount} auf, damit diese Zahlungen abgeschlossen werden und Sie wieder zahlen können.`,
   },
@@ -53,6 +62,7 @@ export function CodeScreen(props: {
   const { view, order, onClose } = props;
   const t = useText();
   const titleOf = useOrderTitle();
+  const { tokens } = useSite().committee;
   useWakeLock();
   const earlier = view.offline.undelivered.filter(
     ({ sequenceNumber }) => sequenceNumber < order.order.sequenceNumber,
@@ -62,6 +72,7 @@ export function CodeScreen(props: {
   const index = earlier.findIndex((each) => from !== undefined && each.sequenceNumber >= from);
   const current = earlier[index];
   if (current !== undefined) {
+    const token = tokens.find(({ id }) => id === current.token);
     return (
       <Screen
         title={t.earlierTitle(index + 1, earlier.length)}
@@ -69,7 +80,11 @@ export function CodeScreen(props: {
         actions={<Button onClick={() => setFrom(current.sequenceNumber + 1n)}>{t.next}</Button>}
       >
         <QrCode text={formatOrderCode(current)} label={t.code} />
-        <p class="order-code-caption">{t.earlierHint}</p>
+        <p class="order-code-caption">
+          <strong>{token && <Money amount={current.amount} token={token} />}</strong> ·{' '}
+          {titleOf({ kind: 'sent', counterparty: formatAddress(current.recipient) })}
+        </p>
+        <p class="center muted small">{t.earlierHint}</p>
       </Screen>
     );
   }

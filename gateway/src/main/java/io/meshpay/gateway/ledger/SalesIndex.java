@@ -63,6 +63,9 @@ public final class SalesIndex {
               TransferOrder transfer = payment.transfer();
               if (transfer != null) {
                 BasketIndex.match(connection, payment.stall(), transfer.orderId());
+                if (payment.kind() == StallPayment.Kind.SALE) {
+                  RefundQueue.offer(connection, payment, transfer.orderId());
+                }
               }
               added++;
             }
@@ -237,10 +240,12 @@ public final class SalesIndex {
         kind(row),
         row.getLong("units"),
         row.getLong("number"),
-        transfer == null
-            ? null
-            : TransferOrder.read(Buffers.of(Base64.getDecoder().decode(transfer)), 0),
+        transfer == null ? null : transfer(transfer),
         new StallPayment.Dated(row.getLong("at_millis"), day(row), row.getLong("hour_millis")));
+  }
+
+  static TransferOrder transfer(String base64) {
+    return TransferOrder.read(Buffers.of(Base64.getDecoder().decode(base64)), 0);
   }
 
   private static StallTotals totals(ResultSet row) throws SQLException {

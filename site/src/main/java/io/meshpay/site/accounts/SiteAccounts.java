@@ -18,6 +18,7 @@ import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.payout.PayoutOperations;
+import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +75,9 @@ public final class SiteAccounts implements GatewaySite {
         SalesSubsystem.start(custody.forSales(), custody.ledger(), host.client());
     shutdown.add("sales", _ -> sales.close());
     sales.register(operations);
+    AutomaticRefunds refunds = new AutomaticRefunds(custody, sales);
+    refunds.register(operations);
+    sales.repeat("pay the automatic refunds", AutomaticRefunds.ROUND_MILLIS, refunds::runRound);
     new PayoutOperations(
             custody,
             sales,

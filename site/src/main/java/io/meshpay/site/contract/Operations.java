@@ -10,11 +10,13 @@ public final class Operations {
   private static final List<Class<?>> GROUPS =
       List.of(
           // Tills and card holders
+          SaleRequest.class,
 
           // Cashiers
 
           // Stalls, sales, aid and logins
-          StallRequest.class, SalesRequest.class
+          StallRequest.class,
+          SalesRequest.class
 
           // Drawers and payouts
 

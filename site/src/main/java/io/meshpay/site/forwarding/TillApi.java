@@ -23,7 +23,8 @@ import tools.jackson.databind.JsonNode;
  */
 public final class TillApi implements AutoCloseable {
   private static final List<String> OPERATIONS =
-      List.of("login", "refund", "basket", "return", "card", "card-pay", "card-sale");
+      List.of(
+          "login", "refund", "basket", "return", "card", "card-pay", "card-sale", "cancel-sale");
   private static final Pattern LOGIN_CODE = Pattern.compile("[0-9a-f]{32}");
 
   /** A basket of 50 lines fits. The gateway has the same limit. */

@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
+import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.Refunds;
@@ -155,6 +156,11 @@ public final class CustodialAccount {
   /** Returns the id of the order that pays a request. */
   public UUID orderId(String requestId) {
     return keys.orderId(name, requestId);
+  }
+
+  /** Returns the refunds that the account has made of a payment. */
+  public List<Order> refundsOf(Order payment) throws LedgerException {
+    return sent.stream().filter(each -> RefundId.isRefund(each, payment)).toList();
   }
 
   /** Returns the sent order with this id, or null. */

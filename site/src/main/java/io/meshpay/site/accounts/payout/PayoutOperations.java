@@ -16,6 +16,7 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.ProductSales;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class PayoutOperations {
     this.marker = marker;
     this.guard = guard;
     this.clockMillis = clockMillis;
-    settler = new StallSettler(site, ledger.withdrawals());
+    settler = new StallSettler(site, ledger.withdrawals(), new AutomaticRefunds(site, sales));
     cash = new CashPayouts(site, ledger.withdrawals());
     bank = new BankFiles(site, ledger, clockMillis);
     holds = new WithdrawalHolds(site, ledger.withdrawals());

@@ -7,6 +7,7 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteAction;
+import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  * own. Each attempt locks the account, reads its {@link StallStatement}, and pays what that still
  * shows as due, so attempts can be interrupted, repeated and concurrent.
  */
-record StallSettler(Custody site, WithdrawalRepository withdrawals) {
+record StallSettler(Custody site, WithdrawalRepository withdrawals, AutomaticRefunds refunds) {
 
   /** Reads a stall's statement. This needs a quorum. */
   StallStatement statement(String stallId) throws SiteRefusal, LedgerException, IOException {
@@ -43,6 +44,7 @@ record StallSettler(Custody site, WithdrawalRepository withdrawals) {
   private Optional<PayoutPeriod> settle(
       String stallId, CustodialAccount account, String actionKey, String caller)
       throws SiteRefusal, LedgerException, IOException {
+    refunds.beforeSettling(stallId, account);
     StallStatement before = read(stallId, account);
     PayoutPeriod period = before.next();
     SiteAction earlier = site.actions().find(actionKey);
