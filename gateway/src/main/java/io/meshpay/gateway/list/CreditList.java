@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -94,7 +95,8 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
           "the column " + header.title(amount),
           token);
     }
-    RowParser parser = new RowParser(token, proof, !rows.isEmpty() && canHideSplitAmounts(rows));
+    RowParser parser =
+        new RowParser(token, proof, !rows.isEmpty() && canHideSplitAmounts(rows, token));
     rows.forEach(parser::add);
     return parser.finish();
   }
@@ -102,15 +104,26 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
   /**
    * Whether a small number after the amount may be its second half, as in "Anna,12,50" under
    * "name,amount,note". It is taken at face value only in a column that has a number in every row,
-   * such as a table number, and whose title does not suggest free text.
+   * such as a table number, whose title does not suggest free text, and that is either a known
+   * column or has a row which cannot be read in two ways.
    */
-  private static boolean canHideSplitAmounts(List<Row> rows) {
+  private static boolean canHideSplitAmounts(List<Row> rows, Token token) {
     Header header = rows.getFirst().header();
     int next = Objects.requireNonNull(header.columns().get(ListColumn.AMOUNT)) + 1;
+    Predicate<Row> isAmbiguous =
+        row -> mayBeSplit(row) && (token.decimals() > 0 || afterAmount(row).length() > 2);
     return header.isCommaSeparated()
         && next < header.width()
         && (NOTE_TITLE.matcher(ListColumn.fold(header.titles().get(next))).matches()
-            || rows.stream().anyMatch(row -> !afterAmount(row).matches("[0-9][0-9.]*")));
+            || rows.stream().anyMatch(row -> !afterAmount(row).matches("[0-9][0-9.]*"))
+            || (!header.columns().containsValue(next) && rows.stream().allMatch(isAmbiguous)));
+  }
+
+  private static boolean mayBeSplit(Row row) {
+    String amount = row.cell(ListColumn.AMOUNT);
+    return amount.matches(".*[0-9]")
+        && !amount.matches(".*(,[0-9]+|\\.[0-9]{1,2})")
+        && AMOUNT_TAIL.matcher(afterAmount(row)).matches();
   }
 
   private static String afterAmount(Row row) {
@@ -118,15 +131,29 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
     return next < row.cells().size() ? row.cells().get(next).strip() : "";
   }
 
-  private record LineSum(int lines, BigInteger units) {
-    static final LineSum NONE = new LineSum(0, BigInteger.ZERO);
+  /** The running total of some lines. */
+  private static final class RunningTotal {
+    /** The totals before each line except the last. */
+    private final Set<BigInteger> earlier = new HashSet<>();
 
-    LineSum plus(CreditLine line) {
-      return new LineSum(lines + 1, units.add(BigInteger.valueOf(line.amount())));
+    private BigInteger beforeLast = BigInteger.ZERO;
+    private BigInteger units = BigInteger.ZERO;
+
+    void add(CreditLine line) {
+      if (units.signum() > 0) {
+        earlier.add(beforeLast);
+      }
+      beforeLast = units;
+      units = units.add(BigInteger.valueOf(line.amount()));
+    }
+
+    /** Returns whether a line is the sum of the last two or more lines. */
+    boolean endsWithSum(CreditLine line) {
+      return earlier.contains(units.subtract(BigInteger.valueOf(line.amount())));
     }
 
     boolean isTotaledBy(CreditLine line) {
-      return lines > 1 && units.equals(BigInteger.valueOf(line.amount()));
+      return endsWithSum(line) && units.equals(BigInteger.valueOf(line.amount()));
     }
   }
 
@@ -190,17 +217,11 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
     }
 
     private void requireUnsplitAmount(Row row) {
-      String amount = row.cell(ListColumn.AMOUNT);
-      String tail = afterAmount(row);
-      boolean hasDecimals = amount.matches(".*(,[0-9]+|\\.[0-9]{1,2})");
-      if (canHideSplitAmounts
-          && !hasDecimals
-          && amount.matches(".*[0-9]")
-          && AMOUNT_TAIL.matcher(tail).matches()) {
+      if (canHideSplitAmounts && mayBeSplit(row)) {
         throw new IllegalArgumentException(
             ("the amount may be %1$s or \"%1$s,%2$s\"; put quotes around an amount that contains"
                     + " a comma, or move the column after the amount")
-                .formatted(amount, tail));
+                .formatted(row.cell(ListColumn.AMOUNT), afterAmount(row)));
       }
     }
 
@@ -224,22 +245,35 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
     }
 
     /**
-     * Finds totals under labels that {@link #isTotal} does not know. Such a line has only a name,
-     * and equals the sum of at least two lines: all above it, or those since the previous total.
+     * Finds totals that {@link #isTotal} does not know. Such a line has no address, and equals the
+     * sum of two or more lines directly above it. That also happens by chance in a list of a few
+     * fixed amounts, so an amount that other people get too needs further evidence: a word for a
+     * total, or no id and a sum of all lines or of a whole section.
      */
     private Set<CreditLine> findTotals() {
       Set<CreditLine> totals = new LinkedHashSet<>();
-      LineSum all = LineSum.NONE;
-      LineSum section = LineSum.NONE;
+      Set<CreditLine> evident = new HashSet<>();
+      Set<Long> usualAmounts = new HashSet<>();
+      RunningTotal all = new RunningTotal();
+      RunningTotal withoutTotals = new RunningTotal();
+      RunningTotal section = new RunningTotal();
       for (CreditLine line : lines) {
-        if (namedOnly.contains(line) && (all.isTotaledBy(line) || section.isTotaledBy(line))) {
+        if (line.address().isEmpty()
+            && (withoutTotals.endsWithSum(line) || all.endsWithSum(line))) {
           totals.add(line);
-          section = LineSum.NONE;
+          boolean isWhole = withoutTotals.isTotaledBy(line) || section.isTotaledBy(line);
+          if ((isWhole && namedOnly.contains(line)) || isTotal(line.name(), "")) {
+            evident.add(line);
+          }
+          section = new RunningTotal();
         } else {
-          all = all.plus(line);
-          section = section.plus(line);
+          usualAmounts.add(line.amount());
+          withoutTotals.add(line);
+          section.add(line);
         }
+        all.add(line);
       }
+      totals.removeIf(line -> usualAmounts.contains(line.amount()) && !evident.contains(line));
       return totals;
     }
 
@@ -249,8 +283,7 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
       for (CreditLine total : totals) {
         problems.add(
             total.location()
-                + ": it is the sum of the lines above; if it is a credit and not a total, give it"
-                + " an id or an address");
+                + ": it is the sum of the lines above it; delete it if it is a total, and otherwise move it to the top of the list");
       }
       return new CreditList(lines, problems);
     }

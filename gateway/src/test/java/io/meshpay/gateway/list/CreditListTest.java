@@ -206,7 +206,31 @@ final class CreditListTest {
     assertEquals(
         List.of("line 4", "line 7", "line 8"),
         read.problems().stream().map(each -> each.split(":")[0]).toList());
-    assertEquals(4, lines("id,name,amount\n,Anna,12\n,Ben,3\nc,Cleo,15\n,Dan,1\n").size());
+  }
+
+  /** A slash separates the rows. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1,Anna,12/2,Ben,3/3,Tent A,15/4,Dan,1|line 4",
+        ",Eve,9/,Anna,12/,Ben,3/,Tent A,15|line 5",
+        "1,Eve,15/2,Anna,12/3,Ben,3/4,Zwischensumme Zelt A,15|line 5",
+        "1,Anna,10/2,Ben,10/3,Cleo,20/4,Dan,5/5,Eve,20/6,Camp,65|line 7"
+      })
+  void skipsSubtotalsWithAnIdOrOfSomeLines(String rows, String location) throws Exception {
+    CreditList read = CreditList.read("id,name,amount\n" + rows.replace('/', '\n'), EUR);
+
+    assertEquals(rows.split("/").length - 1, read.lines().size());
+    assertTrue(
+        read.problems().getFirst().matches(location + ": it is the sum .* top of the list"),
+        read::toString);
+  }
+
+  @Test
+  void creditsASumThatIsMovedToTheTopOrIsAUsualAmount() throws Exception {
+    assertEquals(3, lines("name,amount\nCleo,15\nAnna,12\nBen,3\n").size());
+    assertEquals(5, lines("id,name,amount\n1,A,40\n2,B,40\n3,C,80\n4,D,30\n5,E,80\n").size());
   }
 
   @Test
@@ -216,6 +240,7 @@ final class CreditListTest {
             "name,amount,note\nAnna,12,50\n",
             "name,amount,note\nAnna,1,250.00\n",
             "name,amount,note,team\nAnna,€ 12,50,late\n",
+            "name,amount,uwagi\nAnna,12,50\nBen,3,20\n",
             "name,amount,uwagi\nAnna,12,50\nBen,3\n")) {
       CreditList read = CreditList.read(text, EUR);
       assertTrue(read.problems().getFirst().startsWith("line 2: the amount may be"), text);
@@ -223,7 +248,8 @@ final class CreditListTest {
     }
     for (String text :
         List.of(
-            "name,amount,table\nAnna,12,50\nBen,3,7\n",
+            "name,amount,table\nAnna,12,50\nBen,3.00,7\n",
+            "name,amount,id\nAnna,12,50\n",
             "name,note,amount\nAnna,50,12\n",
             "name,amount,note\nAnna,12.00,50\n",
             "name,amount,note\nAnna,\"12,00\",50\n",
