@@ -8,6 +8,7 @@ import {
   LINK_BYTES_MAX,
   toHex,
 } from '../protocol/index.js';
+import { isRecent } from './clock.js';
 import type { WalletStore } from './store.js';
 
 /** Limits the link requests that forged errors can cause. */
@@ -31,7 +32,7 @@ export class CommitteeFollower {
   private loading: Promise<void> | undefined;
   private fork: InputError | undefined;
   private isPolling = false;
-  private startingUntilMillis = 0;
+  private epochFoundMillis = -Infinity;
   /** When each authority last refused a request as if it had stopped for a change. */
   private readonly stoppedAtMillis = new Map<number, number>();
 
@@ -85,12 +86,12 @@ export class CommitteeFollower {
 
   /** Whether missing answers are probably the pause of a committee change. */
   isChanging(): boolean {
-    const now = Date.now();
     const stopped = [...this.stoppedAtMillis]
-      .filter(([, atMillis]) => now - atMillis < CHANGE_SIGN_MILLIS)
+      .filter(([, atMillis]) => isRecent(atMillis, CHANGE_SIGN_MILLIS))
       .map(([authority]) => authority);
     const { committee } = this;
-    return now < this.startingUntilMillis || committee.powerOf(stopped) > committee.faultyPowerMax;
+    const isStarting = isRecent(this.epochFoundMillis, EPOCH_START_MILLIS);
+    return isStarting || committee.powerOf(stopped) > committee.faultyPowerMax;
   }
 
   /** Asks for later epochs in the background, unless it has just done so. */
@@ -106,14 +107,14 @@ export class CommitteeFollower {
 
   /** Reports that a quorum of the current epoch answers. */
   onServing(): void {
-    this.startingUntilMillis = 0;
+    this.epochFoundMillis = -Infinity;
   }
 
   private async catchUp(): Promise<void> {
     let newest = this.committee;
     for (let next; (next = await this.fetchNext(newest));) newest = next;
     if (newest.epoch <= this.committee.epoch) return;
-    this.startingUntilMillis = Date.now() + EPOCH_START_MILLIS;
+    this.epochFoundMillis = Date.now();
     await this.merge(newest);
   }
 

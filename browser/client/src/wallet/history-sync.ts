@@ -1,4 +1,5 @@
 import type { AccountInfo } from '../protocol/index.js';
+import { isRecent } from './clock.js';
 import type { Context } from './context.js';
 import { confirm, confirmCredits } from './delivery.js';
 import { fetchReceipt, fetchReceived, fetchSent } from './fetch.js';
@@ -91,7 +92,7 @@ export class HistorySync {
         .sort()
         .join(' ');
     const last = this.fruitlessScan;
-    if (last?.surplus === surplusOf() && Date.now() - last.atMillis < RESCAN_INTERVAL_MILLIS) {
+    if (last?.surplus === surplusOf() && isRecent(last.atMillis, RESCAN_INTERVAL_MILLIS)) {
       return true;
     }
     const isListed = await fetchReceived(this.context, 'all');

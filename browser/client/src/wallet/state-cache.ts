@@ -1,11 +1,12 @@
 import { utf8ToBytes } from '../protocol/index.js';
+import { isRecent } from './clock.js';
 import type { Context } from './context.js';
 import { nowMicros } from './ledger.js';
 import type { AccountState, KnownState } from './types.js';
 
 const KEY = 'last';
 /** How often an unchanged state is written again, to update its time. */
-const REWRITE_INTERVAL_MICROS = 60_000_000n;
+const REWRITE_INTERVAL_MILLIS = 60_000;
 
 /** The stored form: decimal strings, because JSON has no 64-bit integers. */
 interface StoredState {
@@ -33,7 +34,11 @@ export class StateCache {
     const content = JSON.stringify(fields);
     const atMicros = nowMicros();
     const { saved } = this;
-    if (saved?.content === content && atMicros - saved.atMicros < REWRITE_INTERVAL_MICROS) return;
+    if (
+      saved?.content === content &&
+      isRecent(Number(saved.atMicros / 1_000n), REWRITE_INTERVAL_MILLIS)
+    )
+      return;
     const stored: StoredState = { ...fields, readMicros: String(atMicros) };
     // A slow read, or one of lagging authorities, must not replace a later state.
     const previous = await this.load().catch(() => undefined);

@@ -44,7 +44,7 @@ export function useLive<K extends keyof Queries>(
       timer = setTimeout(() => void poll(), reply.kind === 'ok' ? intervalMillis : RETRY_MILLIS);
     }
     // The page may have been hidden for hours.
-    if (live.value && Date.now() - live.loadedMillis > intervalMillis + PATIENCE_MILLIS)
+    if (live.value && Math.abs(Date.now() - live.loadedMillis) > intervalMillis + PATIENCE_MILLIS)
       markStale();
     void poll();
     return () => {

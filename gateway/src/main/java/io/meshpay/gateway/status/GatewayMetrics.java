@@ -172,9 +172,10 @@ public final class GatewayMetrics {
         .register(registry);
   }
 
-  private static double ageSeconds(Supplier<LedgerBacklog.PendingEntries> entries) {
+  /** An entry that is dated ahead of a clock that was set back must still raise alerts. */
+  static double ageSeconds(Supplier<LedgerBacklog.PendingEntries> entries) {
     long sinceMillis = entries.get().sinceMillis();
-    return sinceMillis == 0 ? 0 : (System.currentTimeMillis() - sinceMillis) / 1e3;
+    return sinceMillis == 0 ? 0 : Math.abs(System.currentTimeMillis() - sinceMillis) / 1e3;
   }
 
   /** Registers the gauge of wallet requests waiting for the ledger database. */

@@ -421,12 +421,14 @@ public final class SiteHealth {
     return certificateExpiry;
   }
 
-  /** Returns null if no backup is known. */
+  /**
+   * Returns null if no backup is known. One that is dated ahead of the clock is not recent either.
+   */
   public @Nullable Long backupAgeMinutes() {
     long millis = deskReport.path("backup").path("lastSuccessMillis").asLong(0);
     return millis <= 0
         ? null
-        : Math.max(0, Duration.between(Instant.ofEpochMilli(millis), now).toMinutes());
+        : Duration.between(Instant.ofEpochMilli(millis), now).abs().toMinutes();
   }
 
   public Set<String> machineNames() {

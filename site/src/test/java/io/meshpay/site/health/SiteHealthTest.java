@@ -192,4 +192,11 @@ final class SiteHealthTest {
                     (each.code() + " " + each.machine() + " " + each.figure()).replace(" null", ""))
             .toList());
   }
+
+  @Test
+  void aClockThatIsSetBackDoesNotMakeTheLastBackupRecent() {
+    backup.put("lastSuccessMillis", NOW.plusSeconds(600 * 60).toEpochMilli());
+
+    assertProblems("BACKUP_OLD 600");
+  }
 }
