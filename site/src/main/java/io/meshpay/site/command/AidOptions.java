@@ -1,7 +1,7 @@
 package io.meshpay.site.command;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.site.accounts.aid.AidOperations;
+import io.meshpay.site.contract.AidRequest.Aid;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +38,12 @@ final class AidOptions {
   boolean isAdditional;
 
   @Option(
+      names = "--new-period",
+      description =
+          "Confirm that the period is not a misspelling of one that has paid the same recipients.")
+  boolean isNewPeriod;
+
+  @Option(
       names = "--restored",
       description = "Confirm that you have repeated every list that a restore has lost.")
   boolean isRestored;
@@ -55,7 +61,7 @@ final class AidOptions {
 
   String period() throws CommandFailure {
     String lowerCase = period.toLowerCase(Locale.ROOT);
-    if (!AidOperations.PERIOD.matcher(lowerCase).matches()) {
+    if (!Aid.PERIOD.matcher(lowerCase).matches()) {
       throw CommandFailure.usage(
           "invalid --period: expected a month such as 2027-01, or with a word, 2027-01-winter");
     }

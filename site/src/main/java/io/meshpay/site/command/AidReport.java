@@ -7,9 +7,11 @@ import io.meshpay.gateway.list.RecipientList.Recipient;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.aid.AidStatus;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.contract.AidRequest.AidHistory;
+import io.meshpay.site.contract.AidRequest.AidPeriod;
+import io.meshpay.site.contract.AidRequest.AidStatus;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,7 +30,7 @@ final class AidReport {
   private final AidOptions options;
   private final String period;
   private final Token token;
-  private final JsonNode history;
+  private final AidHistory history;
   private final List<AidResult> results;
   private final List<String> problems;
   private final List<String> doubts;
@@ -45,7 +46,7 @@ final class AidReport {
       AidOptions options,
       String period,
       Token token,
-      JsonNode history,
+      AidHistory history,
       List<AidResult> results,
       List<String> unreadable,
       List<String> doubts) {
@@ -66,6 +67,11 @@ final class AidReport {
     return doubts;
   }
 
+  /** Describes the earlier periods that resemble a new one. */
+  List<String> similarPeriods() {
+    return new SimilarPeriods(period, history, results).notes();
+  }
+
   /** Returns the sum and the number of the lines with a status. */
   String total(AidStatus status) {
     List<AidResult> lines = with(each -> each.status() == status);
@@ -79,7 +85,7 @@ final class AidReport {
   private String sum(List<AidResult> lines) {
     return token.format(
         lines.stream()
-            .map(each -> BigInteger.valueOf(each.bookedUnits()))
+            .map(each -> BigInteger.valueOf(each.outcome().units()))
             .reduce(BigInteger.ZERO, BigInteger::add));
   }
 
@@ -90,18 +96,20 @@ final class AidReport {
   void printCards(CardPrinter printer, CustodialKeys keys, Path file) throws IOException {
     Function<Predicate<AidResult>, List<CardPrinter.Entry>> cards =
         filter ->
-            with(filter.and(each -> each.status().isBooked() && !each.isBlocked())).stream()
+            with(filter.and(each -> each.status().isBooked() && !each.outcome().isBlocked()))
+                .stream()
                 .map(
                     each ->
                         new CardPrinter.Entry(
-                            CardCode.of(keys, each.serial()).withNonce(each.nonce()),
+                            CardCode.of(keys, each.outcome().serial())
+                                .withNonce(each.outcome().nonce()),
                             each.recipient().label()))
                 .toList();
     if (options.isReprinting) {
       sheets.addAll(printer.write(file, cards.apply(_ -> true)));
       return;
     }
-    Predicate<AidResult> isNew = AidResult::isNewCard;
+    Predicate<AidResult> isNew = each -> each.outcome().isNewCard();
     Predicate<AidResult> isFromThisRun = each -> each.status() == AidStatus.CREDITED;
     earlierSheets.addAll(printer.write(file, cards.apply(isNew.and(isFromThisRun.negate()))));
     sheets.addAll(printer.write(file, cards.apply(isNew.and(isFromThisRun))));
@@ -122,19 +130,16 @@ final class AidReport {
   }
 
   private long newCards() {
-    return with(each -> each.status() == fresh() && each.isNewCard()).size();
+    return with(each -> each.status() == fresh() && each.outcome().isNewCard()).size();
   }
 
   private List<String> lines(long unpaid) {
     List<String> lines = new ArrayList<>();
-    for (JsonNode each : history.path("periods")) {
+    for (AidPeriod each : history.periods()) {
       lines.add(
           "Earlier runs credited %s %s for %s (recipients: %d)."
               .formatted(
-                  GatewayConsole.amount(token, each, "units"),
-                  token.symbol(),
-                  each.path("period").asString(),
-                  each.path("recipients").asLong()));
+                  token.format(each.units()), token.symbol(), each.period(), each.recipients()));
     }
     lines.add(
         "%s for %s: %s. New cards: %d."
@@ -167,7 +172,7 @@ final class AidReport {
   }
 
   private List<String> notes() {
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(options.isPaying ? List.of() : similarPeriods());
     int withoutId = with(each -> each.recipient().id().isEmpty()).size();
     if (withoutId > 0) {
       notes.add(
@@ -199,7 +204,7 @@ final class AidReport {
           .put("id", each.recipient().id())
           .put("name", each.recipient().name())
           .put("amount", token.format(each.recipient().units()))
-          .put("serial", each.serial())
+          .put("serial", each.outcome().serial())
           .put("result", each.word());
     }
     problems.forEach(json.putArray("problems")::add);
@@ -225,7 +230,7 @@ final class AidReport {
                   quoted(each.recipient().name()),
                   token.format(each.recipient().units()),
                   token.symbol(),
-                  each.serial().replaceAll("\\d{4}(?=\\d)", "$0 "),
+                  each.outcome().serial().replaceAll("\\d{4}(?=\\d)", "$0 "),
                   each.word(),
                   quoted(each.isRenamed() ? each.earlierName() : ""))
               + "\r\n");

@@ -3,48 +3,27 @@ package io.meshpay.site.command;
 import io.meshpay.gateway.list.RecipientList;
 import io.meshpay.gateway.list.RecipientList.Recipient;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.site.accounts.aid.AidStatus;
+import io.meshpay.site.contract.AidRequest.AidOutcome;
+import io.meshpay.site.contract.AidRequest.AidStatus;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
-/**
- * The gateway's answer for one line of a list.
- *
- * @param serial the card that now stands for the recipient
- * @param bookedUnits the amount of the period's credit, or the line's if there is none
- * @param earlierName the name in the recipient's latest credit; empty if there is none
- * @param isNewCard whether this is the period of the card's first credit
- * @param isRecovered whether the line's credit is one that a restore has found on the mesh
- */
-record AidResult(
-    Recipient recipient,
-    AidStatus status,
-    String serial,
-    String nonce,
-    long bookedUnits,
-    String earlierName,
-    boolean isNewCard,
-    boolean isBlocked,
-    boolean isRecovered) {
-  static AidResult of(Recipient recipient, JsonNode json) {
-    return new AidResult(
-        recipient,
-        AidStatus.valueOf(json.path("status").asString()),
-        json.path("serial").asString(),
-        json.path("nonce").asString(""),
-        Long.parseLong(json.path("units").asString()),
-        json.path("earlierName").asString(""),
-        json.path("isNewCard").asBoolean(),
-        json.path("isBlocked").asBoolean(),
-        json.path("isRecovered").asBoolean());
+/** A line of a list, and the gateway's answer for it. */
+record AidResult(Recipient recipient, AidOutcome outcome) {
+  AidStatus status() {
+    return outcome.status();
+  }
+
+  String earlierName() {
+    return Objects.requireNonNullElse(outcome.earlierName(), "");
   }
 
   /** In a list without names the id stands in for the name, and so says nothing about it. */
   boolean isRenamed() {
-    return isName(earlierName)
+    return isName(earlierName())
         && isName(recipient.name())
-        && !RecipientList.fold(earlierName).equals(RecipientList.fold(recipient.name()));
+        && !RecipientList.fold(earlierName()).equals(RecipientList.fold(recipient.name()));
   }
 
   private boolean isName(String text) {
@@ -54,23 +33,23 @@ record AidResult(
 
   /** Returns the status as scripts and spreadsheets see it. */
   String word() {
-    return status.name().toLowerCase(Locale.ROOT);
+    return status().name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns why the line is left out, or null. */
   @Nullable String problem(Token token) {
     String reason =
-        switch (status) {
+        switch (status()) {
           case DUE, CREDITED, ALREADY_CREDITED -> null;
           case OTHER_AMOUNT ->
               "this period has already credited %s; pay a difference under another --period"
-                  .formatted(token.format(bookedUnits));
+                  .formatted(token.format(outcome.units()));
           case BLOCKED ->
               "card %s is blocked; replace or unblock it at the desk, and repeat this command"
-                  .formatted(serial);
+                  .formatted(outcome.serial());
           case OVER_CAP ->
               "card %s would exceed balanceCap; lower the amount, or repeat this command later"
-                  .formatted(serial);
+                  .formatted(outcome.serial());
           case CARD_TAKEN ->
               "by chance it gives the card number of another recipient; give it another id";
         };

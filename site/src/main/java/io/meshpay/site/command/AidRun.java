@@ -4,19 +4,23 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.gateway.list.RecipientList;
 import io.meshpay.gateway.list.RecipientList.Recipient;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.aid.AidOperations;
-import io.meshpay.site.accounts.aid.AidStatus;
+import io.meshpay.site.contract.AidRequest.Aid;
+import io.meshpay.site.contract.AidRequest.AidHistory;
+import io.meshpay.site.contract.AidRequest.AidLine;
+import io.meshpay.site.contract.AidRequest.AidPeriod;
+import io.meshpay.site.contract.AidRequest.AidPeriods;
+import io.meshpay.site.contract.AidRequest.AidResults;
+import io.meshpay.site.contract.AidRequest.AidStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.function.ToLongFunction;
 
 /**
  * Takes a list through the gateway: first as a preview, and then for payment. It keeps no progress,
@@ -35,7 +39,7 @@ final class AidRun {
   private final AidOptions options;
   private final Output output;
   private final String period;
-  private final JsonNode history;
+  private final AidHistory history;
   private final Token token;
   private final RecipientList list;
 
@@ -45,8 +49,8 @@ final class AidRun {
     this.options = options;
     this.output = output;
     period = options.period();
-    history = gateway.call("aid-periods", Output.object());
-    token = GatewayConsole.token(history);
+    history = history(gateway);
+    token = tokenOf(history);
     byte[] file = InputFile.read(options.list, LIST_BYTES_MAX + 1);
     try {
       if (file.length > LIST_BYTES_MAX) {
@@ -58,6 +62,14 @@ final class AidRun {
           "BAD_FILE",
           SavedText.printable("cannot read %s: %s".formatted(options.list, e.getMessage())));
     }
+  }
+
+  static AidHistory history(GatewayConsole gateway) throws CommandFailure {
+    return gateway.call(new AidPeriods(), AidHistory.class);
+  }
+
+  static Token tokenOf(AidHistory history) {
+    return new Token(1, history.token().symbol(), history.token().decimals());
   }
 
   AidReport preview() throws CommandFailure {
@@ -73,6 +85,7 @@ final class AidRun {
           "UNCONFIRMED",
           SavedText.printable("nothing was paid. " + String.join(" ", preview.doubts())));
     }
+    preview.similarPeriods().forEach(each -> output.note("Note: " + each));
     output.note("Crediting %s for %s.".formatted(preview.total(AidStatus.DUE), period));
     return new AidReport(
         options, period, token, history, send(/* isPaying= */ true), list.problems(), List.of());
@@ -96,9 +109,16 @@ final class AidRun {
     if (results.stream().noneMatch(each -> each.status() == AidStatus.DUE)) {
       return doubts;
     }
-    long recovered = results.stream().filter(AidResult::isRecovered).count();
+    for (String intended : new SimilarPeriods(period, history, results).misspelled()) {
+      if (!options.isNewPeriod) {
+        doubts.add(
+            "The new period %s looks like a misspelling of %s, which has credited recipients of this list, so they would be paid twice. Correct --period. If it really is another payment, add --new-period."
+                .formatted(period, intended));
+      }
+    }
+    long recovered = results.stream().filter(each -> each.outcome().isRecovered()).count();
     long booked = results.stream().filter(each -> each.status().isBooked()).count();
-    long absent = count(history, "recipients") + recovered - booked;
+    long absent = count(history, AidPeriod::recipients) + recovered - booked;
     if (absent > 0 && !options.isAdditional) {
       doubts.add(
           ("Credits of this period that match no line of this list: %d. A recipient whose id has"
@@ -108,7 +128,7 @@ final class AidRun {
               .formatted(absent));
     }
     // The mesh does not show whether a payment was aid, so only the organiser can tell.
-    long unexplained = history.path("recovered").asLong() - recovered;
+    long unexplained = history.recovered() - recovered;
     if (unexplained > 0 && !options.isRestored) {
       doubts.add(
           ("Credits from a restore that may be aid or top-ups: %d. First repeat every list since"
@@ -122,20 +142,18 @@ final class AidRun {
     List<Recipient> recipients = list.recipients();
     List<AidResult> results = new ArrayList<>();
     while (results.size() < recipients.size()) {
-      ObjectNode request = Output.object().put("period", period).put("pay", isPaying);
-      ArrayNode lines = request.putArray("lines");
+      List<AidLine> lines = new ArrayList<>();
       int bytes = 0;
       for (Recipient each : recipients.subList(results.size(), recipients.size())) {
-        if (bytes > REQUEST_BYTES_TARGET || lines.size() == AidOperations.LINES_MAX) {
+        if (bytes > REQUEST_BYTES_TARGET || lines.size() == Aid.LINES_MAX) {
           break;
         }
-        ObjectNode line = lines.addObject().put("id", each.id()).put("name", each.name());
-        line.put("units", Long.toString(each.units()));
-        bytes += line.toString().getBytes(StandardCharsets.UTF_8).length;
+        lines.add(new AidLine(each.id(), each.name(), each.units()));
+        bytes += SiteJson.write(lines.getLast()).getBytes(StandardCharsets.UTF_8).length;
       }
-      JsonNode answers = gateway.call("aid", request).path("lines");
+      AidResults answers = gateway.call(new Aid(period, isPaying, lines), AidResults.class);
       for (int i = 0; i < lines.size(); i++) {
-        results.add(AidResult.of(recipients.get(results.size()), answers.required(i)));
+        results.add(new AidResult(recipients.get(results.size()), answers.lines().get(i)));
       }
     }
     return results;
@@ -146,7 +164,7 @@ final class AidRun {
     long unpaid = Long.MAX_VALUE;
     long progressNanos = System.nanoTime();
     while (System.nanoTime() - progressNanos < STALL_TIMEOUT.toNanos()) {
-      long now = count(gateway.call("aid-periods", Output.object()), "unpaid");
+      long now = count(history(gateway), AidPeriod::unpaid);
       if (now == 0) {
         return 0;
       }
@@ -157,12 +175,10 @@ final class AidRun {
     return unpaid;
   }
 
-  private long count(JsonNode periods, String field) {
-    return periods
-        .path("periods")
-        .valueStream()
-        .filter(each -> each.path("period").asString().equals(period))
-        .mapToLong(each -> each.path(field).asLong())
+  private long count(AidHistory periods, ToLongFunction<AidPeriod> field) {
+    return periods.periods().stream()
+        .filter(each -> each.period().equals(period))
+        .mapToLong(field)
         .sum();
   }
 }

@@ -3,6 +3,9 @@ package io.meshpay.site.command;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.site.Operation;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
@@ -54,6 +57,12 @@ final class GatewayConsole {
   /** Formats a field that holds an amount in the smallest unit. */
   static String amount(Token token, JsonNode object, String field) {
     return token.format(Long.parseLong(object.path(field).asString()));
+  }
+
+  /** Calls a typed operation. */
+  <R> R call(Request<R> request, Class<R> reply) throws CommandFailure {
+    String path = new Operation(request.getClass()).path();
+    return SiteJson.read(post(path, SiteJson.toTree(request)).toString(), reply);
   }
 
   ObjectNode call(String operation, ObjectNode request) throws CommandFailure {

@@ -68,7 +68,7 @@ final class SiteCardCommand extends JsonCommand {
     if ((serial == null) == (recipient == null)) {
       throw usageError("give either the card's number or --recipient");
     }
-    Token token = GatewayConsole.token(gateway.call("aid-periods", Output.object()));
+    Token token = AidRun.tokenOf(AidRun.history(gateway));
     ObjectNode card =
         find(
             serial == null

@@ -15,6 +15,7 @@ public final class Operations {
           // Cashiers
 
           // Stalls, sales, aid and logins
+          AidRequest.class,
           StallRequest.class,
           SalesRequest.class
 

@@ -8,9 +8,9 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.client.request.QrCode;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.contract.AidRequest;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Poll;
@@ -45,7 +45,7 @@ final class AidIT {
   private static final String FEBRUARY = "2027-02";
 
   /** More than one request holds. */
-  private static final int OTHERS = AidOperations.LINES_MAX + 1;
+  private static final int OTHERS = AidRequest.Aid.LINES_MAX + 1;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
@@ -99,6 +99,7 @@ final class AidIT {
 
     aListIsSavedAgainAndCorrected(sheet);
     assertBalances(serials, 2_500, 6_000, 3_000);
+    assertUnconfirmed("2072-01", "a misspelling of " + JANUARY);
     Path backup = directory.resolve("january.books");
     gateway.json(0, "gateway backup", "--to", backup);
 

@@ -13,7 +13,6 @@ import java.math.BigInteger;
  *     a key with a name in it would let anyone who guesses the name find the payment.
  */
 public record AidCard(String pseudonym, CardCode code) {
-  static final String KEY_PREFIX = "aid:";
 
   private static final long FIRST_SERIAL = 900_000_000_000L;
   private static final BigInteger SERIALS = BigInteger.valueOf(100_000_000_000L);
@@ -31,6 +30,6 @@ public record AidCard(String pseudonym, CardCode code) {
 
   /** Returns the idempotency key of this recipient's credit for a period. */
   String creditKey(String period) {
-    return KEY_PREFIX + period + ":" + pseudonym;
+    return "aid:" + period + ":" + pseudonym;
   }
 }

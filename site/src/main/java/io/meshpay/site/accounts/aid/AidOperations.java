@@ -8,46 +8,45 @@ import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.message.Balance;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.contract.AidRequest.Aid;
+import io.meshpay.site.contract.AidRequest.AidCurrency;
+import io.meshpay.site.contract.AidRequest.AidHistory;
+import io.meshpay.site.contract.AidRequest.AidLine;
+import io.meshpay.site.contract.AidRequest.AidOutcome;
+import io.meshpay.site.contract.AidRequest.AidPeriod;
+import io.meshpay.site.contract.AidRequest.AidPeriods;
+import io.meshpay.site.contract.AidRequest.AidResults;
+import io.meshpay.site.contract.AidRequest.AidStatus;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The operations behind {@code meshpay site cards --list}. Aid is an ordinary credit whose
  * idempotency key names the period and the recipient, so the ledger pays it once, also after a kill
- * or a restore. These operations store nothing else.
+ * or a restore. The table {@code aid_credit} has the period and the recipient of each.
  */
 public final class AidOperations {
-  public static final int LINES_MAX = 100;
+  /** The cap costs a query for each line, during which the desk's top-ups wait. */
+  private static final int CAPPED_LINES_PER_LOCK = 10;
 
-  /** One spelling for each month, because a second spelling would pay it again. */
-  public static final Pattern PERIOD =
-      Pattern.compile("20[0-9]{2}-(0[1-9]|1[0-2])(-[a-z][a-z0-9]{0,19})?");
-
-  /** A key is the prefix of 4 characters, the period, a colon and a pseudonym of 32. */
   private static final String PERIODS =
       """
-      SELECT SUBSTR(request_id, 5, LENGTH(request_id) - 37) AS aid_period, COUNT(*), SUM(amount),
-        COUNT(*) - COUNT(receipt)
-      FROM credit LEFT JOIN deposit ON credit_id = id
-      WHERE request_id LIKE 'aid:20%' AND LENGTH(request_id) > 37
+      SELECT aid_period, COUNT(*), SUM(amount), COUNT(*) - COUNT(receipt)
+      FROM aid_credit JOIN credit ON id = aid_credit.credit_id LEFT JOIN deposit ON deposit.credit_id = id
       GROUP BY aid_period ORDER BY aid_period""";
 
   private final Custody site;
@@ -74,41 +73,53 @@ public final class AidOperations {
   }
 
   public void register(SiteOperations operations) {
-    operations.console("aid", this::aid).console("aid-periods", _ -> periods());
+    operations
+        .serve(Aid.class, (_, request) -> aid(request))
+        .serve(AidPeriods.class, (_, _) -> periods());
   }
 
-  private ObjectNode periods() throws LedgerException {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.putObject("token")
-        .put("symbol", site.token().symbol())
-        .put("decimals", site.token().decimals());
-    json.putArray("periods")
-        .addAll(
-            ledger
-                .transactions()
-                .query(
-                    PERIODS,
-                    row ->
-                        json.objectNode()
-                            .put("period", row.getString(1))
-                            .put("recipients", row.getLong(2))
-                            .put("units", Long.toString(row.getLong(3)))
-                            .put("unpaid", row.getLong(4))));
-    return json.put("recovered", new RecoveryRepository(ledger).unmatched().size());
+  private AidHistory periods() throws LedgerException {
+    return new AidHistory(
+        new AidCurrency(site.token().symbol(), site.token().decimals()),
+        ledger
+            .transactions()
+            .query(
+                PERIODS,
+                row ->
+                    new AidPeriod(
+                        row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4))),
+        new RecoveryRepository(ledger).unmatched().size());
   }
 
   /** A requested credit, to the card that now stands for the recipient. */
   private record Line(AidCard first, CustodialCard card, Credit credit) {}
 
-  /** Previews some lines of a list, or books them. One at a time, so that the cap holds. */
-  private synchronized ObjectNode aid(SiteRequest request)
-      throws SiteRefusal, LedgerException, IOException {
-    List<Line> lines = lines(request);
-    boolean isPaying = request.body().path("pay").asBoolean(false);
+  private AidResults aid(Aid request) throws SiteRefusal, LedgerException, IOException {
+    List<Line> lines = new ArrayList<>();
+    for (AidLine each : request.lines()) {
+      lines.add(line(request.period(), each));
+    }
     guard.check();
+    boolean isPaying = Boolean.TRUE.equals(request.pay());
+    int size = site.plan().balanceCapUnits() == 0 ? Aid.LINES_MAX : CAPPED_LINES_PER_LOCK;
+    List<AidOutcome> outcomes = new ArrayList<>();
+    Set<String> serials = new HashSet<>();
+    for (List<Line> part : lines.stream().gather(Gatherers.windowFixed(size)).toList()) {
+      try (var _ = isPaying ? site.ledger().locks().acquire("balance cap") : null) {
+        outcomes.addAll(decide(request.period(), part, isPaying, serials));
+      }
+    }
+    return new AidResults(outcomes);
+  }
+
+  /**
+   * @param serials the cards for which earlier lines of the request are due
+   */
+  private List<AidOutcome> decide(
+      String period, List<Line> lines, boolean isPaying, Set<String> serials)
+      throws SiteRefusal, LedgerException, IOException {
     List<CreditBooking> bookings = ledger.preview(lines.stream().map(Line::credit).toList());
     List<AidStatus> statuses = new ArrayList<>();
-    Set<String> serials = new HashSet<>();
     for (int i = 0; i < lines.size(); i++) {
       AidStatus status = status(lines.get(i), bookings.get(i));
       boolean isTaken = status == AidStatus.DUE && !serials.add(lines.get(i).card().serial());
@@ -120,49 +131,50 @@ public final class AidOperations {
     if (isPaying) {
       statuses.replaceAll(each -> each == AidStatus.DUE ? AidStatus.CREDITED : each);
       // Booking a known credit again gives its key back to a credit that a restore has recovered.
-      var _ =
-          ledger.book(
-              IntStream.range(0, lines.size())
-                  .filter(i -> statuses.get(i).isBooked())
-                  .mapToObj(i -> lines.get(i).credit())
-                  .toList());
+      book(
+          period,
+          IntStream.range(0, lines.size())
+              .filter(i -> statuses.get(i).isBooked())
+              .mapToObj(lines::get)
+              .toList());
       payCredits.run();
     }
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    ArrayNode results = json.putArray("lines");
+    List<AidOutcome> outcomes = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
-      describe(lines.get(i), bookings.get(i), results.addObject())
-          .put("status", statuses.get(i).name())
-          .put("units", Long.toString(bookings.get(i).credit().amount()));
+      outcomes.add(describe(lines.get(i), bookings.get(i), statuses.get(i)));
     }
-    return json;
+    return outcomes;
   }
 
-  private List<Line> lines(SiteRequest request) throws LedgerException {
-    String period = request.text("period");
-    JsonNode entries = request.body().path("lines");
-    if (!PERIOD.matcher(period).matches() || !entries.isArray() || entries.size() > LINES_MAX) {
-      throw new IllegalArgumentException(
-          "expected a period such as 2027-01, and at most " + LINES_MAX + " lines");
-    }
-    List<Line> lines = new ArrayList<>();
-    for (JsonNode entry : entries) {
-      if (!(entry instanceof ObjectNode object)) {
-        throw new IllegalArgumentException("each line must be an object");
-      }
-      SiteRequest line = new SiteRequest(request.caller(), object);
-      AidCard first = AidCard.of(site.keys(), line.text("id"), line.text("name"));
-      CustodialCard card = site.cards().current(first.code().serial());
-      Credit credit =
-          new Credit(
-              first.creditKey(period),
-              address(card),
-              site.token().symbol(),
-              line.units("units"),
-              line.text("name"));
-      lines.add(new Line(first, card, credit));
-    }
-    return lines;
+  private void book(String period, List<Line> lines) throws LedgerException {
+    TransactionRunner transactions = ledger.transactions();
+    var _ =
+        transactions.atomically(
+            () -> {
+              var _ = ledger.book(lines.stream().map(Line::credit).toList());
+              for (Line each : lines) {
+                transactions.update(
+                    "INSERT INTO aid_credit SELECT id, ?, ? FROM credit WHERE request_id = ? ON CONFLICT DO NOTHING",
+                    period,
+                    each.first().pseudonym(),
+                    each.credit().requestId());
+              }
+              return true;
+            });
+  }
+
+  private Line line(String period, AidLine line) throws LedgerException {
+    AidCard first = AidCard.of(site.keys(), line.id(), line.name());
+    CustodialCard card = site.cards().current(first.code().serial());
+    return new Line(
+        first,
+        card,
+        new Credit(
+            first.creditKey(period),
+            address(card),
+            site.token().symbol(),
+            line.units(),
+            line.name()));
   }
 
   private AidStatus status(Line line, CreditBooking booking) throws LedgerException, IOException {
@@ -171,7 +183,7 @@ public final class AidOperations {
       return isSame ? AidStatus.ALREADY_CREDITED : AidStatus.OTHER_AMOUNT;
     }
     if (creditsTo(line.card()).stream()
-        .anyMatch(each -> each.isAid() && !each.key().endsWith(line.first().pseudonym()))) {
+        .anyMatch(each -> !each.pseudonym().isEmpty() && !each.isFor(line))) {
       return AidStatus.CARD_TAKEN;
     }
     if (line.card().blocked()) {
@@ -210,28 +222,33 @@ public final class AidOperations {
   }
 
   /** A card is new throughout the period of its first credit, so a repeat prints it again. */
-  private ObjectNode describe(Line line, CreditBooking booking, ObjectNode json)
+  private AidOutcome describe(Line line, CreditBooking booking, AidStatus status)
       throws LedgerException {
     List<EarlierCredit> credits = creditsTo(line.card());
     boolean isNew =
         !line.card().blocked()
             && line.card().serial().equals(line.first().code().serial())
             && (credits.isEmpty() || credits.getFirst().key().equals(line.credit().requestId()));
-    credits.stream()
-        .filter(each -> each.key().endsWith(line.first().pseudonym()))
-        .forEach(each -> json.put("earlierName", each.name()));
+    List<EarlierCredit> aid = credits.stream().filter(each -> each.isFor(line)).toList();
     boolean hasKey =
         credits.stream().anyMatch(each -> each.key().equals(line.credit().requestId()));
-    return json.put("serial", line.card().serial())
-        .put("nonce", site.cards().nonce(line.card().serial()))
-        .put("isRecovered", !booking.isNew() && !hasKey)
-        .put("isNewCard", isNew)
-        .put("isBlocked", line.card().blocked());
+    String serial = line.card().serial();
+    return new AidOutcome(
+        status,
+        serial,
+        site.cards().nonce(serial),
+        booking.credit().amount(),
+        aid.isEmpty() ? null : aid.getLast().name(),
+        aid.stream().map(EarlierCredit::period).toList(),
+        isNew,
+        line.card().blocked(),
+        !booking.isNew() && !hasKey);
   }
 
-  private record EarlierCredit(String key, String name) {
-    boolean isAid() {
-      return key.startsWith(AidCard.KEY_PREFIX);
+  /** A credit, whose period and pseudonym are empty unless it is aid. */
+  private record EarlierCredit(String key, String name, String period, String pseudonym) {
+    boolean isFor(Line line) {
+      return pseudonym.equals(line.first().pseudonym());
     }
   }
 
@@ -245,8 +262,12 @@ public final class AidOperations {
           ledger
               .transactions()
               .query(
-                  "SELECT request_id, name FROM credit WHERE account = ? ORDER BY id",
-                  row -> new EarlierCredit(row.getString(1), row.getString(2)),
+                  """
+ SELECT request_id, name, COALESCE(aid_period, ''), COALESCE(pseudonym, '')
+ FROM credit LEFT JOIN aid_credit ON credit_id = id WHERE account = ? ORDER BY id""",
+                  row ->
+                      new EarlierCredit(
+                          row.getString(1), row.getString(2), row.getString(3), row.getString(4)),
                   address(each)));
     }
     return credits;
