@@ -225,4 +225,4 @@ components:
         bookedAt: {type: string, format: date-time}
         status: {enum: [booked, paid_out]}
         paidOutAt: {type: string, format: date-time}
-        receipt: {type: string, description: Proof of the payment that the payee's wallet can import}
+        receipt: {type: string, description: Proof of the payment that the payee's wallet can import; empty if its certificate is lost}

@@ -529,7 +529,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Credits for {{ $labels.committee }} are not being paid"
-          description: "The oldest credit has been pending for {{ $value | humanizeDuration }}, and none has been paid for ten minutes."
+          description: "The oldest credit has been pending for {{ $value | humanizeDuration }}, and none has been paid for ten minutes. If its certificate is lost, run meshpay gateway close-credit."
           runbook: docs/reference/alerts.md#meshpaygatewaynotpayingout
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewaynotpayingout
       - alert: MeshPayWithdrawalsUntold

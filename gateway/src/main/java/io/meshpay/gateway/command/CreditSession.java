@@ -14,14 +14,12 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -111,20 +109,9 @@ final class CreditSession implements AutoCloseable {
     return ledger;
   }
 
-  /**
-   * Pays everything that is owed, and returns the number of credits paid. A credit whose
-   * certificate is lost may stay owed for good, and must not make every later import fail.
-   */
+  /** Pays everything that is owed, and returns the number of credits paid. */
   int payAll() throws CommandFailure, IOException, WalletException, LedgerException {
-    RecoveryRepository recovery = new RecoveryRepository(ledger);
-    Set<OwedCredit> inGap = new HashSet<>();
-    for (OwedCredit owed : ledger.owed(address, Integer.MAX_VALUE)) {
-      Long number = owed.number();
-      if (number != null && recovery.isOtherOrder(address, number)) {
-        inGap.add(owed);
-      }
-    }
-    return pay(owed -> !inGap.contains(owed));
+    return pay(_ -> true);
   }
 
   /** Like {@link #payAll}, but succeeds once these credits are paid, even if others are stuck. */

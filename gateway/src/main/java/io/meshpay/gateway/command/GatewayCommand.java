@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       GatewayCredit.class,
       GatewayResume.class,
+      GatewayCloseCredit.class,
       GatewayStatus.class,
       GatewayReport.class,
       GatewayWithdrawals.class,

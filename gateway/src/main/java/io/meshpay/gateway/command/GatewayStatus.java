@@ -9,6 +9,7 @@ import io.meshpay.command.client.Connection;
 import io.meshpay.gateway.deposit.MeshAccountReader;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LostCreditRepository;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -79,6 +80,13 @@ final class GatewayStatus extends GatewaySubcommand {
                         : "is older than the one that this gateway used last"));
       }
       lines.addAll(RestoreReport.matchingByAmount(recovery.unmatched()));
+      ArrayNode lostCredits = json.putArray("lostCredits");
+      for (LostCreditRepository.LostCredit each : new LostCreditRepository(ledger).all()) {
+        lostCredits.add(Long.toString(each.id()));
+        lines.add(
+            "The certificate of credit %1$d is lost. Do not credit it again; run \"meshpay gateway close-credit %1$d\"."
+                .formatted(each.id()));
+      }
       WithdrawalReconciler.Report receipts = compareReceipts(committee, ledger);
       ArrayNode contradicted = json.putArray("contradictedWithdrawals");
       for (BookedWithdrawal each : receipts.contradicted()) {

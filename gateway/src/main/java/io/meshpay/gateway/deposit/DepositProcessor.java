@@ -281,7 +281,7 @@ public final class DepositProcessor {
           NotPaidException.OUTCOME_UNKNOWN,
           reason + "stop the gateway, and run \"meshpay gateway restore\"");
     }
-    String advice = reason + "see OUTCOME_UNKNOWN in docs/reference/gateway.md#refusals";
+    String advice = reason + "run \"meshpay gateway close-credit %d\"".formatted(owed.id());
     defer(owed, new NotPaidException(NotPaidException.OUTCOME_UNKNOWN, advice), false, listener);
   }
 

@@ -17,6 +17,12 @@ public record ActionTable(TransactionRunner transactions) {
   public record Action(
       String key, String caller, String name, String subject, long units, String details) {}
 
+  /** Returns the caller of what this process does as a command. */
+  public static String commandLineUser() {
+    return System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"))
+        + " (command line)";
+  }
+
   /** Records an action that no limit counts, and that changes no stall or card. */
   public void append(Action action, long atMillis) throws LedgerException {
     append(action, "", atMillis, 0);
