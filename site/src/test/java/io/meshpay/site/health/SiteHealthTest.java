@@ -195,6 +195,7 @@ final class SiteHealthTest {
 
   @Test
   void aClockThatIsSetBackDoesNotMakeTheLastBackupRecent() {
+    site("a");
     backup.put("lastSuccessMillis", NOW.plusSeconds(600 * 60).toEpochMilli());
 
     assertProblems("BACKUP_OLD 600");
