@@ -97,9 +97,11 @@ final class AidIT {
         site.web().api().call("/till/card-pay", site.login("till/bakery/1", "code"), sale);
     assertEquals("2500", paid.path("balanceUnits").asString());
 
+    assertUnconfirmed("2072-01", "a misspelling of " + JANUARY);
+    assertEquals("[]", cards(1, "2072-01", "--new-period").path("doubts").toString());
     aListIsSavedAgainAndCorrected(sheet);
     assertBalances(serials, 2_500, 6_000, 3_000);
-    assertUnconfirmed("2072-01", "a misspelling of " + JANUARY);
+
     Path backup = directory.resolve("january.books");
     gateway.json(0, "gateway backup", "--to", backup);
 

@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.MeshPay;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.TestSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,8 +35,8 @@ final class GatewayRestoreIT {
   static void start() throws Exception {
     site =
         TestSite.committee(folder.resolve("committee"))
-            .wallets(6)
-            .gateways(7)
+            .wallets(7)
+            .gateways(8)
             .start(TestSite::authorities);
   }
 
@@ -120,6 +125,34 @@ final class GatewayRestoreIT {
     gateway(4, 0, "restore", shared);
     assertEquals(1, credit(4, 0, 3, "second", shared).path("creditedBefore").asInt());
     assertGain(3, 20);
+  }
+
+  @Test
+  void theSignedBalanceClosesACreditWhoseCertificateIsLost() throws Exception {
+    Path backup = folder.resolve("before.backup");
+    Path file = site.gateway(8).file("gateway.books");
+    String address = TestSite.address(site.files().gatewayWallet(8));
+    credit(8, 0, 7, "first");
+    gateway(8, 0, "backup", "--to", backup);
+    credit(8, 0, 7, "lost");
+    // This is the ledger of a gateway that was killed while it paid, after "restore --accept-gaps".
+    Files.copy(backup, file, StandardCopyOption.REPLACE_EXISTING);
+    Files.delete(site.gateway(8).file("gateway.ledger-marker"));
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 0)) {
+      Credit first = ledger.after(0, 1).getFirst().credit();
+      ledger.book(List.of(new Credit("desk: lost", first.account(), "USD", first.amount(), "")));
+      assertTrue(ledger.assign(2, address, 1));
+      new RecoveryRepository(ledger).recordOtherOrder(address, 1);
+    }
+
+    assertEquals("2", gateway(8, 1, "status").at("/lostCredits/0").asString());
+    assertRefused("NOT_LOST", gateway(8, 1, "close-credit", "1"));
+    assertRefused("CONTRADICTED", gateway(8, 1, "close-credit", "2", "--not-received"));
+    assertEquals("paid_out", gateway(8, 0, "close-credit", "2").path("status").asString());
+
+    assertEquals(0, gateway(8, 0, "status").path("lostCredits").size());
+    assertEquals(0, gateway(8, 0, "resume").path("paidOut").asInt());
+    assertGain(7, 20);
   }
 
   @Test
