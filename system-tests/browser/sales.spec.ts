@@ -127,8 +127,13 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     openCustodialTill,
     openPhone,
   }) => {
-    const [phone, till] = await Promise.all([openPhone('100.00'), openCustodialTill()]);
+    const till = await openCustodialTill();
     const mistyped = await till.charge('75');
+    // The phone promises a refund only for a stall whose name it has verified.
+    await expect
+      .poll(() => till.page.evaluate(async () => (await fetch('/stalls.json')).text()))
+      .toContain(/mp1\w+/.exec(mistyped)?.[0]);
+    const phone = await openPhone('100.00');
     await preparePayment(phone.page, mistyped);
     await expect(phone.page.getByRole('main')).toContainText('you get your money back');
     await expect(phone.page.getByRole('main')).not.toContainText('Confirming is final');
