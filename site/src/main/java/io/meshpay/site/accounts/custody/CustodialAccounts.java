@@ -318,7 +318,7 @@ public final class CustodialAccounts {
           .forEach(each -> recorded.add(each.key()));
       for (Order refund : refunds) {
         String orderId = refund.orderId().toString();
-        if (recorded.contains(orderId)) {
+        if (recorded.contains(orderId) || actions.find(orderId) != null) {
           continue;
         }
         if (intent == null && !actions.state().isRestoreUnconfirmed()) {
