@@ -24,7 +24,14 @@ export interface ConsoleOperations {
 }
 
 export interface TillOperations {
+  'basket': { request: TillRequest.Basket; reply: Request.Done; isQuery: false };
   'cancel-sale': { request: SaleRequest.CancelSale; reply: Request.Done; isQuery: false };
+  'card': { request: TillRequest.Card; reply: TillRequest.CardDetails; isQuery: true };
+  'card-pay': { request: TillRequest.CardPay; reply: TillRequest.CardOutcome; isQuery: false };
+  'card-sale': { request: TillRequest.CardSale; reply: TillRequest.CardOutcome; isQuery: false };
+  'login': { request: TillRequest.Login; reply: TillRequest.Session; isQuery: true };
+  'refund': { request: TillRequest.Refund; reply: TillRequest.Refunded; isQuery: false };
+  'return': { request: TillRequest.Return; reply: TillRequest.Returned; isQuery: false };
 }
 
 export declare namespace Request {
@@ -296,5 +303,117 @@ export declare namespace StallRequest {
     id: string;
     name: string;
     revoked: boolean;
+  }
+}
+
+export declare namespace TillRequest {
+  interface Basket {
+    orderId: string;
+    lines: TillRequest.Line[];
+    returns: TillRequest.ReturnedDeposit[];
+    keypadUnits: Decimal;
+    tipUnits: Decimal;
+  }
+  interface Card {
+    card: string;
+  }
+  interface CardDetails {
+    serial: string;
+    state: TillRequest.CardState;
+    hasPin: boolean;
+    balanceUnits: Decimal;
+    saleLimitUnits: Decimal;
+    dayLimitUnits: Decimal;
+    addresses: string[];
+  }
+  interface CardOutcome {
+    status: TillRequest.SaleStatus;
+    certificate?: string;
+    serial?: string;
+    balanceUnits?: Decimal;
+    repeated?: boolean;
+  }
+  interface CardPay {
+    card: string;
+    orderId: string;
+    units: Decimal;
+    pin?: string;
+    attempt?: string;
+  }
+  interface CardSale {
+    orderId: string;
+    serial?: string;
+    attempt?: string;
+  }
+  type CardState = 'active' | 'blocked' | 'replaced';
+  interface Line {
+    name: string;
+    priceUnits: Decimal;
+    depositUnits: Decimal;
+    quantity: number;
+  }
+  interface Login {}
+  interface OwnStall {
+    id: string;
+    address: string;
+    name: string;
+    gateway: number;
+    signature: string;
+  }
+  interface Refund {
+    payer: string;
+    sequenceNumber: Decimal;
+    orderId?: string;
+    units: Decimal;
+    number: number;
+    pin: string;
+    attempt?: string;
+  }
+  interface Refunded {
+    units: Decimal;
+    repeated: boolean;
+    refundRemainingUnits: Decimal;
+  }
+  interface Return {
+    orderId: string;
+    lines?: TillRequest.Line[];
+    returns?: TillRequest.ReturnedDeposit[];
+    keypadUnits?: Decimal;
+    tipUnits?: Decimal;
+    pin?: string;
+    address?: string;
+    card?: string;
+    attempt?: string;
+  }
+  interface Returned {
+    units: Decimal;
+    address: string;
+    paymentOrderId: string;
+    repeated: boolean;
+    refundRemainingUnits: Decimal;
+  }
+  interface ReturnedDeposit {
+    depositUnits: Decimal;
+    quantity: number;
+  }
+  type SaleStatus = 'paid' | 'none';
+  interface Session {
+    terminal: TillRequest.Terminal;
+    stall: TillRequest.OwnStall;
+    priceList: TillRequest.SignedPriceList;
+    readKey: string;
+    token: string;
+    refundRemainingUnits: Decimal;
+    salesEnded: boolean;
+  }
+  interface SignedPriceList {
+    revision: number;
+    products: StallRequest.Product[];
+    gateway: number;
+    signature: string;
+  }
+  interface Terminal {
+    id: string;
+    name: string;
   }
 }

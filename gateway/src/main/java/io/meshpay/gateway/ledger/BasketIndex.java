@@ -63,17 +63,6 @@ public final class BasketIndex {
             });
   }
 
-  /** Returns whether the basket with this order id was reported without items. */
-  public boolean isEmpty(String stall, UUID orderId) throws LedgerException {
-    return !transactions
-        .query(
-            "SELECT 1 FROM basket WHERE order_id = ? AND stall = ? AND items = ''",
-            _ -> true,
-            orderId.toString(),
-            stall)
-        .isEmpty();
-  }
-
   /** Counts the unpaid basket with this order id, if the index now has its payment. */
   static void match(Connection connection, String stall, UUID orderId) throws SQLException {
     String order = orderId.toString();

@@ -150,6 +150,35 @@ public final class Requests {
     }
   }
 
+  /** An operation that stores its own success, such as a payment in an outbox. */
+  @FunctionalInterface
+  public interface Payment<R> {
+    R run() throws SiteRefusal, LedgerException, IOException;
+  }
+
+  /**
+   * Runs a payment unless its key has been refused, and stores a refusal.
+   *
+   * @param key null if the caller has given none
+   */
+  public <R> R unlessRefused(@Nullable Key key, Payment<R> payment)
+      throws SiteRefusal, LedgerException, IOException {
+    if (key == null) {
+      return payment.run();
+    }
+    try (var _ = locks.acquire("request " + key.key())) {
+      var _ = replay(key, find(key.key()), Request.Done.class);
+      try {
+        return payment.run();
+      } catch (SiteRefusal refusal) {
+        if (!refusal.code().equals(SiteRefusal.UNAUTHORIZED)) {
+          refuse(key, refusal);
+        }
+        throw refusal;
+      }
+    }
+  }
+
   /** Stores a refusal, unless the key has an outcome. */
   public void refuse(Key key, SiteRefusal refusal) throws LedgerException {
     store(key, refusal.code(), String.valueOf(refusal.getMessage()));

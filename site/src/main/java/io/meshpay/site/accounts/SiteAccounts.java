@@ -65,6 +65,7 @@ public final class SiteAccounts implements GatewaySite {
             check::requireVerified);
     shutdown.add("held accounts", _ -> custody.close());
     custody.serve(operations, host.key());
+ custody.start();
     CardOperations.register(
         operations,
         custody,

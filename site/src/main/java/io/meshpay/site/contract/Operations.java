@@ -10,6 +10,7 @@ public final class Operations {
   private static final List<Class<?>> GROUPS =
       List.of(
           // Tills and card holders
+ TillRequest.class,
           SaleRequest.class,
 
           // Cashiers

@@ -98,7 +98,7 @@ final class CardsIT {
 
   @Test
   void paysOnceWithinTheLimitsAndAnswersARepeatAfterABlock() throws Exception {
-    CardCode card = funded("170");
+    CardCode card = funded("300");
     Map<String, ?> sale = sale(card, 5_000);
     try (CustodySession site = open("site")) {
       Map<String, ?> late = with(sale, "attempt", newKey());
@@ -107,7 +107,7 @@ final class CardsIT {
       JsonNode paid = pay(site, sale);
       TransferOrder order = assertInstanceOf(TransferOrder.class, orderOf(paid));
       assertEquals(
-          List.of(sale.get("orderId"), stall, 5_000L, 12_000L),
+          List.of(sale.get("orderId"), stall, 5_000L, 25_000L),
           List.of(order.orderId(), order.recipient(), order.amount(), units(paid)));
 
       desk(site, "block", Map.of("serial", card.serial()));
@@ -125,17 +125,41 @@ final class CardsIT {
       pay(site, sale(card, 4_000));
       site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_001));
       clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
-      site.assertRefused("INSUFFICIENT_BALANCE", PAY, LOGIN, sale(card, 3_001));
-      pay(site, sale(card, 1_001));
-      clockMillis.addAndGet(-TimeUnit.DAYS.toMillis(1)); // The clock was wrong.
-      site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_001));
+      site.assertRefused("INSUFFICIENT_BALANCE", PAY, LOGIN, sale(funded("1"), 101));
+      pay(site, sale(card, 5_000));
+      pay(site, sale(card, 5_000));
+      pay(site, sale(card, 4_001));
+      clockMillis.addAndGet(-TimeUnit.DAYS.toMillis(7)); // A clock that goes back starts no new day.
+      site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_000));
       site.console("end-sales", Map.of());
       site.assertRefused("SALES_ENDED", PAY, LOGIN, sale(card, 1));
-      assertEquals(15_001, balance(stall));
+      assertEquals(28_001, balance(stall));
 
       JsonNode history = site.call("/till/card-history", "", Map.of("card", card.digits()));
       assertEquals(1_999, units(history));
-      assertEquals(Collections.nCopies(4, "Coffee"), history.findValuesAsString("stall"));
+      assertEquals(Collections.nCopies(6, "Coffee"), history.findValuesAsString("stall"));
+    }
+  }
+
+  @Test
+  void anAttemptThatWasRefusedOrReportedUnpaidStaysSoAfterARestart() throws Exception {
+    CardCode card = funded("1");
+    Map<String, ?> unpaid = with(sale(card, 100), "attempt", newKey());
+    Map<String, ?> refused = with(sale(card, 200), "attempt", newKey());
+    try (CustodySession site = open("site")) {
+      assertEquals("none", outcome(site, unpaid));
+      site.assertRefused("INSUFFICIENT_BALANCE", PAY, LOGIN, refused);
+    }
+    visitor.pay(Address.format(card.account()), "9");
+    try (CustodySession site = open("site")) {
+      site.assertRefused("ATTEMPT_ENDED", PAY, LOGIN, unpaid);
+      site.assertRefused("INSUFFICIENT_BALANCE", PAY, LOGIN, refused);
+      assertEquals(1_000, balance(card.account()));
+
+      Map<String, ?> next = with(refused, "attempt", newKey());
+      assertEquals(800, units(pay(site, next)));
+      assertEquals("paid", outcome(site, next));
+      assertTrue(pay(site, next).path("repeated").asBoolean());
     }
   }
 
@@ -547,12 +571,8 @@ final class CardsIT {
 
   /** Signs a card's first order, as a gateway did whose ledger is lost. */
   private TransferOrder signAs(CardCode card, long units) throws Exception {
-    Mac mac = Mac.getInstance("HmacSHA256");
-    byte[] siteSecret = HexFormat.of().parseHex(secret.strip().replaceFirst(".*:", ""));
-    mac.init(new SecretKeySpec(siteSecret, mac.getAlgorithm()));
-    String name = "MeshPay site account\0card-" + card.serial();
     return TransferOrder.sign(
-        SigningKey.fromSeed(mac.doFinal(name.getBytes(StandardCharsets.UTF_8))),
+        CustodySession.key(secret, "card-" + card.serial()),
         calls.committee().signingContext(),
         UUID.randomUUID(),
         stall,

@@ -1,5 +1,6 @@
 package io.meshpay.system.gateway;
 
+
 import static io.meshpay.system.gateway.CustodySession.LOGIN;
 import static io.meshpay.system.gateway.CustodySession.PIN;
 import static io.meshpay.system.gateway.CustodySession.STALL;
@@ -116,6 +117,106 @@ final class CustodialStallsIT {
   }
 
   @Test
+  void aRefusedAttemptStaysRefusedAndAnAutomaticRefundIsOutsideTheLimit() throws Exception {
+    Order payment = sell(stall, "50");
+    Map<String, ?> attempt = with(refund(payment, 1_001, 1), "attempt", newKey());
+    try (CustodySession site = open("site")) {
+      site.assertRefundRefused("REFUND_LIMIT", attempt);
+      site.console("edit-stall", Map.of("stallId", STALL, "refundLimitUnits", "2000"));
+      UUID automatic = RefundId.of(payment, 255);
+      site.custody
+          .actions()
+          .record(automatic.toString(), "gateway", "auto-refund", STALL, 3_000, "");
+      site.custody
+          .accounts()
+          .withStall(STALL, a -> a.transfer(automatic, "gateway", payment.payer(), 3_000));
+    }
+    Files.delete(folder.resolve("site/books"));
+    try (CustodySession site = open("site")) {
+      assertEquals(1, site.custody.accounts().withStall(STALL, a -> a.refundsOf(payment)).size());
+      site.console("confirm-restore", Map.of());
+      Map<String, ?> wrong = with(attempt, "pin", "0000");
+      assertEquals("WRONG_PIN", assertThrows(SiteRefusal.class, () -> site.refund(wrong)).code());
+    }
+    try (CustodySession site = open("site")) {
+      site.assertRefundRefused("WRONG_PIN", attempt);
+      assertEquals(2_000, balance(stall));
+      JsonNode refunded = site.refund(with(attempt, "attempt", newKey()));
+      assertEquals("999", refunded.path("refundRemainingUnits").asString());
+      site.assertRefundRefused("MORE_THAN_PAID", refund(payment, 1_000, 2));
+    }
+  }
+
+  @Test
+  void theWalletFileOfAnEarlierVersionIsImportedOnceAfterACrashAtEachCommit() throws Exception {
+    sell(stall, "9");
+    SigningKey key = CustodySession.key(secret, "stall-" + STALL);
+    Path old = Files.createDirectory(folder.resolve("old"));
+    Path file = old.resolve("stall-coffee.wallet");
+    try (DiskWalletStorage storage = new DiskWalletStorage(file)) {
+      Wallet.create(storage, key, null);
+    }
+    try (MeshPay wallet = committee.open(file)) {
+      wallet.pay(Address.format(keys.feeAccount()), "1");
+    }
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(file))) {
+      wallet.sign(key, calls.committee(), 0, UUID.randomUUID(), keys.feeAccount(), USD, 200, 0);
+    }
+    open("site").close();
+    Path wallets = folder.resolve("site/wallets");
+    int point = 0;
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+      // The last rounds stand for restores that put the files back.
+      for (int uncrashed = 0; uncrashed < 2; point++) {
+        if (!Files.exists(wallets)) {
+          Files.createDirectory(wallets);
+          for (String name : List.of("stall-coffee.wallet", "stall-coffee.wallet.history")) {
+            Files.copy(old.resolve(name), wallets.resolve(name));
+          }
+        }
+        var _ = driver.crashAt(point);
+        try {
+          open("site").close();
+        } catch (LedgerException e) {
+          assertTrue(String.valueOf(e.getMessage()).contains("simulated crash"), e.getMessage());
+        }
+        uncrashed += driver.recover() ? 0 : 1;
+      }
+    }
+    try (CustodySession site = open("site")) {
+      Await.until(() -> balance(stall) == 600);
+      List<Order> sent = site.custody.accounts().withStall(STALL, CustodialAccount::sent);
+      assertEquals(List.of(100L, 200L), sent.stream().map(Order::amount).toList());
+      assertFalse(site.custody.state().isRestoreUnconfirmed());
+    }
+    assertFalse(Files.exists(wallets));
+  }
+
+  @Test
+  void aDuePeriodIsPaidBeforeAnyRefund() throws Exception {
+    Order payment = sell(stall, "10");
+    try (CustodySession site = open("site")) {
+      site.custody.close(); // Stops the worker.
+      site.custody
+          .accounts()
+          .withStall(
+              STALL,
+              account -> {
+                site.custody
+                    .periods()
+                    .decide(account, 1, 0, 50, 950, "DE00 1234 5678 9012 3456 78");
+                return account;
+              });
+    }
+    try (CustodySession site = open("site")) {
+      // The fee is transferred, and the withdrawal refused for its IBAN.
+      site.assertRefundRefused("INSUFFICIENT_BALANCE", refund(payment, 1, 1));
+      assertEquals(List.of(950L, 50L), List.of(balance(stall), balance(keys.feeAccount())));
+      site.refund(refund(sell(stall, "1"), 100, 1));
+    }
+  }
+
+  @Test
   void depositsArePaidOutOnceAtListedPricesWithinTheRefundLimit() throws Exception {
     Order payment = sell(stall, "20");
     PublicKey wallet = SigningKey.generate().publicKey();
@@ -186,7 +287,7 @@ final class CustodialStallsIT {
         }
       }
     }
-    assertTrue(round > 8, "a payout of deposits has four commits");
+    assertTrue(round > 6, "a payout of deposits has three commits");
   }
 
   private static Map<String, ?> cups(int quantity, long units, String field, String recipient) {
@@ -280,7 +381,7 @@ final class CustodialStallsIT {
         }
       }
     }
-    assertTrue(number > 6, "a refund has three commits");
+    assertTrue(number > 4, "a refund has two commits");
   }
 
   @Test
@@ -288,22 +389,14 @@ final class CustodialStallsIT {
     sell(stall, "9");
     try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder);
         CustodySession site = open("site")) {
-      var _ = driver.crashAt(1); // Just after the intent is committed.
+      var _ = driver.crashAt(1); // Just after the signed order is committed.
       assertThrows(
           LedgerException.class,
-          () -> site.custody.accounts().withStall(STALL, a -> a.transfer("fee", stall, 100)));
-    }
-    try (Wallet wallet =
-        Wallet.open(new DiskWalletStorage(folder.resolve("site/wallets/stall-coffee.wallet")))) {
-      wallet.sign(
-          wallet.unlock(null),
-          calls.committee(),
-          0,
-          UUID.randomUUID(),
-          keys.feeAccount(),
-          USD,
-          100,
-          0);
+          () ->
+              site.custody
+                  .accounts()
+                  .withStall(STALL, a -> a.transfer("fee", keys.feeAccount(), 100)));
+      assertEquals(900, balance(stall));
     }
     try (var _ = open("site")) {
       Await.until(() -> balance(stall) == 800);
@@ -313,7 +406,7 @@ final class CustodialStallsIT {
   @Test
   void anOrderThatOnlyOneAuthorityHasSeenSurvivesTheLossOfTheDirectory() throws Exception {
     sell(stall, "9");
-    TransferOrder lost = signAsStall("lost", 100);
+    TransferOrder lost = signAsStall(100);
     vote(3, lost);
     try (CustodySession site = open("restored")) {
       site.custody.restore();
@@ -325,11 +418,13 @@ final class CustodialStallsIT {
   @Test
   void aFrozenAccountIsThawedAndRefundsAPaymentOfAnEarlierEpoch() throws Exception {
     Order payment = sell(stall, "9");
-    List<TransferOrder> rivals = List.of(signAsStall("site", 100), signAsStall("site", 200));
+    List<TransferOrder> rivals = List.of(signAsStall(100), signAsStall(200));
     for (int member = 0; member < 4; member++) {
       vote(member, rivals.get(member / 2));
     }
     try (CustodySession site = open("site")) {
+      site.custody.restore();
+      site.console("confirm-restore", Map.of());
       committee.changeCommittee(folder.resolve("change"));
       site.refund(refund(payment, 50, 1));
       assertEquals(550, balance(stall));
@@ -456,7 +551,12 @@ final class CustodialStallsIT {
         assertEquals("Tea", tea.at("/stall/name").asString());
         JsonNode stalls = api.call("/console/stalls", "o", Map.of());
         assertTrue(stalls.path("restoreUnconfirmed").asBoolean());
-        assertEquals("300", stalls.at("/stalls/0/refundRemainingUnits").asString());
+        Await.until(
+            () ->
+                api.call("/console/stalls", "o", Map.of())
+                        .at("/stalls/0/refundRemainingUnits")
+                        .asLong()
+                    == 300);
       }
     }
   }
@@ -483,13 +583,10 @@ final class CustodialStallsIT {
     return new CustodySession(folder.resolve(directory), keys, calls, gateway, clockMillis::get);
   }
 
-  /** Signs the stall's first order with the key in the wallet of a site directory. */
-  private TransferOrder signAsStall(String directory, long units) throws Exception {
-    try (CustodySession site = open(directory)) {
-      site.custody.accounts().withStall(STALL, CustodialAccount::sent);
-    }
+  /** Signs the stall's first order, as a gateway did whose ledger is lost. */
+  private TransferOrder signAsStall(long units) throws Exception {
     return TransferOrder.sign(
-        TestSite.key(folder.resolve(directory).resolve("wallets/stall-coffee.wallet")),
+        CustodySession.key(secret, "stall-" + STALL),
         calls.committee().signingContext(),
         UUID.randomUUID(),
         keys.feeAccount(),

@@ -1,5 +1,9 @@
 package io.meshpay.system.gateway;
 
+import java.util.HexFormat;
+import io.meshpay.protocol.crypto.SigningKey;
+import java.nio.charset.StandardCharsets;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -32,6 +36,8 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
@@ -75,6 +81,7 @@ final class CustodySession implements AutoCloseable {
             gateway.publicKey(),
             () -> {});
     custody.serve(operations, gateway);
+ custody.start();
     CardOperations.register(operations, custody, ledger.transactions(), calls, clockMillis);
   }
 
@@ -96,6 +103,15 @@ final class CustodySession implements AutoCloseable {
         List.of(stall),
         CardLimits.defaults(2),
         /* balanceCapUnits= */ 0);
+  }
+
+  /** Derives the key of an account, such as {@code stall-coffee}, as its gateway does. */
+  static SigningKey key(String secret, String account) throws Exception {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    byte[] siteSecret = HexFormat.of().parseHex(secret.strip().replaceFirst(".*:", ""));
+    mac.init(new SecretKeySpec(siteSecret, mac.getAlgorithm()));
+    String name = "MeshPay site account\0" + account;
+    return SigningKey.fromSeed(mac.doFinal(name.getBytes(StandardCharsets.UTF_8)));
   }
 
   JsonNode call(String path, String caller, Map<String, ?> body) throws Exception {

@@ -1,5 +1,18 @@
 package io.meshpay.system.gateway;
 
+import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.flow.HistoryOutcome;
+import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.flow.SettlementOutcome;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.protocol.message.Settlement;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.client.MeshPay;
@@ -17,6 +30,8 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import io.meshpay.protocol.sbe.Outcome;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -26,7 +41,9 @@ final class PayoutOrganiser {
 
   final GatewayOperator operator;
   final MeshPay visitor;
-  private final CustodialKeys keys;
+  private final Path directory;
+ private final String secret = CustodialKeys.generateSecret();
+ private final CustodialKeys keys;
   private final TestSite site;
   private final SiteApi api;
 
@@ -39,8 +56,8 @@ final class PayoutOrganiser {
             .wallets(1)
             .gateways(1)
             .start(TestSite::authorities);
-    String secret = CustodialKeys.generateSecret();
-    keys = CustodialKeys.parse(secret);
+    this.directory = directory;
+ keys = CustodialKeys.parse(secret);
     SitePlan plan =
         new SitePlan(
             "Market",
@@ -91,10 +108,31 @@ final class PayoutOrganiser {
         call("balance", Map.of("address", feeAddress())).path("units").asString());
   }
 
-  /** Opens a stall's custodial wallet. */
+  /** Opens a wallet with a stall's key, whose orders the gateway has to find on the mesh. */
   MeshPay walletOf(String stall) throws Exception {
-    call("statement", Map.of("stall", stall));
-    return site.open(site.gateway().file("gateway.held/stall-" + stall + ".wallet"));
+    Path file = directory.resolve(stall + ".wallet");
+    try (DiskWalletStorage storage = new DiskWalletStorage(file)) {
+      Wallet.create(storage, CustodySession.key(secret, "stall-" + stall), null);
+    }
+    return site.open(file);
+  }
+
+  /** Voids a stall's oldest withdrawal at the authorities, as a faulty gateway would. */
+  void voidFirstPayout(String stall) throws Exception {
+    ClientCalls calls = CustodySession.calls(site.client(), FlowSettings.DEFAULT.deadlineMicros());
+    HistoryQuestion sent = new HistoryQuestion(keys.stallAccount(stall), HistoryRoles.SENT, HistoryQuestion.ANY, 0, 10);
+    WithdrawalCertificate payout =
+        (WithdrawalCertificate)
+            ((HistoryOutcome.Answered) calls.history(sent))
+                .payments().stream()
+                    .map(ExecutedPayment::certificate)
+                    .filter(WithdrawalCertificate.class::isInstance)
+                    .toList()
+                    .getLast();
+    SigningKey gateway = TestSite.key(site.files().gatewayWallet(1));
+    assertInstanceOf(
+        SettlementOutcome.Ended.class,
+        calls.deliver(Settlement.sign(gateway, calls.committee().signingContext(), 0, Outcome.VOIDED, payout, 1)));
   }
 
   /** Sends a console operation once, and returns its result or error. */

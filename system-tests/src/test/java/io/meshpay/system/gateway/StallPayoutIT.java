@@ -120,9 +120,31 @@ final class StallPayoutIT {
       assertThrows(NotPaidException.class, () -> wallet.withdraw("bank:" + newKey(), "39.00"));
     }
     assertEquals("4000 100 3900", figures(statement(stall).path("next")));
+ organiser.call("confirm-restore", Map.of()); // The ledger lacked those orders.
     organiser.sell(stall, 2_000);
     assertEquals("6000 150 5850", figures(settle(organiser, stall).path("settled")));
     assertEquals(150, organiser.feeAccountCents() - feesBefore);
+  }
+
+  @Test
+  void aPayoutThatIsVoidedAfterALaterOneIsNotChargedASecondFee() throws Exception {
+    PayoutOrganiser at = new PayoutOrganiser(directory, null);
+    try {
+      String stall = at.addStall("Contradicted", "");
+      at.sell(stall, 4_000);
+      settle(at, stall);
+      at.sell(stall, 2_000);
+      settle(at, stall);
+      at.voidFirstPayout(stall);
+
+      JsonNode again = settle(at, stall).path("settled");
+      assertEquals("4000 100 3900", figures(again));
+      assertEquals(3, again.path("period").asInt());
+      assertEquals("6000 150 5850", figures(at.call("statement", Map.of("stall", stall))));
+      assertEquals(150, at.feeAccountCents());
+    } finally {
+      at.stop();
+    }
   }
 
   @Test

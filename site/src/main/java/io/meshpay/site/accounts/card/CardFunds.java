@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.card;
 
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -104,7 +106,7 @@ record CardFunds(Custody site) {
         : Candidate.IN_USE;
   }
 
-  private static boolean hasForwarded(CustodialAccount old, PublicKey successor) {
+  private static boolean hasForwarded(CustodialAccount old, PublicKey successor) throws LedgerException {
     return old.sent().stream()
         .filter(each -> each.orderId().equals(old.orderId(FORWARD + each.sequenceNumber())))
         .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
@@ -132,6 +134,13 @@ record CardFunds(Custody site) {
 
   String amount(long units) {
     return site.token().format(units) + " " + site.token().symbol();
+  }
+
+  static TillRequest.CardState state(CustodialCard card) {
+    if (card.isReplaced()) {
+      return TillRequest.CardState.REPLACED;
+    }
+    return card.blocked() ? TillRequest.CardState.BLOCKED : TillRequest.CardState.ACTIVE;
   }
 
   /** Returns what everyone who has a card's code may know about it. */

@@ -1,12 +1,17 @@
 package io.meshpay.site.accounts.card;
 
+import java.util.ArrayList;
+import java.util.List;
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteOperation;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.site.contract.TillRequest.CardEntry;
+import io.meshpay.site.contract.TillRequest.CardEntryKind;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
@@ -25,48 +30,43 @@ import tools.jackson.databind.node.ObjectNode;
  * The operation {@code till/card-history}: a card's balance from a quorum, and its newest payments
  * from one authority, which could omit some.
  */
-record CardHistory(Custody site, CardFunds funds, ClientCalls calls) implements SiteOperation {
+record CardHistory(Custody site, CardFunds funds, ClientCalls calls)  {
   private static final int PAYMENTS_MAX = 50;
 
-  @Override
-  public ObjectNode call(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    CustodialCard card = site.cards().scanned(request.text("card"));
-    ObjectNode json =
-        CardFunds.describe(card)
-            .put("balanceUnits", Long.toString(funds.read(card).units()))
-            .put("token", site.token().symbol());
+  TillRequest.CardStatement read(TillRequest.CardHistory request) throws SiteRefusal, LedgerException, IOException {
+    CustodialCard card = site.cards().scanned(request.card());
+    long balanceUnits = funds.read(card).units();
     PublicKey account = site.cards().account(card.serial());
     HistoryQuestion question =
         new HistoryQuestion(account, HistoryRoles.BOTH, HistoryQuestion.ANY, 0, PAYMENTS_MAX);
     if (!(calls.history(question) instanceof HistoryOutcome.Answered page)) {
       throw new IOException("no authority has supplied the card's history; try again");
     }
-    ArrayNode payments = json.putArray("payments");
+    List<CardEntry> payments = new ArrayList<>();
     for (ExecutedPayment each : page.payments()) {
       Order order = each.certificate().order();
       boolean isSent = question.isSent(order);
       boolean movesMoney = !(order instanceof ThawOrder) && isSent != question.isReceived(order);
       if (movesMoney && order.token() == site.token().id()) {
-        describe(order, isSent, payments.addObject());
+        payments.add(describe(order, isSent));
       }
     }
-    return json;
+    return new TillRequest.CardStatement(
+        card.serial(), CardFunds.state(card), card.hasPin(), balanceUnits, site.token().symbol(), payments);
   }
 
-  private void describe(Order order, boolean isSent, ObjectNode json) {
-    json.put("units", Long.toString(order.amount()))
-        .put("atMillis", TimeUnit.MICROSECONDS.toMillis(order.timestampMicros()));
-    if (!(order instanceof TransferOrder transfer)) {
-      json.put("kind", isSent ? "cash-out" : "top-up");
-      return;
+  private CardEntry describe(Order order, boolean isSent) {
+    CardEntryKind kind = isSent ? CardEntryKind.CASH_OUT : CardEntryKind.TOP_UP;
+    CustodialStall stall = null;
+    if (order instanceof TransferOrder transfer) {
+      stall = funds.stallOf(isSent ? transfer.recipient() : transfer.payer());
+      if (stall != null) {
+        kind = isSent ? CardEntryKind.PAYMENT : CardEntryKind.REFUND;
+      } else if (!calls.committee().issuers().contains(transfer.payer())) {
+        kind = isSent ? CardEntryKind.SENT : CardEntryKind.RECEIVED;
+      }
     }
-    CustodialStall stall = funds.stallOf(isSent ? transfer.recipient() : transfer.payer());
-    if (stall != null) {
-      json.put("kind", isSent ? "payment" : "refund").put("stall", stall.name());
-    } else if (calls.committee().issuers().contains(transfer.payer())) {
-      json.put("kind", "top-up");
-    } else {
-      json.put("kind", isSent ? "sent" : "received");
-    }
+    long atMillis = TimeUnit.MICROSECONDS.toMillis(order.timestampMicros());
+    return new CardEntry(order.amount(), atMillis, kind, stall == null ? null : stall.name());
   }
 }

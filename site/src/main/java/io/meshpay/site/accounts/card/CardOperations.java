@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.card;
 
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteOperations;
@@ -17,14 +19,15 @@ public final class CardOperations {
       ClientCalls calls,
       LongSupplier clockMillis) {
     CardFunds funds = new CardFunds(site);
-    CardPayments payments = new CardPayments(site, funds, new EndedAttempts(), clockMillis);
+    CardPayments payments = new CardPayments(site, funds);
+ CardHistory history = new CardHistory(site, funds, calls);
     CardMoves moves = new CardMoves(site, funds, () -> calls.committee().issuers());
     CardDesk desk = new CardDesk(site, site.cards(), funds, ledger);
     operations
-        .till("card", payments::card)
-        .till("card-pay", payments::pay)
-        .till("card-sale", payments::sale)
-        .till("card-history", new CardHistory(site, funds, calls))
+        .serve(TillRequest.Card.class, payments::card)
+        .serve(TillRequest.CardPay.class, payments::pay)
+        .serve(TillRequest.CardSale.class, payments::sale)
+        .serve(TillRequest.CardHistory.class, (_, request) -> history.read(request))
         .till("card-move", moves::moveForHolder)
         .desk("card", desk::lookUp)
         .desk("card-address", desk::address)

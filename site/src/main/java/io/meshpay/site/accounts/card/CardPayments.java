@@ -1,8 +1,15 @@
 package io.meshpay.site.accounts.card;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.meshpay.site.contract.TillRequest;
+import io.meshpay.gateway.site.Requests;
+import java.util.stream.Stream;
+import java.util.List;
+
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.site.contract.TillRequest.CardOutcome;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
@@ -29,57 +36,52 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The card operations of tills. A sale is <i>unpaid</i> until a card's order is <i>signed</i>, and
- * <i>paid</i> once that order has a certificate. A till's attempt is <i>open</i> until the till
- * asks for its outcome, and <i>ended</i> afterwards.
+ * <i>paid</i> once that order has a certificate. A till's attempt is <i>open</i> until it
+ * is refused or the till is told that the sale is unpaid, and <i>ended</i> afterwards.
+ *
  *
  * <ul>
  *   <li>A sale's id is the id of the order that pays it, so a repeat is recognized on the mesh even
  *       after a restore.
  *   <li>Requests for one sale take turns, and a second card is refused once the first has paid.
- *   <li>An ended attempt signs nothing, so the answer "none" stays true for it.
+ *   <li>An ended attempt signs nothing, so that answer stays true for it, also after a restart.
  *   <li>No limit, block or PIN refuses a payment before the card's account is in sync and is known
  *       not to have paid the sale.
  * </ul>
  */
-record CardPayments(
-    Custody site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
-  ObjectNode pay(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    PublicKey stall = site.till(request.caller()).stall().account();
-    String serial = site.cards().verify(request.text("card")).serial();
-    UUID sale = request.orderId("orderId");
-    long units = request.positiveUnits("units");
-    String pin = request.textOrEmpty("pin");
-    String attempt = attempt(request);
+record CardPayments(Custody site, CardFunds funds) {
+  CardOutcome pay(String login, TillRequest.CardPay request) throws SiteRefusal, LedgerException, IOException {
+    Requests.Key attempt = site.till(login).attempt(request.attempt(), "card-pay", request.orderId());
+    String serial = site.cards().verify(request.card()).serial();
     return site.accounts()
         .withSale(
-            sale,
-            signers -> {
-              Set<String> others = new LinkedHashSet<>(signers);
-              others.remove(serial);
-              boolean isPaidByOther = findPayment(others, sale, stall).isPresent();
-              return funds.withCard(
-                  serial,
-                  account -> {
-                    Order earlier = account.find(sale);
-                    if (earlier != null) {
-                      requireSame(earlier, stall, units);
-                      return paid(serial, account, earlier, true);
-                    }
-                    attempts.requireOpen(attempt);
-                    if (isPaidByOther) {
-                      throw new SiteRefusal("SALE_PAID", "another card has paid this sale");
-                    }
-                    // The till may have been revoked while the request waited.
-                    Till till = site.till(request.caller());
-                    authorize(till, serial, pin, account, units);
-                    Order order = account.transfer(sale, till.caller(), stall, units);
-                    return paid(serial, account, order, false);
-                  });
-            });
+            request.orderId(),
+            signers -> site.ledger().requests().unlessRefused(attempt, () -> pay(login, request, serial, signers)));
   }
 
-  private static String attempt(SiteRequest request) {
-    return request.has("attempt") ? request.key("attempt") : "";
+  private CardOutcome pay(String login, TillRequest.CardPay request, String serial, List<String> signers)
+      throws SiteRefusal, LedgerException, IOException {
+    PublicKey stall = site.till(login).stall().account();
+    UUID sale = request.orderId();
+    Set<String> others = new LinkedHashSet<>(signers);
+    others.remove(serial);
+    boolean isPaidByOther = findPayment(others, sale, stall) != null;
+    return funds.withCard(
+        serial,
+        account -> {
+          Order earlier = account.find(sale);
+          if (earlier != null) {
+            requireSame(earlier, stall, request.units());
+            return paid(serial, account, earlier, true);
+          }
+          if (isPaidByOther) {
+            throw new SiteRefusal("SALE_PAID", "another card has paid this sale");
+          }
+          // The till may have been revoked while the request waited.
+          Till till = site.till(login);
+          authorize(till, serial, Objects.requireNonNullElse(request.pin(), ""), account, request.units());
+          return paid(serial, account, account.transfer(sale, till.caller(), stall, request.units()), false);
+        });
   }
 
   private static void requireSame(Order earlier, PublicKey stall, long units) throws SiteRefusal {
@@ -101,7 +103,8 @@ record CardPayments(
           "SALE_LIMIT", "a card pays at most " + funds.amount(limits.saleUnits()) + " at once");
     }
     funds.requireBalance(account, units);
-    long remaining = Math.max(0, limits.dayUnits() - spentToday(account));
+    long dayStartMillis = site.plan().businessDays().startMillis(site.ledger().clock().steadyMillis());
+    long remaining = Math.max(0, limits.dayUnits() - account.spentUnitsSince(dayStartMillis));
     if (units > remaining) {
       throw new SiteRefusal(
           "DAY_LIMIT", "this card may pay only " + funds.amount(remaining) + " more today");
@@ -110,89 +113,75 @@ record CardPayments(
     site.cards().checkPin(card, till.caller(), pin);
   }
 
-  /** The gateway has dated these orders itself, and the mesh keeps them through any restore. */
-  private long spentToday(CustodialAccount account) {
-    BusinessDays days = site.plan().businessDays();
-    LocalDate today = days.dayOf(clockMillis.getAsLong());
-    long units = 0;
-    for (Order each : account.sent()) {
-      if (each instanceof TransferOrder transfer
-          && days.dayOf(TimeUnit.MICROSECONDS.toMillis(each.timestampMicros())).equals(today)
-          && funds.stallOf(transfer.recipient()) != null) {
-        units += each.amount();
-      }
-    }
-    return units;
-  }
-
   /** Reports whether a card has paid a sale. It finishes a signed order, but never signs one. */
-  ObjectNode sale(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    PublicKey stall = site.till(request.caller()).stall().account();
-    UUID sale = request.orderId("orderId");
-    String attempt = attempt(request);
+  CardOutcome sale(String login, TillRequest.CardSale request) throws SiteRefusal, LedgerException, IOException {
+    Till till = site.till(login);
+    UUID sale = request.orderId();
+    Requests.Key attempt = till.attempt(request.attempt(), "card-pay", sale);
     Set<String> serials = new LinkedHashSet<>();
-    if (request.has("serial")) {
-      serials.add(CardCode.of(site.keys(), request.text("serial")).serial());
+    if (request.serial() != null) {
+      serials.add(CardCode.of(site.keys(), request.serial()).serial());
     }
     return site.accounts()
         .withSale(
             sale,
             signers -> {
-              attempts.end(attempt);
               serials.addAll(signers);
-              return findPayment(serials, sale, stall)
-                  .orElseGet(() -> JsonNodeFactory.instance.objectNode().put("status", "none"));
+              CardOutcome payment = findPayment(serials, sale, till.stall().account());
+              if (payment != null) {
+                return payment;
+              }
+              if (attempt != null) {
+                SiteRefusal ended =
+                    new SiteRefusal("ATTEMPT_ENDED", "this request came too late and was not paid; show the card again");
+                site.ledger().requests().refuse(attempt, ended);
+              }
+              return new CardOutcome(TillRequest.SaleStatus.NONE, null, null, null, null);
             });
   }
 
-  private Optional<ObjectNode> findPayment(Set<String> serials, UUID sale, PublicKey stall)
+  private @Nullable CardOutcome findPayment(Set<String> serials, UUID sale, PublicKey stall)
       throws SiteRefusal, LedgerException, IOException {
     for (String serial : serials) {
-      Optional<ObjectNode> payment =
+      Optional<CardOutcome> payment =
           site.accounts()
               .withCard(
                   serial,
                   account ->
-                      Optional.ofNullable(account.find(sale))
-                          .filter(order -> isTo(order, stall))
-                          .map(order -> paid(serial, account, order, true)));
+                      account.find(sale) instanceof Order order && isTo(order, stall)
+                          ? Optional.of(paid(serial, account, order, true))
+                          : Optional.empty());
       if (payment.isPresent()) {
-        return payment;
+        return payment.get();
       }
     }
-    return Optional.empty();
+    return null;
   }
 
   private static boolean isTo(Order order, PublicKey stall) {
     return order instanceof TransferOrder transfer && transfer.recipient().equals(stall);
   }
 
-  private static ObjectNode paid(
-      String serial, CustodialAccount account, Order order, boolean isRepeat) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("status", "paid")
-        .put("certificate", HexFormat.of().formatHex(account.certificate(order).toBytes()))
-        .put("serial", serial)
-        .put("balanceUnits", Long.toString(account.balanceUnits()))
-        .put("repeated", isRepeat);
+  private static CardOutcome paid(String serial, CustodialAccount account, Order order, boolean isRepeat)
+      throws LedgerException {
+    String certificate = HexFormat.of().formatHex(account.certificate(order).toBytes());
+    return new CardOutcome(TillRequest.SaleStatus.PAID, certificate, serial, account.balanceUnits(), isRepeat);
   }
 
   /** Describes a scanned card, with the addresses from which it may have paid. */
-  ObjectNode card(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    var _ = site.till(request.caller());
-    CustodialCard card = site.cards().scanned(request.text("card"));
+  TillRequest.CardDetails card(String login, TillRequest.Card request) throws SiteRefusal, LedgerException, IOException {
+    var _ = site.till(login);
+    CustodialCard card = site.cards().scanned(request.card());
     CardLimits limits = site.plan().cardLimits();
-    ObjectNode json =
-        CardFunds.describe(card)
-            .put("balanceUnits", Long.toString(funds.read(card).units()))
-            .put("saleLimitUnits", Long.toString(limits.saleUnits()))
-            .put("dayLimitUnits", Long.toString(limits.dayUnits()));
-    ArrayNode addresses = json.putArray("addresses");
-    addresses.add(Address.format(site.cards().account(card.serial())));
-    for (CustodialCard old : site.cards().predecessors(card)) {
-      addresses.add(Address.format(site.cards().account(old.serial())));
-    }
-    return json;
+    return new TillRequest.CardDetails(
+        card.serial(),
+        CardFunds.state(card),
+        card.hasPin(),
+        funds.read(card).units(),
+        limits.saleUnits(),
+        limits.dayUnits(),
+        Stream.concat(Stream.of(card), site.cards().predecessors(card).stream())
+            .map(each -> site.cards().account(each.serial()))
+            .toList());
   }
 }

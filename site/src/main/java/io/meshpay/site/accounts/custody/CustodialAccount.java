@@ -1,5 +1,9 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.client.session.Wording;
+import io.meshpay.client.request.RefundId;
+
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.request.RefundId;
@@ -20,6 +24,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.custody.OutboxWallet.Intent;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * A custodial account that one thread has opened through {@link CustodialAccounts}.
  *
  * <p>Each payment is made exactly once, whatever is lost on this machine. Its order id is derived
- * from its request id. Before anything is signed, the wallet finishes its last order and obtains a
+ * from its request id. Before anything is signed, the {@link Outbox} finishes its last order and obtains a
  * certificate for every sequence number that the account has used, which proves whether that id has
  * been paid.
  *
@@ -57,32 +62,29 @@ public final class CustodialAccount {
     }
   }
 
-  /** Keeps the ledger informed about the account. */
-  interface Bookkeeper {
-    /** Is called before an order is signed, and may refuse it. */
-    void intend(UUID orderId, String caller) throws SiteRefusal, LedgerException, IOException;
-
-    /** Is called with all sent orders when none is unfinished. */
-    void conclude(List<Order> sent) throws LedgerException;
-  }
-
   @FunctionalInterface
   private interface Signing {
     PaymentResult run(WalletSession session) throws IOException, WalletException;
   }
 
+  /** What the accounts of a site share. */
+  record Site(
+      OutboxWallet.Site wallets,
+      CustodialKeys keys,
+      int token,
+      StallPeriods periods,
+      CustodialAccounts.SigningGuard guard) {}
+
+  private final Site site;
+  private final Outbox outbox;
   private final String name;
-  private final CustodialKeys keys;
   private final Signer key;
+  private final OutboxWallet stored;
   private final Wallet wallet;
-  private final ClientCalls calls;
   private final int token;
   private final WalletSynchronizer synchronizer;
-  private final Bookkeeper bookkeeper;
 
   private long balanceUnits;
-  private List<Order> sent = List.of();
-  private Map<Order, Certificate> certificates = Map.of();
 
   /** The last query's result, which saves the next transfer another. */
   private QueryOutcome.@Nullable Answered queried;
@@ -90,40 +92,36 @@ public final class CustodialAccount {
   /** False from the start of a payment until its outcome is known. */
   private boolean isInSync;
 
-  CustodialAccount(
-      String name,
-      CustodialKeys keys,
-      Signer key,
-      Wallet wallet,
-      ClientCalls calls,
-      int token,
-      WalletSynchronizer synchronizer,
-      Bookkeeper bookkeeper) {
-    this.name = name;
-    this.keys = keys;
+  CustodialAccount(Site site, Signer key, OutboxWallet stored) {
+    this.site = site;
     this.key = key;
-    this.wallet = wallet;
-    this.calls = calls;
-    this.token = token;
-    this.synchronizer = synchronizer;
-    this.bookkeeper = bookkeeper;
+    this.stored = stored;
+    outbox = site.wallets().outbox();
+    name = stored.name();
+    wallet = stored.wallet();
+    token = site.token();
+    synchronizer =
+        new WalletSynchronizer(stored, key, site.wallets().calls(), site.wallets().actions()::nowMillis);
   }
 
-  void synchronize() throws IOException, WalletException, LedgerException {
-    QueryOutcome.Answered state = synchronizer.run();
-    queried = state;
-    conclude(state.balance(token).longValueExact());
+  void synchronize() throws IOException, LedgerException {
+    try {
+      QueryOutcome.Answered state = synchronizer.run();
+      queried = state;
+      conclude(state.balance(token).longValueExact());
+    } catch (WalletException e) {
+      throw CustodialAccounts.unusable(e);
+    }
   }
 
   private void conclude(long balance) throws IOException, WalletException, LedgerException {
+    stored.save(/* isInSync= */ true);
     balanceUnits = balance;
-    certificates = ThawedPayments.sent(wallet.view().history(), _ -> true);
-    sent =
-        certificates.keySet().stream()
-            .sorted(Comparator.comparingLong(Order::sequenceNumber))
-            .toList();
-    bookkeeper.conclude(sent);
     isInSync = true;
+  }
+
+  String name() {
+    return name;
   }
 
   public PublicKey address() {
@@ -135,18 +133,41 @@ public final class CustodialAccount {
     return balanceUnits;
   }
 
+  /** Returns what a stall can refund. A voided payout is not part of it, because its fee is paid. */
+  public long refundableUnits() throws LedgerException {
+    return Math.max(0, balanceUnits - site.periods().voidedUnits(name));
+  }
+
   /**
    * Returns every transfer and withdrawal that the account has made, by sequence number. All
    * withdrawals have ended. A transfer to the account itself takes the number of an order that the
-   * authorities refused, and moves no money.
+   * authorities refused, and moves no money. This reads the whole history, so no payment calls it.
    */
-  public List<Order> sent() {
-    return sent;
+  public List<Order> sent() throws LedgerException {
+    return outbox.all(name).stream()
+        .filter(each -> each.isFinished() && !(each.order() instanceof ThawOrder))
+        .map(Outbox.Entry::order)
+        .toList();
+  }
+
+  /** Returns the refunds of a payment to this account, oldest first. */
+  public List<Order> refundsOf(Order payment) throws LedgerException {
+    return outbox.refundsOf(payment);
+  }
+
+  /** Returns what a card has paid to stalls since a steady time. */
+  public long spentUnitsSince(long steadyMillis) throws LedgerException {
+    return outbox.unitsSince(name, Outbox.Kind.SALE, steadyMillis);
   }
 
   /** Returns the certificate of a {@link #sent} order, or that of the thaw which paid it. */
-  public Certificate certificate(Order order) {
-    return Objects.requireNonNull(certificates.get(order));
+  public Certificate certificate(Order order) throws LedgerException {
+    return Objects.requireNonNull(Objects.requireNonNull(entry(order.orderId())).certificate());
+  }
+
+  private Outbox.@Nullable Entry entry(UUID orderId) throws LedgerException {
+    Outbox.Entry recent = stored.recent(orderId);
+    return recent != null ? recent : outbox.find(name, orderId);
   }
 
   public long nextSequenceNumber() {
@@ -155,17 +176,15 @@ public final class CustodialAccount {
 
   /** Returns the id of the order that pays a request. */
   public UUID orderId(String requestId) {
-    return keys.orderId(name, requestId);
+    return site.keys().orderId(name, requestId);
   }
 
-  /** Returns the refunds that the account has made of a payment. */
-  public List<Order> refundsOf(Order payment) throws LedgerException {
-    return sent.stream().filter(each -> RefundId.isRefund(each, payment)).toList();
-  }
+  
 
   /** Returns the sent order with this id, or null. */
-  public @Nullable Order find(UUID orderId) {
-    return sent.stream().filter(each -> each.orderId().equals(orderId)).findFirst().orElse(null);
+  public @Nullable Order find(UUID orderId) throws LedgerException {
+    Outbox.Entry found = entry(orderId);
+    return found != null && found.isFinished() ? found.order() : null;
   }
 
   /**
@@ -182,15 +201,18 @@ public final class CustodialAccount {
   public Order transfer(UUID orderId, String caller, PublicKey recipient, long units)
       throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        orderId,
-        caller,
+        new Intent(orderId, caller),
         units,
-        session -> {
-          long number = wallet.nextSequenceNumber();
-          return queried != null && queried.nextSequenceNumber() == number
-              ? session.pay(key, recipient, token, units, queried)
-              : session.pay(key, recipient, token, units, number);
-        });
+        synchronizer.nowMicros(),
+        session -> transfer(session, recipient, units));
+  }
+
+  private PaymentResult transfer(WalletSession session, PublicKey recipient, long units)
+      throws IOException, WalletException {
+    long number = wallet.nextSequenceNumber();
+    return queried != null && queried.nextSequenceNumber() == number
+        ? session.pay(key, recipient, token, units, queried)
+        : session.pay(key, recipient, token, units, number);
   }
 
   /**
@@ -203,9 +225,7 @@ public final class CustodialAccount {
   public Order withdraw(String requestId, long units, String recipient)
       throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        orderId(requestId),
-        SiteAction.GATEWAY,
-        units,
+        new Intent(orderId(requestId), SiteAction.GATEWAY), units, synchronizer.nowMicros(),
         session ->
             session.withdrawPrivately(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
   }
@@ -214,34 +234,41 @@ public final class CustodialAccount {
   public Order withdrawInClear(String requestId, long units, String recipient)
       throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        orderId(requestId),
-        SiteAction.GATEWAY,
-        units,
+        new Intent(orderId(requestId), SiteAction.GATEWAY), units, synchronizer.nowMicros(),
         session -> session.withdraw(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
   }
 
-  /** Pays a refund, whose order id must be the one that {@link Refunds} derives. */
-  Order refund(UUID orderId, String caller, Certificate payment, long units, int number)
-      throws SiteRefusal, LedgerException, IOException {
+  /** Pays a till's refund, whose order id is the one that {@link RefundId} derives. */
+  Order refund(Intent intent, Certificate payment, long units) throws SiteRefusal, LedgerException, IOException {
+    Order paid = payment.order();
+    // With the payment's timestamp, a restored ledger signs the same bytes again.
     return payOnce(
-        orderId,
-        caller,
+        intent,
         units,
-        session -> new Refunds(wallet, _ -> session).give(key, payment, units, number).payment());
+        paid.timestampMicros(),
+        session -> {
+          // Retired keys can forge a certificate, so the current committee must acknowledge it.
+          return switch (session.receive(payment, "refund")) {
+            case PaymentResult.Confirmed _ -> transfer(session, paid.payer(), units);
+            case PaymentResult.Refused refused -> refused;
+            default -> throw new NotSignedException();
+          };
+        });
+  }
+
+  String amount(long units) {
+    return Wording.amount(site.wallets().calls().committee(), token, units);
   }
 
   /** Returns true if a sent withdrawal was settled, and false if it was voided. */
-  public boolean isSettled(WithdrawalOrder order) throws IOException {
-    try {
-      for (Withdrawal each : wallet.view().withdrawals()) {
-        if (each.order().equals(order) && each.receipt() != null) {
-          return each.state() == Withdrawal.State.SETTLED;
-        }
-      }
-    } catch (WalletException e) {
-      throw CustodialAccounts.unusable(e);
+  public boolean isSettled(WithdrawalOrder order) throws IOException, LedgerException {
+    Outcome known = outbox.outcome(name, order.sequenceNumber());
+    if (known != null) {
+      return known == Outcome.SETTLED;
     }
-    if (calls.findReceipt(address(), order.sequenceNumber()) instanceof ReceiptLookup.Found found) {
+    if (site.wallets().calls().findReceipt(address(), order.sequenceNumber())
+        instanceof ReceiptLookup.Found found) {
+      outbox.end(name, found.receipt());
       return found.receipt().outcome() == Outcome.SETTLED;
     }
     throw new IOException(
@@ -249,7 +276,7 @@ public final class CustodialAccount {
             .formatted(order.sequenceNumber(), name));
   }
 
-  private Order payOnce(UUID orderId, String caller, long units, Signing signing)
+  private Order payOnce(Intent intent, long units, long timestampMicros, Signing signing)
       throws SiteRefusal, LedgerException, IOException {
     if (units < 1) {
       throw new IllegalArgumentException("the amount must be greater than zero");
@@ -258,19 +285,26 @@ public final class CustodialAccount {
       if (!isInSync) {
         synchronize();
       }
-      Order earlier = find(orderId);
-      return earlier != null ? earlier : pay(orderId, caller, signing);
+      Order earlier = find(intent.orderId());
+      return earlier != null ? earlier : pay(intent, timestampMicros, signing);
     } catch (WalletException e) {
       throw CustodialAccounts.unusable(e);
+    } catch (IOException e) {
+      if (e.getCause() instanceof LedgerException uncommitted) {
+        throw uncommitted;
+      }
+      throw e;
     }
   }
 
-  private Order pay(UUID orderId, String caller, Signing signing)
+  private Order pay(Intent intent, long timestampMicros, Signing signing)
       throws SiteRefusal, LedgerException, IOException, WalletException {
-    bookkeeper.intend(orderId, caller);
+    site.wallets().actions().refresh().requireRestoreConfirmed();
+    site.guard().check();
+    stored.intend(intent);
     isInSync = false;
     long number = wallet.nextSequenceNumber();
-    PaymentResult result = signing.run(synchronizer.session(() -> orderId));
+    PaymentResult result = signing.run(synchronizer.session(intent.orderId(), timestampMicros));
     if (result instanceof PaymentResult.NoQuorum) {
       throw wallet.nextSequenceNumber() == number
           ? new NotSignedException()
@@ -286,7 +320,7 @@ public final class CustodialAccount {
     } else {
       synchronize();
     }
-    Order paid = find(orderId);
+    Order paid = find(intent.orderId());
     if (paid != null) {
       return paid;
     }

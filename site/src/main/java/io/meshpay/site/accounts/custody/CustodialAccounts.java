@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.site.KeyedLock;
+
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
@@ -27,14 +29,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one thread at a time the use of a custodial account. Each account has an ordinary wallet,
- * which is open only while it is used: a file for a stall, and a row of the ledger for a card. All
- * share one client. Thread-safe.
+ * Gives one thread at a time the use of a custodial account. Its orders are in the {@link
+ * Outbox}. All accounts share one client. Thread-safe.
  */
 public final class CustodialAccounts {
-  /** How long a request waits for an account that another one is using. */
-  private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-
   /** What is done with an account. No other order of that account is signed meanwhile. */
   @FunctionalInterface
   public interface Work<T> {
@@ -53,37 +51,20 @@ public final class CustodialAccounts {
     void check() throws IOException;
   }
 
-  /** The order that an account was about to sign, and who asked for it. */
-  private record Intent(String orderId, String caller) {}
-
-  private final Path directory;
+  private final CustodialAccount.Site site;
   private final CustodialKeys keys;
   private final ClientCalls calls;
-  private final int token;
-  private final TransactionRunner ledger;
   private final ActionLog actions;
-  private final SigningGuard guard;
-  private final CardWalletStorage.Table cardWallets;
+  private final Outbox outbox;
+  private final KeyedLock locks;
 
-  /** The names of the accounts and sales in use. Guarded by itself. */
-  private final Set<String> busy = new HashSet<>();
-
-  CustodialAccounts(
-      Path directory,
-      CustodialKeys keys,
-      ClientCalls calls,
-      int token,
-      TransactionRunner ledger,
-      ActionLog actions,
-      SigningGuard guard) {
-    this.directory = directory;
-    this.keys = keys;
-    this.calls = calls;
-    this.token = token;
-    this.ledger = ledger;
-    this.actions = actions;
-    this.guard = guard;
-    cardWallets = new CardWalletStorage.Table(ledger, new GroupCommit(ledger), actions, guard);
+  CustodialAccounts(CustodialAccount.Site site) {
+    this.site = site;
+    keys = site.keys();
+    calls = site.wallets().calls();
+    actions = site.wallets().actions();
+    outbox = site.wallets().outbox();
+    locks = site.wallets().ledger().locks();
   }
 
   /**
@@ -115,39 +96,27 @@ public final class CustodialAccounts {
   public boolean isProvablyUnsigned(String serial, String requestId, @Nullable Long number)
       throws LedgerException, IOException {
     String name = CustodialKeys.CARD_PREFIX + serial;
-    acquire(name);
-    try {
-      CardWalletStorage card = cardWallets.load(serial, keys.key(name).publicKey());
-      if (card.mayHaveLostOrder()) {
+    try (var _ = lock(name)) {
+      if (isUnchecked(name)) {
         return false;
       }
-      try (Wallet wallet = Wallet.open(card)) {
-        if (number != null) {
-          return wallet.nextSequenceNumber() <= number;
-        }
-        UUID orderId = keys.orderId(name, requestId);
-        Set<Order> sent = ThawedPayments.sent(wallet.view().history(), _ -> true).keySet();
-        return wallet.view().thaw() == null
-            && sent.stream().map(Order::sequenceNumber).distinct().count()
-                == wallet.nextSequenceNumber()
-            && sent.stream().noneMatch(each -> each.orderId().equals(orderId));
-      }
-    } catch (WalletException e) {
-      throw unusable(e);
-    } finally {
-      release(name);
+      List<Outbox.Entry> recent = outbox.recent(name);
+      return number != null
+          ? recent.stream().allMatch(each -> each.number() < number)
+          : recent.stream().allMatch(Outbox.Entry::isFinished)
+              && outbox.find(name, keys.orderId(name, requestId)) == null;
     }
   }
 
   /** Runs the work while no other runs for this sale. It may use one account after another. */
   public <T> T withSale(UUID sale, SaleWork<T> work)
       throws SiteRefusal, LedgerException, IOException {
-    String name = "sale-" + sale;
-    acquire(name);
-    try {
-      return work.run(cardWallets.signersOf(sale));
-    } finally {
-      release(name);
+    try (var _ = locks.acquire("sale " + sale)) {
+      return work.run(
+          outbox.signersOf(sale).stream()
+              .filter(each -> each.startsWith(CustodialKeys.CARD_PREFIX))
+              .map(each -> each.substring(CustodialKeys.CARD_PREFIX.length()))
+              .toList());
     }
   }
 
@@ -159,179 +128,37 @@ public final class CustodialAccounts {
     throw WalletSynchronizer.noQuorum();
   }
 
-  /** Returns the names of the accounts that may have an unfinished order. */
+  /** Returns the names of the accounts that have an order or a settlement to finish. */
   List<String> unfinished() throws LedgerException {
-    return Stream.concat(
-            ledger.query("SELECT account FROM held_intent", row -> row.getString(1)).stream(),
-            cardWallets.unfinished().stream().map(serial -> CustodialKeys.CARD_PREFIX + serial))
-        .toList();
+    return Stream.concat(outbox.unfinished().stream(), site.periods().due().stream()).distinct().toList();
   }
 
-  /** Has an account checked for orders that its wallet and the ledger have lost. */
-  void suspect(String name) throws LedgerException {
-    ledger.update(
-        "INSERT INTO held_intent (account, order_id, caller) VALUES (?, '', ?) ON CONFLICT (account) DO NOTHING",
-        name,
-        SiteAction.GATEWAY);
+  /** Returns whether a restore may have lost an order of this account. */
+  boolean isUnchecked(String name) throws LedgerException {
+    int restores = actions.state().restores();
+    return restores > 0 && outbox.checkedRestores(name) < restores;
   }
 
   <T> T with(String name, Work<T> work) throws SiteRefusal, LedgerException, IOException {
-    acquire(name);
-    try {
-      SigningKey key = keys.key(name);
-      if (name.startsWith(CustodialKeys.CARD_PREFIX)) {
-        CardWalletStorage card =
-            cardWallets.load(name.substring(CustodialKeys.CARD_PREFIX.length()), key.publicKey());
-        return run(name, key, Wallet.open(card), card, card.mayHaveLostOrder(), work);
+    SigningKey key = keys.key(name);
+    try (var _ = lock(name);
+        OutboxWallet wallet = new OutboxWallet(site.wallets(), name, key.publicKey())) {
+      CustodialAccount account = new CustodialAccount(site, key, wallet);
+      account.synchronize();
+      if (name.startsWith(CustodialKeys.STALL_PREFIX)) {
+        site.periods().resume(account);
       }
-      AccountBookkeeper bookkeeper = new AccountBookkeeper(name, intent(name));
-      return run(name, key, open(name, key), bookkeeper, bookkeeper.intent != null, work);
+      return work.run(account);
     } catch (WalletException e) {
       throw unusable(e);
-    } finally {
-      release(name);
     }
   }
 
-  /** Closes the wallet afterwards. */
-  private <T> T run(
-      String name,
-      SigningKey key,
-      Wallet wallet,
-      CustodialAccount.Bookkeeper bookkeeper,
-      boolean mayHaveLostOrder,
-      Work<T> work)
-      throws SiteRefusal, LedgerException, IOException, WalletException {
-    try (wallet) {
-      WalletSynchronizer synchronizer =
-          new WalletSynchronizer(wallet, key, calls, actions::nowMillis, mayHaveLostOrder);
-      CustodialAccount account =
-          new CustodialAccount(name, keys, key, wallet, calls, token, synchronizer, bookkeeper);
-      account.synchronize();
-      return work.run(account);
-    }
-  }
-
-  private Wallet open(String name, SigningKey key) throws IOException, WalletException {
-    Path file = directory.resolve(name + ".wallet");
-    try (DiskWalletStorage storage = new DiskWalletStorage(file)) {
-      if (!storage.exists()) {
-        DurableFiles.createFolders(directory);
-        Wallet.create(storage, key, null);
-      } else if (!Wallet.view(storage).account().equals(key.publicKey())) {
-        throw new WalletException(
-            WalletException.Reason.UNSUITABLE, file + " belongs to another account");
-      }
-    }
-    return Wallet.open(new DiskWalletStorage(file));
+  private KeyedLock.Held lock(String name) throws IOException {
+    return locks.acquire("account " + name);
   }
 
   static IOException unusable(WalletException cause) {
-    return new IOException(
-        cause.getMessage()
-            + (cause.reason() == WalletException.Reason.BUSY
-                ? ""
-                : ". If the wallet of a held account is damaged, move it and its .history file"
-                    + " elsewhere, or delete a card's row; the gateway rebuilds it from the authorities"));
-  }
-
-  private @Nullable Intent intent(String name) throws LedgerException {
-    List<Intent> found =
-        ledger.query(
-            "SELECT order_id, caller FROM held_intent WHERE account = ?",
-            row -> new Intent(row.getString(1), row.getString(2)),
-            name);
-    return found.isEmpty() ? null : found.getFirst();
-  }
-
-  private void acquire(String name) throws IOException {
-    long endNanos = System.nanoTime() + WAIT_NANOS_MAX;
-    synchronized (busy) {
-      while (!busy.add(name)) {
-        long leftNanos = endNanos - System.nanoTime();
-        if (leftNanos <= 0) {
-          throw new IOException("the account is busy with another payment; try again");
-        }
-        try {
-          TimeUnit.NANOSECONDS.timedWait(busy, leftNanos);
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new InterruptedIOException("the gateway is stopping");
-        }
-      }
-    }
-  }
-
-  private void release(String name) {
-    synchronized (busy) {
-      busy.remove(name);
-      busy.notifyAll();
-    }
-  }
-
-  private final class AccountBookkeeper implements CustodialAccount.Bookkeeper {
-    private final String name;
-    private @Nullable Intent intent;
-
-    AccountBookkeeper(String name, @Nullable Intent intent) {
-      this.name = name;
-      this.intent = intent;
-    }
-
-    @Override
-    public void intend(UUID orderId, String caller)
-        throws SiteRefusal, LedgerException, IOException {
-      actions.refresh().requireRestoreConfirmed();
-      guard.check();
-      ledger.update(
-          "INSERT INTO held_intent (account, order_id, caller) VALUES (?, ?, ?)",
-          name,
-          orderId.toString(),
-          caller);
-      intent = new Intent(orderId.toString(), caller);
-    }
-
-    @Override
-    public void conclude(List<Order> sent) throws LedgerException {
-      List<Order> refunds =
-          sent.stream()
-              .filter(each -> RefundId.isLikely(each) || DepositReturnId.marks(each))
-              .toList();
-      if (!refunds.isEmpty()) {
-        recordNew(refunds);
-      }
-      if (intent != null) {
-        ledger.update("DELETE FROM held_intent WHERE account = ?", name);
-        intent = null;
-      }
-    }
-
-    /**
-     * Refunds enter the action log from the wallet's history, so a restore cannot lose one. One
-     * that was lost counts against today's limit, because its order has only the payer's time.
-     */
-    private void recordNew(List<Order> refunds) throws LedgerException {
-      String stallId = name.substring(CustodialKeys.STALL_PREFIX.length());
-      Set<String> recorded = new HashSet<>();
-      actions
-          .of(stallId, SiteAction.REFUND, Long.MIN_VALUE, Long.MAX_VALUE)
-          .forEach(each -> recorded.add(each.key()));
-      for (Order refund : refunds) {
-        String orderId = refund.orderId().toString();
-        if (recorded.contains(orderId) || actions.find(orderId) != null) {
-          continue;
-        }
-        if (intent == null && !actions.state().isRestoreUnconfirmed()) {
-          // The ledger is older than this refund, and nobody has run "gateway restore".
-          actions.record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
-        }
-        String caller =
-            intent != null && intent.orderId().equals(orderId)
-                ? intent.caller()
-                : SiteAction.GATEWAY;
-        String details = DepositReturnId.marks(refund) ? "deposits" : "";
-        actions.record(orderId, caller, SiteAction.REFUND, stallId, refund.amount(), details);
-      }
-    }
+    return new IOException(cause.getMessage(), cause);
   }
 }

@@ -104,21 +104,6 @@ public final class CustodialKeys {
     return key(FEES).publicKey();
   }
 
-  /**
-   * Returns a stall's entry in {@code stalls.json}.
-   *
-   * @param gateway the key of an active gateway of the committee
-   */
-  public ObjectNode signedName(Committee committee, Signer gateway, String stallId, String name) {
-    PublicKey account = stallAccount(stallId);
-    String normalized = StallName.normalize(name, "stall name");
-    return CustodyJson.object()
-        .put("address", Address.format(account))
-        .put("name", normalized)
-        .put("gateway", committee.issuers().indexOf(gateway.publicKey()))
-        .put("signature", StallName.sign(committee, gateway, account, normalized).toHex());
-  }
-
   /** Returns a key that can only read a stall's account: its seed and then its grant, in hex. */
   public String readKey(Committee committee, String stallId) {
     String account = STALL_PREFIX + stallId;

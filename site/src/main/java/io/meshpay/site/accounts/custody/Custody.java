@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -27,21 +29,19 @@ public final class Custody implements AutoCloseable {
   private final CustodialAccounts accounts;
   private final CustodyRecovery recovery;
   private final BasketIndex baskets;
+  private final Outbox outbox;
+  private final StallPeriods periods;
 
-  private Custody(
-      SiteFiles files,
-      Token token,
-      ClientCalls calls,
-      ActionLog actions,
-      CustodialAccounts accounts,
-      SiteLedger ledger) {
-    this.ledger = ledger;
+  private Custody(SiteFiles files, Token token, OutboxWallet.Site wallets, CustodialAccounts.SigningGuard guard) {
     this.files = files;
     this.token = token;
-    this.calls = calls;
-    this.actions = actions;
-    this.accounts = accounts;
-    feeAccount = files.keys().feeAccount();
+    ledger = wallets.ledger();
+    calls = wallets.calls();
+    actions = wallets.actions();
+    outbox = wallets.outbox();
+    feeAccount = wallets.feeAccount();
+    periods = new StallPeriods(wallets);
+    accounts = new CustodialAccounts(new CustodialAccount.Site(wallets, files.keys(), token.id(), periods, guard));
     baskets = new BasketIndex(ledger.transactions());
     recovery = new CustodyRecovery(files.keys(), actions, accounts);
   }
@@ -79,16 +79,11 @@ public final class Custody implements AutoCloseable {
               + " gateway used before, from a backup");
     }
     new PlanImport(plan, files.keys(), actions).run();
-    CustodialAccounts accounts =
-        new CustodialAccounts(
-            files.wallets(),
-            files.keys(),
-            calls,
-            token.id(),
-            ledger.transactions(),
-            actions,
-            guard);
-    return new Custody(files, token, calls, actions, accounts, ledger);
+    OutboxWallet.Site wallets =
+        new OutboxWallet.Site(
+            ledger, new Outbox(ledger.transactions()), new GroupCommit(ledger), actions, calls, files.keys().feeAccount());
+    new WalletImport(wallets, files.keys()).run(files.wallets());
+    return new Custody(files, token, wallets, guard);
   }
 
   /** The committee file decides who signs, so that gateways agree even without a shared ledger. */
@@ -108,7 +103,7 @@ public final class Custody implements AutoCloseable {
   }
 
   /**
-   * Registers the operations of tills and the console, and starts to finish interrupted orders.
+   * Registers the operations of tills and the console.
    *
    * @param gateway signs the stalls' names
    */
@@ -116,12 +111,21 @@ public final class Custody implements AutoCloseable {
     TillLogins logins = new TillLogins(keys(), actions);
     TillOperations till = new TillOperations(this, logins, calls.committee(), gateway);
     operations
-        .till("login", till::login)
-        .till("stall-names", _ -> till.stallNames())
-        .till("refund", new TillRefunds(logins, refundLimit(), accounts, calls, token.id()));
+        .serve(TillRequest.Login.class, (login, _) -> till.login(login))
+        .serve(TillRequest.StallNames.class, (_, _) -> till.stallNames())
+        .serve(TillRequest.Refund.class, new TillRefunds(this, logins)::refund);
     new TillBaskets(this, logins, baskets, calls.committee()).register(operations);
     new StallOperations(this).register(operations);
+    }
+
+  /** Starts the thread that calls {@link #runRound}. */
+  public void start() {
     recovery.start();
+  }
+
+  /** Finishes interrupted orders and settlements, and searches for what a restore has lost. */
+  public void runRound() {
+    recovery.runRound();
   }
 
   /**
@@ -180,6 +184,14 @@ public final class Custody implements AutoCloseable {
     return accounts;
   }
 
+  public StallPeriods periods() {
+    return periods;
+  }
+
+  PaymentLookup payments() {
+    return new PaymentLookup(outbox, calls, token.id());
+  }
+
   public CardRegistry cards() {
     return new CardRegistry(keys(), actions);
   }
@@ -194,7 +206,7 @@ public final class Custody implements AutoCloseable {
   }
 
   RefundLimit refundLimit() {
-    return new RefundLimit(plan().businessDays(), actions);
+    return new RefundLimit(plan().businessDays(), ledger.clock(), outbox);
   }
 
   @Override

@@ -1,5 +1,11 @@
 package io.meshpay.site.accounts.custody;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -13,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finishes the orders of custodial accounts that a kill or a time-out has interrupted, and finds
- * the stalls that a restore has lost. A running gateway does both on one background thread.
+ * the stalls that a restore has lost. A running gateway runs a round every few seconds on one thread.
  */
 final class CustodyRecovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CustodyRecovery.class);
@@ -29,7 +35,12 @@ final class CustodyRecovery implements AutoCloseable {
   private final ActionLog actions;
   private final CustodialAccounts accounts;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread = Thread.ofPlatform().daemon().name("held").unstarted(this::run);
+  private @Nullable Thread thread;
+
+  // Used by the thread that runs the rounds.
+  private final Map<String, Integer> checkedRestores = new HashMap<>();
+  private boolean hasSearched;
+  private long rounds;
 
   CustodyRecovery(CustodialKeys keys, ActionLog actions, CustodialAccounts accounts) {
     this.keys = keys;
@@ -42,12 +53,8 @@ final class CustodyRecovery implements AutoCloseable {
     findStalls(RESTORE_LOOKAHEAD);
   }
 
-  /** Records a restore, and has every account checked for lost orders. */
+  /** Records a restore, after which every account is checked for lost orders. */
   private void markRestored() throws LedgerException {
-    accounts.suspect(CustodialKeys.FEES);
-    for (CustodialStall each : actions.state().stalls()) {
-      accounts.suspect(CustodialKeys.STALL_PREFIX + each.id());
-    }
     actions.record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
   }
 
@@ -83,7 +90,7 @@ final class CustodyRecovery implements AutoCloseable {
               if (number > state.lastAddedNumber()) {
                 markRestored();
               }
-              accounts.suspect(CustodialKeys.STALL_PREFIX + id);
+              
               StallSettings unknown = StallSettings.named("Recovered stall " + number);
               actions.change(
                   SiteAction.GATEWAY,
@@ -95,38 +102,57 @@ final class CustodyRecovery implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    thread = Thread.ofPlatform().daemon().name("outbox").start(this::run);
   }
 
   private void run() {
-    boolean hasSearched = false;
     try {
-      long poll = 0;
       do {
-        try {
-          finishOrders();
-          if (!hasSearched || poll++ % POLLS_PER_SEARCH == 0) {
-            findStalls(hasSearched ? 0 : START_LOOKAHEAD);
-            hasSearched = true;
-          }
-        } catch (LedgerException | IOException | RuntimeException e) {
-          warn("the held accounts", e);
-        }
+        runRound();
       } while (!closed.await(POLL_SECONDS, TimeUnit.SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void finishOrders() throws LedgerException {
-    for (String name : accounts.unfinished()) {
-      try {
-        if (closed.getCount() > 0) {
-          var _ = accounts.with(name, CustodialAccount::address);
-        }
-      } catch (SiteRefusal | IOException | RuntimeException e) {
-        warn(name, e);
+  /** Logs what fails, and leaves it to the next round. */
+  void runRound() {
+    try {
+      for (String name : accounts.unfinished()) {
+        var _ = finish(name);
       }
+      findLostOrders();
+      if (!hasSearched || rounds++ % POLLS_PER_SEARCH == 0) {
+        findStalls(hasSearched ? 0 : START_LOOKAHEAD);
+        hasSearched = true;
+      }
+    } catch (LedgerException | IOException | RuntimeException e) {
+      warn("the held accounts", e);
+    }
+  }
+
+  /**
+   * Checks each stall once before a restore is confirmed, and once afterwards. A card is checked
+   * when it is next used.
+   */
+  private void findLostOrders() throws LedgerException {
+    SiteState state = actions.state();
+    int stage = state.isRestoreUnconfirmed() ? -state.restores() : state.restores();
+    List<String> names = new ArrayList<>(List.of(CustodialKeys.FEES));
+    state.stalls().forEach(each -> names.add(CustodialKeys.STALL_PREFIX + each.id()));
+    for (String name : names) {
+      if (checkedRestores.getOrDefault(name, 0) != stage && (!accounts.isUnchecked(name) || finish(name))) {
+        checkedRestores.put(name, stage);
+      }
+    }
+  }
+
+  private boolean finish(String name) throws LedgerException {
+    try {
+      return closed.getCount() > 0 && accounts.with(name, _ -> true);
+    } catch (SiteRefusal | IOException | RuntimeException e) {
+      warn(name, e);
+      return false;
     }
   }
 
@@ -145,7 +171,7 @@ final class CustodyRecovery implements AutoCloseable {
   public void close() {
     closed.countDown();
     try {
-      if (thread.isAlive() && !thread.join(CLOSE_WAIT)) {
+      if (thread != null && !thread.join(CLOSE_WAIT)) {
         thread.interrupt();
       }
     } catch (InterruptedException e) {

@@ -1,35 +1,54 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.TransactionRunner;
+import java.util.concurrent.CompletableFuture;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
+import io.meshpay.gateway.ledger.LedgerException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.SiteLedger;
+
+import java.util.Queue;
+
 
 /**
  * Commits the writes that are waiting in one transaction, so that they share an fsync. Each caller
  * blocks, so the number of threads bounds the queue. Thread-safe.
  */
 final class GroupCommit {
-  private record Write(TransactionRunner.Work<?> work, CompletableFuture<Boolean> committed) {}
+  private record Write(TransactionRunner.Task work, CompletableFuture<Boolean> committed) {}
 
-  private final TransactionRunner ledger;
+  private final SiteLedger ledger;
   private final Queue<Write> waiting = new ConcurrentLinkedQueue<>();
 
-  GroupCommit(TransactionRunner ledger) {
+  GroupCommit(SiteLedger ledger) {
     this.ledger = ledger;
   }
 
-  /** Returns once the work is durable. After an exception it may or may not be. */
-  void commit(TransactionRunner.Work<?> work) throws LedgerException {
+  /** Returns once the work is durable. After an exception it may be, but never becomes so later. */
+  void commit(TransactionRunner.Task work) throws LedgerException {
+    if (ledger.transactions().isInTransaction()) {
+      work.run();
+      return;
+    }
     Write own = new Write(work, new CompletableFuture<>());
     waiting.add(own);
-    synchronized (this) {
-      if (!own.committed().isDone()) {
-        commitWaiting();
+    boolean isInterrupted = false;
+    while (!own.committed().isDone()) {
+      try (var _ = ledger.locks().acquire("group commit")) {
+        if (!own.committed().isDone()) {
+          commitWaiting();
+        }
+      } catch (IOException e) {
+        isInterrupted |= Thread.interrupted();
+        if (waiting.remove(own)) {
+          own.committed().completeExceptionally(e);
+        }
       }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
     }
     if (own.committed().isCompletedExceptionally()) {
       Throwable cause = own.committed().exceptionNow();
@@ -42,19 +61,25 @@ final class GroupCommit {
     for (Write each = waiting.poll(); each != null; each = waiting.poll()) {
       group.add(each);
     }
+    Exception failure = new IllegalStateException("another write of the group has failed");
     try {
       var _ =
-          ledger.commit(
-              connection -> {
-                for (Write each : group) {
-                  var _ = each.work().run(connection);
-                }
-                return group;
-              });
+          ledger
+              .transactions()
+              .atomically(
+                  () -> {
+                    for (Write each : group) {
+                      each.work().run();
+                    }
+                    return group;
+                  });
       group.forEach(each -> each.committed().complete(true));
-    } catch (LedgerException | RuntimeException | Error e) {
-      // Without an outcome, the others in the group would take their writes for durable.
-      group.forEach(each -> each.committed().completeExceptionally(e));
+    } catch (LedgerException e) {
+      failure = e;
+    } finally {
+      for (Write each : group) {
+        each.committed().completeExceptionally(failure);
+      }
     }
   }
 }

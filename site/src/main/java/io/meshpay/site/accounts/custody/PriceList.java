@@ -1,5 +1,8 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.site.contract.StallRequest;
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.client.request.StallName;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
@@ -94,7 +97,7 @@ record PriceList(int revision, List<Product> products, List<Product> planned) {
   }
 
   /** Returns the list as a till receives it. The signed bytes are in docs/spec/encoding.md. */
-  ObjectNode sign(Committee committee, Signer gateway, PublicKey stall) {
+  TillRequest.SignedPriceList sign(Committee committee, Signer gateway, PublicKey stall) {
     ByteBuffer body =
         ByteBuffer.allocate(PublicKey.BYTES + Long.BYTES + products.size() * PRODUCT_BYTES_MAX)
             .order(ByteOrder.LITTLE_ENDIAN)
@@ -109,8 +112,10 @@ record PriceList(int revision, List<Product> products, List<Product> planned) {
         committee
             .signingContext()
             .message(Domain.PRICE_LIST, Arrays.copyOf(body.array(), body.position()));
-    return toJson()
-        .put("gateway", committee.issuers().indexOf(gateway.publicKey()))
-        .put("signature", gateway.sign(message).toHex());
+    return new TillRequest.SignedPriceList(
+        revision,
+        products.stream().map(each -> new StallRequest.Product(each.name(), each.priceUnits(), each.depositUnits())).toList(),
+        committee.issuers().indexOf(gateway.publicKey()),
+        gateway.sign(message).toHex());
   }
 }

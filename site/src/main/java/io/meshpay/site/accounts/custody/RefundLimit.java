@@ -1,56 +1,40 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.sales.BusinessDays;
-import java.time.LocalDate;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.gateway.ledger.LedgerClock;
+import io.meshpay.gateway.ledger.LedgerException;
+
+
 
 /**
- * Computes how much a stall may still refund, or pay out as deposits, in the current business day.
+ * Computes how much a stall may still refund, or pay out as deposits, in the current business day
+ * of steady time.
  */
-record RefundLimit(BusinessDays days, ActionLog actions) {
-  /** No business day is longer, even with a clock change. */
-  private static final long DAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(2);
-
+record RefundLimit(BusinessDays days, LedgerClock clock, Outbox outbox) {
   long remainingUnits(CustodialStall stall) throws LedgerException {
-    long nowMillis = actions.nowMillis();
-    LocalDate today = days.dayOf(nowMillis);
-    long remaining = stall.settings().refundLimitUnits();
-    for (SiteAction refund :
-        actions.of(
-            stall.id(),
-            SiteAction.REFUND,
-            nowMillis - DAY_MILLIS_MAX,
-            nowMillis + DAY_MILLIS_MAX)) {
-      if (days.dayOf(refund.atMillis()).equals(today)) {
-        remaining = Math.max(0, remaining - refund.units());
-      }
-    }
-    return remaining;
+    long usedUnits =
+        outbox.unitsSince(
+            CustodialKeys.STALL_PREFIX + stall.id(), Outbox.Kind.REFUND, days.startMillis(clock.steadyMillis()));
+    return Math.max(0, stall.settings().refundLimitUnits() - usedUnits);
   }
 
-  /**
-   * Refuses a refund or a payout of deposits that exceeds the limit or the stall's balance.
-   *
-   * @param amount formats an amount for the message
-   */
-  void requireAffordable(
-      CustodialStall stall, CustodialAccount account, long units, LongFunction<String> amount)
+  /** Refuses a refund or a payout of deposits that exceeds the limit or the stall's balance. */
+  void requireAffordable(CustodialStall stall, CustodialAccount account, long units)
       throws SiteRefusal, LedgerException {
     long remaining = remainingUnits(stall);
     if (units > remaining) {
       throw new SiteRefusal(
           "REFUND_LIMIT",
           "this stall may refund only %s more today; the organiser can raise its limit"
-              .formatted(amount.apply(remaining)));
+              .formatted(account.amount(remaining)));
     }
-    if (units > account.balanceUnits()) {
+    long refundable = account.refundableUnits();
+    if (units > refundable) {
       throw new SiteRefusal(
           "INSUFFICIENT_BALANCE",
           "the stall has only %s left in its account. Pay this after its next sales, or in cash"
-              .formatted(amount.apply(account.balanceUnits())));
+              .formatted(account.amount(refundable)));
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.gateway.ledger.SaleItem;
 import io.meshpay.gateway.ledger.SaleItem.Kind;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -24,39 +27,29 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
   /** With this limit on a line, no sum in the ledger overflows, whatever a till reports. */
   private static final long LINE_UNITS_MAX = 10_000_000_000L;
 
-  private static final Pattern SALE_ID =
-      Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-
   /** Throws {@link IllegalArgumentException} if the request is malformed. */
-  static ReportedBasket of(SiteRequest request) {
+  static ReportedBasket of(TillRequest.Basket request) {
+    SiteJson.requireRange("the length of lines", request.lines().size(), 0, LINES_MAX);
+    SiteJson.requireRange("the length of returns", request.returns().size(), 0, RETURNS_MAX);
     List<Product> products = new ArrayList<>();
     List<SaleItem> items = new ArrayList<>();
-    for (SiteRequest line : request.objects("lines", LINES_MAX)) {
-      Product product =
-          new Product(line.text("name"), line.units("priceUnits"), line.units("depositUnits"));
+    for (TillRequest.Line line : request.lines()) {
+      Product product = new Product(line.name(), line.priceUnits(), line.depositUnits());
       products.add(product);
-      items.add(counted(Kind.PRODUCT, product.name(), product.priceUnits(), line));
-      items.add(counted(Kind.DEPOSIT, "", product.depositUnits(), line));
+      items.add(counted(Kind.PRODUCT, product.name(), product.priceUnits(), line.quantity()));
+      items.add(counted(Kind.DEPOSIT, "", product.depositUnits(), line.quantity()));
     }
-    for (SiteRequest line : request.objects("returns", RETURNS_MAX)) {
-      items.add(counted(Kind.RETURNED_DEPOSIT, "", line.units("depositUnits"), line));
+    for (TillRequest.ReturnedDeposit line : request.returns()) {
+      items.add(counted(Kind.RETURNED_DEPOSIT, "", line.depositUnits(), line.quantity()));
     }
-    items.add(SaleItem.amount(Kind.KEYPAD, limited(request.units("keypadUnits"), 1)));
-    items.add(SaleItem.amount(Kind.TIP, limited(request.units("tipUnits"), 1)));
+    items.add(SaleItem.amount(Kind.KEYPAD, limited(request.keypadUnits(), 1)));
+    items.add(SaleItem.amount(Kind.TIP, limited(request.tipUnits(), 1)));
     items.removeIf(each -> each.units() == 0 && each.kind() != Kind.PRODUCT);
-    return new ReportedBasket(saleId(request), products, items);
+    return new ReportedBasket(request.orderId(), products, items);
   }
 
-  static UUID saleId(SiteRequest request) {
-    String saleId = request.text("orderId");
-    if (!SALE_ID.matcher(saleId).matches()) {
-      throw new IllegalArgumentException("orderId must be a UUID in lower case");
-    }
-    return UUID.fromString(saleId);
-  }
-
-  private static SaleItem counted(Kind kind, String name, long priceUnits, SiteRequest line) {
-    long quantity = line.number("quantity", 1, QUANTITY_MAX);
+  private static SaleItem counted(Kind kind, String name, long priceUnits, int quantity) {
+    SiteJson.requireRange("quantity", quantity, 1, QUANTITY_MAX);
     return SaleItem.of(kind, name, limited(priceUnits, quantity), quantity);
   }
 

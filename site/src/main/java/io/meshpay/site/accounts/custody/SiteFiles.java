@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import org.jspecify.annotations.Nullable;
+
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
@@ -12,11 +14,11 @@ import java.nio.file.Path;
  * A site's plan and secret, which are known to belong together, and the places of its state beside
  * the gateway's wallet.
  *
- * @param wallets the directory of the custodial accounts' wallets
+ * @param wallets where version 1.0.0 kept the stalls' wallets; null to look for none
  * @param logCopy the second copy of the action log
  */
 public record SiteFiles(
-    SitePlan plan, CustodialKeys keys, Path secretFile, Path wallets, LogCopy logCopy) {
+    SitePlan plan, CustodialKeys keys, Path secretFile, @Nullable Path wallets, LogCopy logCopy) {
   /**
    * Reads the files that a configuration names.
    *

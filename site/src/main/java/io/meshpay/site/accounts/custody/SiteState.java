@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.site.Requests;
+
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import java.util.LinkedHashMap;
@@ -37,6 +39,15 @@ public record SiteState(
     /** Returns its name in the action log. */
     public String caller() {
       return stall.name() + ", " + terminal.name();
+    }
+
+    /**
+     * Returns the key of one attempt at a payment, or null if the request names none.
+     *
+     * @param fields the operation's name and arguments
+     */
+    public Requests.@Nullable Key attempt(@Nullable String attempt, Object... fields) {
+      return attempt == null ? null : Requests.Key.of("attempt:" + stall.id() + ":" + attempt, caller(), fields);
     }
   }
 

@@ -1,12 +1,16 @@
 package io.meshpay.site.accounts.custody;
 
+import org.jspecify.annotations.Nullable;
+import io.meshpay.gateway.site.Requests;
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.client.session.Wording;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.gateway.site.Request;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
@@ -40,17 +44,16 @@ final class TillBaskets {
   }
 
   void register(SiteOperations operations) {
-    operations.till("basket", this::report).till("return", this::payOut);
+    operations.serve(TillRequest.Basket.class, this::report).serve(TillRequest.Return.class, this::payOut);
   }
 
-  private ObjectNode report(SiteRequest request) throws SiteRefusal, LedgerException {
-    Till till = logins.authenticate(request.caller());
+  private Request.Done report(String login, TillRequest.Basket request) throws SiteRefusal, LedgerException {
+    Till till = logins.authenticate(login);
     ReportedBasket basket = ReportedBasket.of(request);
     if (basket.totalUnits() <= 0) {
       throw new IllegalArgumentException("the basket's total must be greater than zero");
     }
-    record(till, basket.saleId(), basket);
-    return CustodyJson.object();
+    record(till, basket.saleId(), basket); return new Request.Done();
   }
 
   private void record(Till till, UUID orderId, ReportedBasket basket)
@@ -59,64 +62,72 @@ final class TillBaskets {
     baskets.report(till.stall().id(), till.terminal().id(), orderId, basket.items());
   }
 
-  private ObjectNode payOut(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    String stallId = logins.authenticate(request.caller()).stall().id();
-    UUID orderId = DepositReturnId.of(stallId, ReportedBasket.saleId(request));
-    return site.accounts().withStall(stallId, account -> payOut(account, orderId, request));
+  private TillRequest.Returned payOut(String login, TillRequest.Return request)
+      throws SiteRefusal, LedgerException, IOException {
+    Till till = logins.authenticate(login);
+    String stallId = till.stall().id();
+    UUID orderId = DepositReturnId.of(stallId, request.orderId());
+    TillRequest.Basket reported = request.basket();
+    ReportedBasket basket = reported == null ? null : ReportedBasket.of(reported);
+    return site.ledger()
+        .requests()
+        .unlessRefused(
+            basket == null ? null : till.attempt(request.attempt(), "return", request.orderId()),
+            () -> site.accounts().withStall(stallId, account -> payOut(account, login, orderId, request, basket)));
   }
 
-  private ObjectNode payOut(CustodialAccount account, UUID orderId, SiteRequest request)
+  private TillRequest.Returned payOut(
+      CustodialAccount account, String login, UUID orderId, TillRequest.Return request, @Nullable ReportedBasket basket)
       throws SiteRefusal, LedgerException, IOException {
     // The till may have been revoked, or the limit lowered, while the request waited.
-    Till till = logins.authenticate(request.caller());
+    Till till = logins.authenticate(login);
     Order earlier = account.find(orderId);
-    boolean isQuery = request.body().size() == 1;
     if (earlier == null) {
-      if (isQuery || baskets.isEmpty(till.stall().id(), orderId)) {
+      Requests requests = site.ledger().requests();
+      Requests.Key sale = Requests.Key.of("return:" + orderId, till.caller());
+      if (basket == null || requests.has(sale.key())) {
         // The cashier will enter the return again, so a request that is still under way must fail.
-        baskets.report(till.stall().id(), till.terminal().id(), orderId, List.of());
-        throw new SiteRefusal("NOT_PAID", "nothing was paid out for this sale; start a new one");
+        SiteRefusal notPaid = new SiteRefusal("NOT_PAID", "nothing was paid out for this sale; start a new one");
+        requests.refuse(sale, notPaid);
+        throw notPaid;
       }
-      return response(till, pay(account, till, orderId, request), /* isRepeat= */ false);
+      return response(till, pay(account, till, orderId, request, basket), /* isRepeat= */ false);
     }
-    if (!isQuery && ReportedBasket.of(request).totalUnits() != -earlier.amount()) {
+    if (basket != null && basket.totalUnits() != -earlier.amount()) {
       throw new SiteRefusal(
           "OTHER_RETURN",
-          "%s has already been paid out for this sale; start a new one"
-              .formatted(amount(earlier.amount())));
+          "%s has already been paid out for this sale; start a new one".formatted(account.amount(earlier.amount())));
     }
     return response(till, earlier, /* isRepeat= */ true);
   }
 
-  private Order pay(CustodialAccount account, Till till, UUID orderId, SiteRequest request)
+  private Order pay(CustodialAccount account, Till till, UUID orderId, TillRequest.Return request, ReportedBasket basket)
       throws SiteRefusal, LedgerException, IOException {
-    ReportedBasket basket = ReportedBasket.of(request);
     long units = -basket.totalUnits();
     if (units <= 0) {
       throw new IllegalArgumentException("the returned deposits must exceed the basket's price");
     }
-    PublicKey recipient = recipient(request);
-    logins.checkPin(till, request.text("pin"));
+    String pin = request.pin();
+    if (pin == null) {
+      throw new IllegalArgumentException("pin is required");
+    }
+    PublicKey recipient = recipient(request.address(), request.card());
+    logins.checkPin(till, pin);
     // An organiser must be able to withdraw a deposit, so earlier revisions do not count here.
     basket.requireDepositsIn(prices.current(till.stall().id()).products());
-    site.refundLimit().requireAffordable(till.stall(), account, units, this::amount);
+    site.refundLimit().requireAffordable(till.stall(), account, units);
     // The basket comes first, because the gateway finishes an interrupted order by itself.
     record(till, orderId, basket);
     return account.transfer(orderId, till.caller(), recipient, units);
   }
 
-  private PublicKey recipient(SiteRequest request) throws SiteRefusal, LedgerException {
-    if (request.has("card") == request.has("address")) {
+  private PublicKey recipient(@Nullable PublicKey address, @Nullable String card)
+      throws SiteRefusal, LedgerException {
+    if (address == null && card != null) {
+      return site.cards().payee(card);
+    }
+    if (address == null || card != null) {
       throw new IllegalArgumentException("give either address or card");
-    }
-    if (request.has("card")) {
-      return site.cards().payee(request.text("card"));
-    }
-    PublicKey address;
-    try {
-      address = Address.parse(request.text("address"));
-    } catch (InvalidAddressException e) {
-      throw new IllegalArgumentException("invalid address: " + e.getMessage(), e);
     }
     // A payment to one of these would be counted as a fee, a sale or money handed back.
     if (address.equals(site.feeAccount())
@@ -128,17 +139,12 @@ final class TillBaskets {
     return address;
   }
 
-  private ObjectNode response(Till till, Order payout, boolean isRepeat) throws LedgerException {
-    return CustodyJson.object()
-        .put("units", Long.toString(payout.amount()))
-        .put("address", Address.format(((TransferOrder) payout).recipient()))
-        .put("paymentOrderId", payout.orderId().toString())
-        .put("repeated", isRepeat)
-        .put(
-            "refundRemainingUnits", Long.toString(site.refundLimit().remainingUnits(till.stall())));
-  }
-
-  private String amount(long units) {
-    return Wording.amount(committee, site.token().id(), units);
+  private TillRequest.Returned response(Till till, Order payout, boolean isRepeat) throws LedgerException {
+    return new TillRequest.Returned(
+        payout.amount(),
+        ((TransferOrder) payout).recipient(),
+        payout.orderId(),
+        isRepeat,
+        site.refundLimit().remainingUnits(till.stall()));
   }
 }

@@ -1,8 +1,13 @@
 package io.meshpay.site.accounts.custody;
 
+import java.util.ArrayList;
+import java.util.List;
+import io.meshpay.client.request.StallName;
+import io.meshpay.site.contract.TillRequest;
+
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
+import io.meshpay.site.contract.TillRequest.SignedName;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.site.accounts.custody.SiteState.Till;
@@ -21,7 +26,7 @@ final class TillOperations {
   private final PriceLists prices;
 
   /** The last signed name of each stall, because every web node polls all of them. */
-  private final Map<String, ObjectNode> signedNames = new ConcurrentHashMap<>();
+  private final Map<String, SignedName> signedNames = new ConcurrentHashMap<>();
 
   /**
    * @param committee of any epoch, because names, prices and read keys are signed for the genesis
@@ -34,24 +39,24 @@ final class TillOperations {
     prices = new PriceLists(site.actions());
   }
 
-  ObjectNode login(SiteRequest request) throws SiteRefusal, LedgerException {
-    Till till = logins.authenticate(request.caller());
+  TillRequest.Session login(String login) throws SiteRefusal, LedgerException {
+    Till till = logins.authenticate(login);
     CustodialStall stall = till.stall();
-    ObjectNode json = CustodyJson.object();
-    json.putObject("terminal").put("id", till.terminal().id()).put("name", till.terminal().name());
-    json.putObject("stall").put("id", stall.id()).setAll(signedName(stall));
-    json.set("priceList", prices.current(stall.id()).sign(committee, gateway, stall.account()));
-    return json.put("readKey", site.keys().readKey(committee, stall.id()))
-        .put("token", site.plan().token())
-        .put("refundRemainingUnits", Long.toString(site.refundLimit().remainingUnits(stall)))
-        .put("salesEnded", site.state().hasSalesEnded());
+    SignedName name = signedName(stall);
+    return new TillRequest.Session(
+        new TillRequest.Terminal(till.terminal().id(), till.terminal().name()),
+        new TillRequest.OwnStall(stall.id(), name.address(), name.name(), name.gateway(), name.signature()),
+        prices.current(stall.id()).sign(committee, gateway, stall.account()),
+        site.keys().readKey(committee, stall.id()),
+        site.plan().token(),
+        site.refundLimit().remainingUnits(stall),
+        site.state().hasSalesEnded());
   }
 
-  ObjectNode stallNames() {
+  TillRequest.StallDirectory stallNames() {
     SiteState state = site.state();
-    ObjectNode json = CustodyJson.object();
-    ArrayNode open = json.putArray("stalls");
-    ArrayNode withdrawn = json.putArray("withdrawn");
+    List<SignedName> open = new ArrayList<>();
+    List<String> withdrawn = new ArrayList<>();
     for (CustodialStall each : state.stalls()) {
       if (each.status() == CustodialStall.Status.OPEN) {
         open.add(signedName(each));
@@ -59,16 +64,21 @@ final class TillOperations {
         withdrawn.add(each.address());
       }
     }
-    return json.put("salesEnded", state.hasSalesEnded());
+    return new TillRequest.StallDirectory(open, withdrawn, state.hasSalesEnded());
   }
 
-  private ObjectNode signedName(CustodialStall stall) {
-    return Objects.requireNonNull(
-        signedNames.compute(
-            stall.id(),
-            (id, known) ->
-                known != null && known.path("name").asString().equals(stall.name())
-                    ? known
-                    : site.keys().signedName(committee, gateway, id, stall.name())));
+  private SignedName signedName(CustodialStall stall) {
+    String name = StallName.normalize(stall.name(), "stall name");
+    SignedName known = signedNames.get(stall.id());
+    if (known == null || !known.name().equals(name)) {
+      known =
+          new SignedName(
+              stall.account(),
+              name,
+              committee.issuers().indexOf(gateway.publicKey()),
+              StallName.sign(committee, gateway, stall.account(), name).toHex());
+      signedNames.put(stall.id(), known);
+    }
+    return known;
   }
 }

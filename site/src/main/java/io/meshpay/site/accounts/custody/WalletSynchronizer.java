@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.ledger.LedgerException;
+
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.QueryOutcome;
@@ -22,29 +24,26 @@ import java.util.function.Supplier;
  * Brings the wallet of a custodial account in sync with the committee. It takes the decisions that
  * the owner of a wallet is otherwise asked for: every order was signed by this gateway for a valid
  * request, so each is finished, and a frozen account is unfrozen by paying them all.
- *
- * @param mayHaveLostOrder whether the wallet may be older than an order that it has sent
  */
-record WalletSynchronizer(
-    Wallet wallet,
-    Signer key,
-    ClientCalls calls,
-    LongSupplier clockMillis,
-    boolean mayHaveLostOrder) {
+record WalletSynchronizer(OutboxWallet stored, Signer key, ClientCalls calls, LongSupplier clockMillis) {
   /** Each step finishes one order or imports some, and a wallet needs at most a few. */
   private static final int STEPS_MAX = 8;
 
   /** The wallet's messages advise its owner to run a command, which nobody need do here. */
   private static final String RESUME_ADVICE = "(the gateway retries by itself)";
 
-  /** Returns a session of the wallet whose orders get the supplied ids. */
-  WalletSession session(Supplier<UUID> orderIds) {
-    return new WalletSession(
-        wallet,
-        calls,
-        () -> TimeUnit.MILLISECONDS.toMicros(clockMillis.getAsLong()),
-        orderIds,
-        RESUME_ADVICE);
+  private Wallet wallet() {
+    return stored.wallet();
+  }
+
+  /** Returns the timestamp of an order that is signed now. */
+  long nowMicros() {
+    return TimeUnit.MILLISECONDS.toMicros(clockMillis.getAsLong());
+  }
+
+  /** Returns a session of the wallet whose order gets this id and timestamp. */
+  WalletSession session(UUID orderId, long timestampMicros) {
+    return new WalletSession(wallet(), calls, () -> timestampMicros, () -> orderId, RESUME_ADVICE);
   }
 
   /**
@@ -53,11 +52,12 @@ record WalletSynchronizer(
    * @return the account's state after exactly those orders
    * @throws IOException if that is not possible now
    */
-  QueryOutcome.Answered run() throws IOException, WalletException {
-    WalletSession session = session(UUID::randomUUID);
+  QueryOutcome.Answered run() throws IOException, WalletException, LedgerException {
+    // Nothing that this session signs has an id of its own.
+    WalletSession session = session(new UUID(0, 0), nowMicros());
     if (hasNothingToFinish()) {
       // The usual case takes one query.
-      wallet.checkLedger(calls.committee());
+      wallet().checkLedger(calls.committee());
       if (!(session.query() instanceof QueryOutcome.Answered state)) {
         throw noQuorum();
       }
@@ -85,21 +85,24 @@ record WalletSynchronizer(
   }
 
   boolean hasNothingToFinish() {
-    return wallet.pendingOrder() == null
-        && wallet.unconfirmedFrom() == null
-        && wallet.openWithdrawal() == null
-        && wallet.view().thaw() == null;
+    return wallet().pendingOrder() == null
+        && wallet().unconfirmedFrom() == null
+        && wallet().openWithdrawal() == null
+        && wallet().view().thaw() == null;
   }
 
   /** Returns false if the wallet differs from the state, or had something left to do. */
-  private boolean isComplete(WalletSession session, QueryOutcome.Answered state)
-      throws IOException, WalletException {
-    if (state.nextSequenceNumber() != wallet.nextSequenceNumber()
+  private boolean isComplete(WalletSession session, QueryOutcome.Answered state) throws IOException, WalletException, LedgerException {
+    if (state.nextSequenceNumber() != wallet().nextSequenceNumber()
         || endWithdrawal(session)
         || adoptLostOrder()) {
       return false;
     }
-    requireWholeHistory(session);
+    if (!stored.fillGap(session)) {
+      throw new IOException(
+          "the ledger lacks payments of the held account that no authority has supplied, so it could"
+              + " pay twice. Start all authorities, or restore a newer backup");
+    }
     return true;
   }
 
@@ -137,30 +140,21 @@ record WalletSynchronizer(
    * with the first quorum and can miss it; a conflict query waits for the other authorities.
    */
   private boolean adoptLostOrder() throws IOException, WalletException {
-    if (!mayHaveLostOrder || !calls.committee().requiresEpochs()) {
+    if (!stored.mayHaveLostOrder() || !calls.committee().requiresEpochs()) {
       return false;
     }
-    long next = wallet.nextSequenceNumber();
-    return switch (calls.conflicts(wallet.account(), next)) {
+    long next = wallet().nextSequenceNumber();
+    return switch (calls.conflicts(wallet().account(), next)) {
       case ConflictOutcome.NoQuorum _ -> throw noQuorum();
       case ConflictOutcome.Spent _ -> true;
       case ConflictOutcome.Found found -> {
         boolean isLost = found.sequenceNumber() == next && !found.orders().isEmpty();
         if (isLost) {
-          wallet.adopt(calls.committee(), found.orders().getFirst());
+          wallet().adopt(calls.committee(), found.orders().getFirst());
         }
         yield isLost;
       }
     };
-  }
-
-  private static void requireWholeHistory(WalletSession session)
-      throws IOException, WalletException {
-    if (session.recoverSentHistory() != null) {
-      throw new IOException(
-          "the held account's wallet lacks payments that no authority has supplied, so it could pay"
-              + " twice. Start all authorities, or restore the gateway's .held directory");
-    }
   }
 
   static IOException noQuorum() {

@@ -63,7 +63,7 @@ public final class PayoutOperations {
     this.marker = marker;
     this.guard = guard;
     this.clockMillis = clockMillis;
-    settler = new StallSettler(site, ledger.withdrawals(), new AutomaticRefunds(site, sales));
+    settler = new StallSettler(site, new AutomaticRefunds(site, sales));
     cash = new CashPayouts(site, ledger.withdrawals());
     bank = new BankFiles(site, ledger, clockMillis);
     holds = new WithdrawalHolds(site, ledger.withdrawals());

@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.gateway.site.Requests;
+
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -12,21 +14,25 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Ends a stall's period: transfers the fee, and withdraws the rest. It keeps no progress of its
- * own. Each attempt locks the account, reads its {@link StallStatement}, and pays what that still
- * shows as due, so attempts can be interrupted, repeated and concurrent.
+ * Ends a stall's period. The decision commits with its idempotency key, and {@link StallPeriods}
+ * then transfers the fee and withdraws the rest, even if nobody repeats the request.
  */
-record StallSettler(Custody site, WithdrawalRepository withdrawals, AutomaticRefunds refunds) {
+record StallSettler(Custody site, AutomaticRefunds refunds) {
+  /**
+   * The stored outcome of a request.
+   *
+   * @param period 0 if there was nothing to settle
+   */
+  record Decided(int period) {}
 
   /** Reads a stall's statement. This needs a quorum. */
   StallStatement statement(String stallId) throws SiteRefusal, LedgerException, IOException {
-    return site.accounts().withStall(stallId, account -> read(stallId, account));
+    return site.accounts().withStall(stallId, account -> read(stallId, account, /* isThorough= */ false));
   }
 
-  private StallStatement read(String stallId, CustodialAccount account)
+  private StallStatement read(String stallId, CustodialAccount account, boolean isThorough)
       throws SiteRefusal, LedgerException, IOException {
-    return StallStatement.read(
-        site.state().stall(stallId), account, site.feeAccount(), withdrawals);
+    return StallStatement.read(site, site.state().stall(stallId), account, isThorough);
   }
 
   /**
@@ -36,25 +42,53 @@ record StallSettler(Custody site, WithdrawalRepository withdrawals, AutomaticRef
    */
   Optional<PayoutPeriod> settle(String stallId, String key, String caller)
       throws SiteRefusal, LedgerException, IOException {
-    String actionKey = "settle:" + key + ":" + stallId;
-    return site.accounts()
-        .withStall(stallId, account -> settle(stallId, account, actionKey, caller));
+    Requests.Key request = Requests.Key.of("settle:" + key + ":" + stallId, caller, "settle");
+    return site.accounts().withStall(stallId, account -> settle(stallId, account, request));
   }
 
-  private Optional<PayoutPeriod> settle(
-      String stallId, CustodialAccount account, String actionKey, String caller)
+  private Optional<PayoutPeriod> settle(String stallId, CustodialAccount account, Requests.Key key)
       throws SiteRefusal, LedgerException, IOException {
     refunds.beforeSettling(stallId, account);
-    StallStatement before = read(stallId, account);
-    PayoutPeriod period = before.next();
-    SiteAction earlier = site.actions().find(actionKey);
-    if (earlier != null && !earlier.details().equals(label(period))) {
-      return before.settled().stream()
-          .filter(each -> label(each).equals(earlier.details()))
-          .findFirst();
+ StallStatement before = read(stallId, account, /* isThorough= */ true);
+    Requests.Outcome<Decided> outcome =
+        site.ledger().requests().decide(key, Decided.class, () -> decideOnce(before, account, key));
+    int number = outcome.reply().period();
+    if (number != before.next().number()) {
+      return Optional.ofNullable(before.settledPeriod(number));
     }
-    if (before.balanceUnits() == 0) {
+    // The payout of the first request was voided.
+    if (outcome.isRepeat() && site.actions().atomically(() -> decide(before, account, key)).period() == 0) {
       return Optional.empty();
+    }
+    site.periods().finish(account);
+    PayoutPeriod settled = read(stallId, account, /* isThorough= */ false).settledPeriod(number);
+    if (settled == null && before.next().payoutUnits() > 0) {
+      throw new IOException(
+          "the payout was voided, and the stall has the money again; settle once more, which"
+              + " charges no second fee");
+    }
+    return Optional.ofNullable(settled);
+  }
+
+  /** Only the action log knows the requests of version 1.0.0, and those that a restore has lost. */
+  private Decided decideOnce(StallStatement before, CustodialAccount account, Requests.Key key)
+      throws SiteRefusal, LedgerException {
+    SiteAction earlier = site.actions().find(key.key());
+    if (earlier == null || earlier.details().equals(label(before.next()))) {
+      return decide(before, account, key);
+    }
+    return new Decided(
+        before.settled().stream()
+            .filter(each -> label(each).equals(earlier.details()))
+            .mapToInt(PayoutPeriod::number)
+            .findFirst()
+            .orElse(0));
+  }
+
+  private Decided decide(StallStatement before, CustodialAccount account, Requests.Key key)
+      throws SiteRefusal, LedgerException {
+    if (before.balanceUnits() == 0) {
+      return new Decided(0);
     }
     CustodialStall stall = before.stall();
     if (stall.status() == CustodialStall.Status.RECOVERED) {
@@ -62,31 +96,14 @@ record StallSettler(Custody site, WithdrawalRepository withdrawals, AutomaticRef
           "STALL_RECOVERED",
           "a restore found this stall without its fee and payee; enter them in the console first");
     }
-    // The entry comes first, because the gateway finishes an interrupted order by itself.
-    site.actions()
-        .record(actionKey, caller, "settle", stallId, period.payoutUnits(), label(period));
-
-    // The position tells this attempt from an earlier one that was voided.
-    String request = "payout:%d:%d".formatted(period.number(), account.sent().size());
-    if (before.unpaidFeeUnits() > 0) {
-      var _ = account.transfer(request + ":fee", site.feeAccount(), before.unpaidFeeUnits());
-    }
-    if (period.payoutUnits() == 0) {
-      return Optional.empty();
-    }
     // No cash desk pays this recipient, which is not of the form "cash:HASH".
     String recipient =
-        stall.settings().paysCash()
-            ? "cash from the safe for stall " + stallId
-            : BankFiles.payee(stall.settings());
-    var _ = account.withdraw(request, period.payoutUnits(), recipient);
-    PayoutPeriod settled = read(stallId, account).settledPeriod(period.number());
-    if (settled == null) {
-      throw new IOException(
-          "the payout was voided, and the stall has the money again; settle once more, which"
-              + " charges no second fee");
-    }
-    return Optional.of(settled);
+        stall.settings().paysCash() ? "cash from the safe for stall " + stall.id() : BankFiles.payee(stall.settings());
+    PayoutPeriod period = before.next();
+    site.periods()
+        .decide(account, period.number(), period.refundUnits(), period.feeUnits(), period.payoutUnits(), recipient);
+    site.actions().record(key.key(), key.caller(), "settle", stall.id(), period.payoutUnits(), label(period));
+    return new Decided(period.number());
   }
 
   /** Returns the details of a period's entries in the action log. */

@@ -1,5 +1,8 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.StallPeriods;
+
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
@@ -20,12 +23,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A stall's periods, computed from its certified orders and the balance that a quorum has signed.
- * No amount comes from the gateway's ledger or depends on a clock, so a kill or a restore cannot
- * change one.
+ * A stall's settled periods, and its open one according to the balance that a quorum has signed. No
+ * amount depends on a clock.
  *
- * <p>Only a settled withdrawal ends a period. If a payout is interrupted or voided after its fee,
- * the period stays open, and that fee counts towards what the period owes.
+ * <p>If a payout is voided after its fee, the period is open again, and that fee counts towards
+ * what it owes.
+ *
  *
  * @param settled the ended periods, oldest first
  * @param next the open period, with the fee and payout that it would have if it ended now
@@ -33,36 +36,22 @@ import tools.jackson.databind.node.ObjectNode;
 record StallStatement(
     CustodialStall stall, List<PayoutPeriod> settled, PayoutPeriod next, long balanceUnits) {
 
-  static StallStatement read(
-      CustodialStall stall,
-      CustodialAccount account,
-      PublicKey feeAccount,
-      WithdrawalRepository withdrawals)
+  /**
+   * @param isThorough see {@link StallPeriods#settled}
+   */
+  static StallStatement read(Custody site, CustodialStall stall, CustodialAccount account, boolean isThorough)
       throws IOException, LedgerException {
+    List<StallPeriods.Period> periods = site.periods().settled(account, isThorough);
     List<PayoutPeriod> settled = new ArrayList<>();
-    long refundUnits = 0;
-    long feeUnits = 0;
-    for (Order order : account.sent()) {
-      if (order instanceof TransferOrder transfer) {
-        if (transfer.recipient().equals(feeAccount)) {
-          feeUnits += transfer.amount();
-        } else if (!transfer.recipient().equals(account.address())) {
-          refundUnits += transfer.amount();
-        }
-      } else if (order instanceof WithdrawalOrder payout && account.isSettled(payout)) {
-        BookedWithdrawal booked = withdrawals.find(stall.address(), payout.sequenceNumber());
-        settled.add(
-            new PayoutPeriod(
-                settled.size() + 1, refundUnits, feeUnits, payout.amount(), false, booked));
-        refundUnits = 0;
-        feeUnits = 0;
-      }
+    for (StallPeriods.Period each : periods) {
+      BookedWithdrawal booked = site.ledger().ledger().withdrawals().find(stall.address(), each.payoutNumber());
+      settled.add(
+          new PayoutPeriod(each.number(), each.refundUnits(), each.feeUnits(), each.payoutUnits(), false, booked));
     }
-    long netUnits = Math.addExact(account.balanceUnits(), feeUnits);
-    feeUnits = Math.max(feeUnits, fee(netUnits, stall.settings().feeBasisPoints()));
-    PayoutPeriod next =
-        new PayoutPeriod(
-            settled.size() + 1, refundUnits, feeUnits, netUnits - feeUnits, true, null);
+    StallPeriods.Period open = site.periods().open(account, periods);
+    long netUnits = Math.addExact(account.balanceUnits(), open.feeUnits());
+    long feeUnits = Math.max(open.feeUnits(), fee(netUnits, stall.settings().feeBasisPoints()));
+    PayoutPeriod next = new PayoutPeriod(open.number(), open.refundUnits(), feeUnits, netUnits - feeUnits, true, null);
     return new StallStatement(stall, settled, next, account.balanceUnits());
   }
 

@@ -27,6 +27,11 @@ public record BusinessDays(ZoneId zone, LocalTime start) {
     return day;
   }
 
+  /** Returns the start of the business day that contains an instant. */
+  public long startMillis(long epochMillis) {
+    return ZonedDateTime.of(dayOf(epochMillis), start, zone).toInstant().toEpochMilli();
+  }
+
   StallPayment.Dated date(long epochMillis) {
     long hourMillis = local(epochMillis).truncatedTo(ChronoUnit.HOURS).toInstant().toEpochMilli();
     return new StallPayment.Dated(epochMillis, dayOf(epochMillis), hourMillis);

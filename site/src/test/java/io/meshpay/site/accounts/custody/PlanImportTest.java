@@ -143,8 +143,11 @@ final class PlanImportTest {
         assertEquals(original.state(), restored.state());
         restored.record("key", "till\0", SiteAction.REFUND, "coffee", 700, "");
         restored.record("key", "till\0", SiteAction.REFUND, "coffee", 700, "");
-        RefundLimit limit = new RefundLimit(plan().businessDays(), restored);
-        assertEquals(4_300, limit.remainingUnits(coffee(restored)));
+        assertEquals(
+            List.of(700L),
+            restored.of("coffee", SiteAction.REFUND, 0, 1).stream()
+                .map(SiteAction::units)
+                .toList());
       }
     }
   }

@@ -1,5 +1,8 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.site.contract.TillRequest;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -128,7 +131,7 @@ final class PriceListsTest {
 
   private static ReportedBasket basket(String json) {
     return ReportedBasket.of(
-        new SiteRequest("", CustodyJson.MAPPER.readValue(json, ObjectNode.class)));
+        SiteJson.readRequest(json, TillRequest.Basket.class));
   }
 
   @Test
@@ -160,7 +163,7 @@ final class PriceListsTest {
             basket(json).items().stream()
                 .allMatch(each -> each.quantity() > 0 && !each.name().contains("\t")),
             json);
-      } catch (IllegalArgumentException | JacksonException e) {
+      } catch (IllegalArgumentException e) {
         refused++;
       }
     }

@@ -1,0 +1,209 @@
+package io.meshpay.site.contract;
+
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.UUID;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.client.request.RefundId;
+import io.meshpay.gateway.site.SiteJson;
+import java.util.stream.Stream;
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.Decimal;
+
+
+/**
+ * The operations of tills, whose caller is a till's login code. A request with an {@code attempt}
+ * that has been refused is refused again, so a late copy of it cannot pay.
+ */
+@Request.Api("till")
+public sealed interface TillRequest {
+  @Request.Query
+  record Login() implements Request<Session>, TillRequest {}
+
+  /** Needs no login. */
+  @Request.Query
+  @Request.Internal
+  record StallNames() implements Request<StallDirectory>, TillRequest {}
+
+  /**
+   * Refunds a payment. The payment and the refund's number are the idempotency key.
+   *
+   * @param orderId of the payment, because an unfreeze pays several orders with one sequence number
+   */
+  record Refund(
+      PublicKey payer,
+      @Decimal long sequenceNumber,
+      @Nullable UUID orderId, @Decimal long units, int number,
+      String pin,
+      @Nullable String attempt)
+      implements Request<Refunded>, TillRequest {
+    public Refund {
+      SiteJson.requirePositive("units", units);
+      SiteJson.requireRange("number", number, 1, RefundId.NUMBER_MAX);
+      SiteJson.requireKey("attempt", attempt);
+    }
+  }
+
+  /** Itemises a sale. */
+  record Basket(
+      UUID orderId, List<Line> lines, List<ReturnedDeposit> returns, @Decimal long keypadUnits, @Decimal long tipUnits)
+      implements Request<Request.Done>, TillRequest {}
+
+  /**
+   * Pays out a basket whose returned deposits exceed its price, to an address or a card. Without a
+   * basket, it asks for the outcome, and a sale that is not paid then never will be.
+   */
+  record Return(
+      UUID orderId,
+      @Nullable List<Line> lines,
+      @Nullable List<ReturnedDeposit> returns,
+      @Decimal @Nullable Long keypadUnits,
+      @Decimal @Nullable Long tipUnits,
+      @Nullable String pin,
+      @Nullable PublicKey address,
+      @Nullable String card,
+      @Nullable String attempt)
+      implements Request<Returned>, TillRequest {
+    public Return {
+      SiteJson.requireKey("attempt", attempt);
+    }
+
+    /** Returns null if the request only asks for the outcome. */
+    public @Nullable Basket basket() {
+      if (lines != null && returns != null && keypadUnits != null && tipUnits != null) {
+        return new Basket(orderId, lines, returns, keypadUnits, tipUnits);
+      }
+      if (Stream.of(lines, returns, keypadUnits, tipUnits, pin, address, card).anyMatch(Objects::nonNull)) {
+        throw new IllegalArgumentException("lines, returns, keypadUnits and tipUnits are required");
+      }
+      return null;
+    }
+  }
+
+  @Request.Query
+  record Card(String card) implements Request<CardDetails>, TillRequest {}
+
+  /** Pays a sale. Its id is the idempotency key. */
+  record CardPay(String card, UUID orderId, @Decimal long units, @Nullable String pin, @Nullable String attempt)
+      implements Request<CardOutcome>, TillRequest {
+    public CardPay {
+      SiteJson.requirePositive("units", units);
+      SiteJson.requireKey("attempt", attempt);
+    }
+  }
+
+  /**
+   * Asks whether a card has paid a sale. If none has, the attempt can no longer pay it.
+   *
+   * @param serial the card that was shown, which a restored ledger may not know
+   */
+  record CardSale(UUID orderId, @Nullable String serial, @Nullable String attempt)
+      implements Request<CardOutcome>, TillRequest {
+    public CardSale {
+      SiteJson.requireKey("attempt", attempt);
+    }
+  }
+
+  /** Needs no login. */
+  @Request.Query
+  @Request.Internal
+  record CardHistory(String card) implements Request<CardStatement>, TillRequest {}
+
+  record Line(String name, @Decimal long priceUnits, @Decimal long depositUnits, int quantity) {}
+
+  record ReturnedDeposit(@Decimal long depositUnits, int quantity) {}
+
+  /**
+   * @param readKey can only read the stall's account; in hexadecimal
+   */
+  record Session(
+      Terminal terminal,
+      OwnStall stall,
+      SignedPriceList priceList,
+      String readKey,
+      String token,
+      @Decimal long refundRemainingUnits,
+      boolean salesEnded) {}
+
+  record Terminal(String id, String name) {}
+
+  record OwnStall(String id, PublicKey address, String name, int gateway, String signature) {}
+
+  /** A stall's entry in {@code stalls.json}. */
+  record SignedName(PublicKey address, String name, int gateway, String signature) {}
+
+  record SignedPriceList(int revision, List<StallRequest.Product> products, int gateway, String signature) {}
+
+  /**
+   * @param withdrawn the addresses of the stalls that are not open
+   */
+  record StallDirectory(List<SignedName> stalls, List<String> withdrawn, boolean salesEnded) {}
+
+  record Refunded(@Decimal long units, boolean repeated, @Decimal long refundRemainingUnits) {}
+
+  record Returned(
+      @Decimal long units, PublicKey address, UUID paymentOrderId, boolean repeated, @Decimal long refundRemainingUnits) {}
+
+  enum CardState {
+    @JsonProperty("active")
+    ACTIVE,
+    @JsonProperty("blocked")
+    BLOCKED,
+    @JsonProperty("replaced")
+    REPLACED
+  }
+
+  /**
+   * @param addresses of the card, and of those that it has replaced
+   */
+  record CardDetails(
+      String serial,
+      CardState state,
+      boolean hasPin,
+      @Decimal long balanceUnits,
+      @Decimal long saleLimitUnits,
+      @Decimal long dayLimitUnits,
+      List<PublicKey> addresses) {}
+
+  enum SaleStatus {
+    @JsonProperty("paid")
+    PAID,
+    @JsonProperty("none")
+    NONE
+  }
+
+  /**
+   * A paid sale has all fields, and any other only its status.
+   *
+   * @param certificate in hexadecimal
+   */
+  record CardOutcome(
+      SaleStatus status,
+      @Nullable String certificate,
+      @Nullable String serial,
+      @Decimal @Nullable Long balanceUnits,
+      @Nullable Boolean repeated) {}
+
+  record CardStatement(
+      String serial, CardState state, boolean hasPin, @Decimal long balanceUnits, String token, List<CardEntry> payments) {}
+
+  enum CardEntryKind {
+    @JsonProperty("top-up")
+    TOP_UP,
+    @JsonProperty("cash-out")
+    CASH_OUT,
+    @JsonProperty("payment")
+    PAYMENT,
+    @JsonProperty("refund")
+    REFUND,
+    @JsonProperty("sent")
+    SENT,
+    @JsonProperty("received")
+    RECEIVED
+  }
+
+  record CardEntry(@Decimal long units, long atMillis, CardEntryKind kind, @Nullable String stall) {}
+}
