@@ -10,6 +10,8 @@ import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
@@ -281,9 +283,9 @@ public final class BuggyReplacements {
   }
 
   /** Grants a payout even if another cashier has claimed it first. */
-  public static boolean claimUnchecked(WithdrawalRepository books, long id, String reference)
+  public static boolean reserveUnchecked(Payouts payouts, long id, Payout.Payer payer)
       throws LedgerException {
-    var _ = books.claimPayout(id, reference);
+    var _ = payouts.reserve(id, payer);
     return true;
   }
 

@@ -18,6 +18,7 @@ import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
+import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -131,7 +132,7 @@ enum InjectedBug {
   A_RESTORE_LEAVES_WITHDRAWALS_PAYABLE(
       "ledger-restore", new Patch("", WithdrawalRepository.class, "holdUnpaid", "noWithdrawals")),
   TWO_CASHIERS_PAY_ONE_WITHDRAWAL(
-      "none", new Patch("", WithdrawalRepository.class, "claimPayout", "claimUnchecked")),
+      "none", new Patch("", Payouts.class, "reserve", "reserveUnchecked")),
   A_PAYOUT_DOES_NOT_WAIT_FOR_A_QUORUM(
       "loss", new Patch("", MeshReceipts.class, "deliver", "acknowledged")),
   SEPARATE_LEDGERS_ARE_TAKEN_FOR_SHARED(

@@ -9,6 +9,7 @@ import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.PaymentListener;
 import io.meshpay.committee.local.LocalCommittee;
 import io.meshpay.gateway.ledger.BasketIndex;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -87,7 +88,7 @@ final class ExampleSales {
   void book() throws IOException {
     try (PrimaryLedger ledger =
         LedgerDatabase.openFile(site.files().gatewayLedger(1), () -> startMillis)) {
-      var _ = ledger.book(List.of(topUp()));
+      var _ = ledger.book(List.of(topUp()), Channel.BANK);
       BasketIndex baskets = new BasketIndex(ledger.transactions());
       for (int i = 0; i < SALES; i++) {
         Sale sale = sales.get(i);

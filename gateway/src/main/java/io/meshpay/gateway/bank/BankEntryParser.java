@@ -116,10 +116,10 @@ final class BankEntryParser {
       XmlElement entry, XmlElement details, BigDecimal amount, String text) {
     boolean isCredit = EntryAmounts.isCredit(entry, details);
     boolean isReversal = isReversal(entry, details);
-    String withdrawal = PayoutEndToEndId.hashIn(details.text("Refs/EndToEndId"));
+    String withdrawal = PayoutEndToEndId.find(details.text("Refs/EndToEndId"));
     if (withdrawal.isEmpty() && isCredit == isReversal) {
       // Some banks give the EndToEndId of a payout or its return only in the text.
-      withdrawal = PayoutEndToEndId.hashIn(text);
+      withdrawal = PayoutEndToEndId.find(text);
     }
     if (!withdrawal.isEmpty()) {
       return new Classification(Kind.PAYOUT, withdrawal, "");
@@ -162,6 +162,7 @@ final class BankEntryParser {
     // A reversal keeps the roles of the original payment, in which the other party was the debtor.
     String role = isCredit || classification.kind() == Kind.REVERSAL ? "Dbtr" : "Cdtr";
     String name = name(details, role);
+    boolean isPayout = classification.kind() == Kind.PAYOUT;
     String partyAccount =
         Stream.of("DbtrAcct", "CdtrAcct")
             .map(each -> SavedText.withoutGaps(details.text("RltdPties/" + each + "/Id/IBAN")))
@@ -180,13 +181,13 @@ final class BankEntryParser {
             EntryAmounts.currency(entry),
             amount.stripTrailingZeros(),
             EntryAmounts.parse(entry.text("Amt")).stripTrailingZeros(),
-            classification.subject(),
+            isPayout ? PayoutEndToEndId.hashIn(classification.subject()) : classification.subject(),
             name.substring(0, Math.min(name.length(), NAME_MAX)),
             partyAccount,
             new References(
                 reference(entry.text("AcctSvcrRef")),
                 reference(details.text("Refs/AcctSvcrRef")),
-                reference(details.text("Refs/EndToEndId")),
+                isPayout ? classification.subject() : reference(details.text("Refs/EndToEndId")),
                 reference(details.text("Refs/TxId")),
                 details.text("Refs/UETR")),
             legacyId);

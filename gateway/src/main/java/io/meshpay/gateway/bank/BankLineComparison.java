@@ -34,8 +34,14 @@ final class BankLineComparison {
     return differ(a.uetr(), b.uetr())
         || differ(one.subject(), other.subject())
         || differ(one.partyAccount(), other.partyAccount())
-        || (one.kind() != Kind.PAYOUT && differ(a.endToEndId(), b.endToEndId()))
+        || differ(endToEndId(one), endToEndId(other))
         || (one.format() == other.format() && haveOtherContents(one, other));
+  }
+
+  /** In lines that earlier versions stored, that of a payout may be the bank's own. */
+  private static String endToEndId(BankLine line) {
+    String id = line.references().endToEndId();
+    return line.kind() == Kind.PAYOUT ? PayoutEndToEndId.find(id) : id;
   }
 
   /** Whether bank references at the same level differ, and no other level explains that. */

@@ -68,7 +68,7 @@ public final class BankStatement {
     ReversalMatcher reversals = new ReversalMatcher(history);
     new TopUpMatcher(history, reversals, credits, result).match(ledger);
     new UnassignedPaymentReporter(history, reversals, credits, result).match();
-    new PayoutMatcher(ledger.withdrawals(), committee, isDryRun, result).match(history);
+    new PayoutMatcher(ledger, committee, isDryRun, result).match(history);
     return result;
   }
 }

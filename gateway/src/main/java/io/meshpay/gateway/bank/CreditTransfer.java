@@ -56,9 +56,17 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
     }
   }
 
-  /** A withdrawal that a bank can pay. */
+  /**
+   * A withdrawal that a bank can pay.
+   *
+   * @param number that of the attempt, for the EndToEndId
+   */
   public record Payment(
-      BookedWithdrawal withdrawal, BankRecipient to, BigDecimal amount, String currency) {
+      BookedWithdrawal withdrawal,
+      BankRecipient to,
+      BigDecimal amount,
+      String currency,
+      long number) {
     private static final BigDecimal AMOUNT_MAX = new BigDecimal("999999999.99");
 
     /**
@@ -110,7 +118,12 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
         throw new IllegalArgumentException("the amount is above " + AMOUNT_MAX);
       }
       BankRecipient latin = new BankRecipient(to.iban(), SepaText.name(to.name()));
-      return new Payment(withdrawal, latin, amount.setScale(decimals), token.symbol());
+      return new Payment(
+          withdrawal, latin, amount.setScale(decimals), token.symbol(), withdrawal.id());
+    }
+
+    Payment withNumber(long other) {
+      return new Payment(withdrawal, to, amount, currency, other);
     }
 
     private static @Nullable Currency currency(String symbol) {
@@ -221,7 +234,10 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
   private static void writePayment(XMLStreamWriter out, Payment payment) throws XMLStreamException {
     String name = payment.to().name();
     out.writeStartElement("CdtTrfTxInf");
-    write(out, "PmtId/EndToEndId", PayoutEndToEndId.of(payment.withdrawal()));
+    write(
+        out,
+        "PmtId/EndToEndId",
+        PayoutEndToEndId.of(payment.withdrawal().withdrawal(), payment.number()));
     out.writeStartElement("Amt");
     out.writeStartElement("InstdAmt");
     out.writeAttribute("Ccy", payment.currency());

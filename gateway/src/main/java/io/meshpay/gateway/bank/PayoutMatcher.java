@@ -1,25 +1,28 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.ledger.BankEntry;
-import io.meshpay.gateway.ledger.BankEntryResult;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Matches the payouts and returned payouts in imported bank statements to their withdrawals, and
@@ -28,29 +31,32 @@ import java.util.stream.Collectors;
 final class PayoutMatcher {
   private static final int PAGE_ROWS = 1_000;
 
-  private record Match(BookedWithdrawal withdrawal, BankEntry entry, String description) {}
-
-  private final WithdrawalRepository withdrawals;
+  private final PrimaryLedger ledger;
   private final Committee committee;
   private final boolean isDryRun;
   private final Reconciliation result;
-  private final List<Match> payments = new ArrayList<>();
 
-  /** The payments that a dry run would have booked, since its previews do not see each other. */
-  private final Map<Long, List<Match>> previewed = new HashMap<>();
+  /** The description of the last debit of each withdrawal that the files concern. */
+  private final Map<Long, String> debits = new LinkedHashMap<>();
 
   PayoutMatcher(
-      WithdrawalRepository withdrawals,
-      Committee committee,
-      boolean isDryRun,
-      Reconciliation result) {
-    this.withdrawals = withdrawals;
+      PrimaryLedger ledger, Committee committee, boolean isDryRun, Reconciliation result) {
+    this.ledger = ledger;
     this.committee = committee;
     this.isDryRun = isDryRun;
     this.result = result;
   }
 
+  /** Books all entries in one transaction, so that no bank order is made from a part of them. */
   void match(BankHistory history) throws LedgerException {
+    TransactionRunner transactions = ledger.transactions();
+    var _ =
+        isDryRun
+            ? transactions.preview(() -> book(history))
+            : transactions.atomically(() -> book(history));
+  }
+
+  private Reconciliation book(BankHistory history) throws LedgerException {
     // A withdrawal's earlier lines are included, because a new file can settle a doubt about them.
     Set<String> hashes =
         history.groups(Kind.PAYOUT).stream()
@@ -74,14 +80,17 @@ final class PayoutMatcher {
         reportUnbooked(history.current(group).getFirst(), found, isPossibleDuplicate);
       }
     }
-    reportDuplicates();
+    for (Map.Entry<Long, String> each : debits.entrySet()) {
+      reportOverpayment(each.getKey(), each.getValue());
+    }
+    return result;
   }
 
   private Map<String, List<BookedWithdrawal>> byHash() throws LedgerException {
     Map<String, List<BookedWithdrawal>> byHash = new HashMap<>();
-    for (List<BookedWithdrawal> page = withdrawals.after(0, PAGE_ROWS);
+    for (List<BookedWithdrawal> page = ledger.withdrawals().after(0, PAGE_ROWS);
         !page.isEmpty();
-        page = withdrawals.after(page.getLast().id(), PAGE_ROWS)) {
+        page = ledger.withdrawals().after(page.getLast().id(), PAGE_ROWS)) {
       for (BookedWithdrawal each : page) {
         for (String hash : PayoutEndToEndId.hashes(each.withdrawal())) {
           byHash.computeIfAbsent(hash, _ -> new ArrayList<>()).add(each);
@@ -132,77 +141,99 @@ final class PayoutMatcher {
 
   private void book(BookedWithdrawal withdrawal, PaymentGroup group, BankHistory history)
       throws LedgerException {
-    for (int number = 1; number <= group.payments().size(); number++) {
-      BankLine line = group.payments().get(number - 1);
-      String reference =
-          line.reference().substring(0, Math.min(line.reference().length(), Credit.TEXT_MAX));
-      BankEntry entry = new BankEntry(line.isCredit(), group.id(number), reference, group.day());
-      Match match = new Match(withdrawal, entry, history.describe(line));
-      BankEntryResult booked = isDryRun ? preview(match) : withdrawals.book(withdrawal.id(), entry);
-      switch (booked.kind()) {
+    Map<Long, Integer> counts = new HashMap<>();
+    for (BankLine line : group.payments()) {
+      long number = numberOf(line, group);
+      BankEntry entry =
+          new BankEntry(
+              line.isCredit(),
+              number,
+              group.id(counts.merge(number, 1, Integer::sum)),
+              references(line, group),
+              group.day());
+      String description = history.describe(line);
+      switch (ledger.payouts().book(withdrawal.id(), entry)) {
         case PAID -> result.markPaid(withdrawal);
-        case OWED_AGAIN -> result.markReturned(withdrawal);
-        case CONFIRMED -> checkConfirmed(match, group, booked.earlierReference());
+        case OWED_AGAIN -> reportReturn(withdrawal, description);
+        case ASSUMED ->
+            result.problem(
+                "%s: the bank has paid withdrawal %d, which was already marked as paid %s; if that was another payment, it was paid twice, so recall one"
+                    .formatted(description, withdrawal.id(), describe(withdrawal.reference())));
         case NOT_OWED ->
             result.problem(
                 "%s: the bank has paid withdrawal %d, which is %s; check it with \"gateway withdrawals\" and recall the payment if it is not owed"
-                    .formatted(match.description(), withdrawal.id(), withdrawal.state().text()));
-        case KNOWN, RECORDED, PAID_TWICE -> {}
+                    .formatted(description, withdrawal.id(), withdrawal.state().text()));
+        case KNOWN, RECORDED -> {}
       }
-      if (!entry.isReturn()) {
-        payments.add(match);
+      if (!line.isCredit()) {
+        debits.put(withdrawal.id(), description);
       }
     }
   }
 
-  private BankEntryResult preview(Match match) throws LedgerException {
-    BankEntryResult preview = withdrawals.preview(match.withdrawal().id(), match.entry());
-    List<Match> open = previewed.computeIfAbsent(match.withdrawal().id(), _ -> new ArrayList<>());
-    if (preview.kind() == BankEntryResult.Kind.PAID) {
-      open.add(match);
-    } else if (match.entry().isReturn() && !open.isEmpty()) {
-      open.removeLast();
-      return open.isEmpty() ? preview : new BankEntryResult(BankEntryResult.Kind.RECORDED, "");
-    }
-    return preview;
+  /** A line that an earlier version stored may lack the EndToEndId that a later copy of it has. */
+  private static long numberOf(BankLine line, PaymentGroup group) {
+    return copies(line, group)
+        .mapToLong(each -> PayoutEndToEndId.numberIn(each.references().endToEndId()))
+        .filter(each -> each > 0)
+        .findFirst()
+        .orElse(0);
   }
 
-  /** A withdrawal that was marked as paid under another reference may have been paid twice. */
-  private void checkConfirmed(Match match, PaymentGroup group, String earlier) {
-    boolean isSame =
-        group.lines().stream()
-            .map(BankLine::references)
-            .anyMatch(
-                each ->
-                    BankLineComparison.agree(earlier, each.entry())
-                        || BankLineComparison.agree(earlier, each.transaction())
-                        || BankLineComparison.agree(earlier, each.endToEndId()));
-    if (!isSame) {
+  private static List<String> references(BankLine line, PaymentGroup group) {
+    String shown =
+        line.reference().substring(0, Math.min(line.reference().length(), Credit.TEXT_MAX));
+    return Stream.concat(
+            Stream.of(shown),
+            copies(line, group)
+                .map(BankLine::references)
+                .flatMap(each -> Stream.of(each.entry(), each.transaction(), each.endToEndId())))
+        .toList();
+  }
+
+  /** Returns a line, and then those of other files that may describe the same payment. */
+  private static Stream<BankLine> copies(BankLine line, PaymentGroup group) {
+    return Stream.concat(
+        Stream.of(line),
+        group.lines().stream().filter(each -> !BankLineComparison.areDistinct(each, line)));
+  }
+
+  private void reportReturn(BookedWithdrawal withdrawal, String description)
+      throws LedgerException {
+    result.markReturned(withdrawal);
+    if (Objects.requireNonNull(ledger.withdrawals().find(withdrawal.id())).state()
+        == BookedWithdrawal.State.HELD) {
+      result.note(
+          "%s: withdrawal %d is on hold, because another transfer may have paid it. Check the bank account, and then use --paid or --release."
+              .formatted(description, withdrawal.id()));
+    }
+  }
+
+  /** Runs last, because a return in the same files may have undone an overpayment. */
+  private void reportOverpayment(long id, String description) throws LedgerException {
+    List<Payout> attempts = ledger.payouts().of(id);
+    Payout live = attempts.stream().filter(Payout::isLive).findAny().orElse(null);
+    if (live == null || attempts.stream().allMatch(each -> each.postedOverpayments() == 0)) {
+      return;
+    }
+    if (live.state() == Payout.State.OPEN) {
       result.problem(
-          "%s: the bank has paid withdrawal %d, which was already marked as paid %s; if that was another payment, it was paid twice, so recall one"
-              .formatted(
-                  match.description(),
-                  match.withdrawal().id(),
-                  earlier.isEmpty() ? "without a reference" : "with reference " + earlier));
+          "%s: the bank has paid withdrawal %d, although that transfer was replaced by one in order %s. If the bank has not executed that order, cancel that transfer there and replace it here; otherwise recall one payment"
+              .formatted(description, id, live.bankOrder()));
+    } else if (live.postedPayouts() > 0) {
+      List<String> references =
+          Stream.concat(
+                  Stream.of(live.payer().reference()), ledger.payouts().bankReferences(id).stream())
+              .filter(each -> !each.isEmpty())
+              .distinct()
+              .toList();
+      result.problem(
+          "%s: withdrawal %d was paid twice (references: %s); ask the bank to recall one payment"
+              .formatted(description, id, String.join(", ", references)));
     }
   }
 
-  /** Runs last, because a return in the same files may have undone a duplicate. */
-  private void reportDuplicates() throws LedgerException {
-    Set<Long> reported = new HashSet<>();
-    for (Match each : payments.reversed()) {
-      long id = each.withdrawal().id();
-      BankEntryResult state = withdrawals.preview(id, each.entry());
-      List<Match> open = previewed.getOrDefault(id, List.of());
-      boolean isDuplicate = state.kind() == BankEntryResult.Kind.PAID_TWICE;
-      if ((isDuplicate || open.size() > 1) && reported.add(id)) {
-        result.problem(
-            "%s: withdrawal %d was paid twice, the other time with reference %s; ask the bank to recall one payment"
-                .formatted(
-                    each.description(),
-                    id,
-                    isDuplicate ? state.earlierReference() : open.getFirst().entry().reference()));
-      }
-    }
+  private static String describe(String reference) {
+    return reference.isEmpty() ? "without a reference" : "with reference " + reference;
   }
 }

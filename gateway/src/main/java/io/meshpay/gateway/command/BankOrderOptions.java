@@ -1,21 +1,22 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
-import io.meshpay.gateway.bank.CreditTransfer.Payment;
+import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -65,14 +66,19 @@ final class BankOrderOptions {
               + " twice.")
   @Nullable String again;
 
-  /** Whether the payment is in no earlier order that the bank may have accepted. */
-  private boolean isOrderable(Payment payment) {
-    String order = payment.withdrawal().reference();
-    return order.isEmpty() || order.equals(again);
-  }
+  @Option(
+      names = "--only",
+      paramLabel = "NUMBER",
+      split = ",",
+      description =
+          "With --again: only these withdrawals of that order, if the bank has rejected just their transfers.")
+  List<Long> only = new ArrayList<>();
 
   /** Validates the options before anything is changed. */
   void check() throws CommandFailure {
+    if (again == null && !only.isEmpty()) {
+      throw CommandFailure.usage("--only requires --again");
+    }
     if (file == null) {
       if (debtorName != null || debtorIban != null || debtorBic != null || again != null) {
         throw CommandFailure.usage(
@@ -117,38 +123,62 @@ final class BankOrderOptions {
    *
    * @return null if there are no withdrawals to order
    */
-  @Nullable CreditTransfer write(List<Payment> payable, WithdrawalRepository withdrawals)
+  @Nullable CreditTransfer write(BankOrders orders)
       throws CommandFailure, IOException, LedgerException {
-    List<Payment> orderable = payable.stream().filter(this::isOrderable).toList();
-    if (again != null
-        && orderable.stream().allMatch(each -> each.withdrawal().reference().isEmpty())) {
-      throw CommandFailure.usage("--again: order " + again + " has no withdrawals left to pay");
-    }
-    if (file == null || orderable.isEmpty()) {
+    Path file = this.file;
+    if (file == null) {
       return null;
     }
-    LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
-    String id = CreditTransfer.newId(now, orderable);
+    Debtor debtor = debtor();
+    String caller = ActionTable.commandLineUser();
     DurableFiles.keepRoom(file);
-    List<Payment> ordered = new ArrayList<>();
-    for (Payment each : orderable) {
-      if (withdrawals.ordered(each.withdrawal().id(), each.withdrawal().reference(), id)) {
-        ordered.add(each);
+    BankOrders.Written written = null;
+    try {
+      written =
+          orders
+              .ledger()
+              .transactions()
+              .atomically(
+                  () -> {
+                    if (again != null) {
+                      reject(orders, again, caller);
+                    }
+                    return Optional.ofNullable(
+                        orders.create(
+                            UUID.randomUUID().toString().replace("-", ""), caller, debtor));
+                  })
+              .orElse(null);
+    } finally {
+      if (written == null) {
+        Files.delete(DurableFiles.draftOf(DurableFiles.target(file)));
       }
     }
-    CreditTransfer order = new CreditTransfer(id, debtor(), now, ordered);
-    if (ordered.isEmpty()) {
-      Files.delete(DurableFiles.draftOf(DurableFiles.target(file)));
+    if (written == null) {
       return null;
     }
+    CreditTransfer order = written.transfer();
     try {
       DurableFiles.replace(file, order.write());
     } catch (IOException e) {
       throw new IOException(
           "%s; when the file can be written, repeat the command with --again %s"
-              .formatted(FailureText.describe(e), id),
+              .formatted(FailureText.describe(e), order.id()),
           e);
     }
     return order;
+  }
+
+  private void reject(BankOrders orders, String order, String caller)
+      throws CommandFailure, LedgerException {
+    int failed = orders.reject(order, id -> only.isEmpty() || only.contains(id), caller);
+    if (failed == 0) {
+      throw CommandFailure.usage("--again: order " + order + " has no withdrawals left to pay");
+    }
+    if (failed < Set.copyOf(only).size()) {
+      throw CommandFailure.usage(
+          "--only: not all of these withdrawals are waiting in order "
+              + order
+              + "; nothing was changed");
+    }
   }
 }

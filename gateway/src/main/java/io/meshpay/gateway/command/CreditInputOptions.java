@@ -2,6 +2,7 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.client.TokenOption;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.list.CreditLine;
 import io.meshpay.gateway.list.CreditList;
 import io.meshpay.protocol.committee.Committee;
@@ -68,6 +69,14 @@ final class CreditInputOptions {
               + " resembles an earlier one is refused. To credit the same list again, use a"
               + " new batch name.")
   @Nullable String batch;
+
+  @Option(
+      names = "--channel",
+      paramLabel = "CHANNEL",
+      converter = ChannelConverter.class,
+      description =
+          "How the money came in, for the reports: bank, terminal, voucher or other (the default).")
+  Channel channel = Channel.OTHER;
 
   @Option(
       names = "--new-wallets",
@@ -154,6 +163,17 @@ final class CreditInputOptions {
 
   private static String quoted(String text) {
     return text.replace("\"", "\"\"");
+  }
+
+  static final class ChannelConverter implements ITypeConverter<Channel> {
+    @Override
+    public Channel convert(String text) {
+      try {
+        return Channel.ofCredit(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
   }
 
   static final class CharsetConverter implements ITypeConverter<Charset> {

@@ -6,6 +6,7 @@ import io.meshpay.command.Output;
 import io.meshpay.command.client.TokenOption;
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.Reconciliation;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -100,7 +101,7 @@ final class GatewayCredit extends GatewaySubcommand {
    * Rejects the options that apply only to lists; a bank statement supplies these values itself.
    */
   private void requireNoListOptions() throws CommandFailure {
-    for (String option : List.of("--batch", "--new-wallets", "--token")) {
+    for (String option : List.of("--batch", "--channel", "--new-wallets", "--token")) {
       if (isGiven(option)) {
         throw CommandFailure.usage(
             option + " applies only to lists, but the file is a bank statement");
@@ -116,7 +117,9 @@ final class GatewayCredit extends GatewaySubcommand {
       if (cards != null) {
         writeCards(cards, planned);
       }
-      outcome.add(planned, ledger.book(credits(planned)));
+      outcome.add(
+          planned,
+          ledger.book(credits(planned), incoming.isStatement() ? Channel.BANK : list.channel));
       // A statement omits credits that an interrupted import booked but did not pay, so pay
       // everything that is owed.
       outcome.paidOut(incoming.isStatement() ? session.payAll() : session.pay(credits(planned)));

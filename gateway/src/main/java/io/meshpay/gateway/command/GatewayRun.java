@@ -218,6 +218,7 @@ final class GatewayRun extends GatewaySubcommand {
                       committee,
                       store,
                       opened.meshpay(),
+                      config.wallet(),
                       opened.key(),
                       ledger,
                       RollbackMarker.beside(config.wallet()),

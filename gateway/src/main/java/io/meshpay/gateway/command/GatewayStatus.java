@@ -230,7 +230,7 @@ final class GatewayStatus extends GatewaySubcommand {
   private static BigInteger unacknowledgedAmount(
       PrimaryLedger ledger, PublicKey account, Token token) throws LedgerException {
     String gateway = Address.format(account);
-    return ledger.withdrawals().unacknowledged(Long.MAX_VALUE, UNACKNOWLEDGED_MAX).stream()
+    return ledger.withdrawals().unacknowledged(UNACKNOWLEDGED_MAX).stream()
         .map(BookedWithdrawal::withdrawal)
         .filter(each -> !each.isVoided() && each.gateway().equals(gateway))
         .filter(each -> each.token().equals(token.symbol()))

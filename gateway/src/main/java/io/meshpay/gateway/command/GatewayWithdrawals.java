@@ -7,14 +7,14 @@ import io.meshpay.command.Launcher;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
+import io.meshpay.gateway.bank.BankOrders;
+import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.CreditTransfer;
-import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.bank.WithdrawalCsvWriter;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.deposit.MeshAccountReader;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
-import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -29,9 +29,9 @@ import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,9 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
     name = "withdrawals",
     description = {
       "List the withdrawals to pay outside the mesh, or mark one as paid.",
-      "The withdrawn money has left the mesh. Pay it in cash or by bank transfer, then"
-          + " record the payment with --paid. If the recipient starts with \"cash:\", run --paid"
-          + " first, because a cash desk can pay it too.",
+      "The withdrawn money has left the mesh. To pay it yourself, in cash or by bank transfer, first reserve it with --pay. Use --paid only to record a payment that has already been made.",
       "Alternatively, --pain001 writes a bank payment order for all withdrawals whose"
           + " recipient is an IBAN, and lists the others for manual payment."
     },
@@ -70,18 +68,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   @Mixin BankOrderOptions order;
   @Mixin WithdrawalHoldOptions holds;
 
-  @Option(
-      names = "--paid",
-      paramLabel = "NUMBER",
-      description = "Mark this withdrawal as paid to its recipient.")
-  @Nullable Long paid;
-
-  @Option(
-      names = "--reference",
-      paramLabel = "TEXT",
-      defaultValue = "",
-      description = "With --paid: the reference of the payment, such as the bank's.")
-  String reference;
+  @Mixin ManualPayoutOptions manual;
 
   @Option(
       names = "--csv",
@@ -94,10 +81,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   @Override
   protected int run(Output output)
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
-    if (reference.length() > Credit.TEXT_MAX || (paid == null && !reference.isEmpty())) {
-      throw CommandFailure.usage(
-          "--reference requires --paid and can have at most " + Credit.TEXT_MAX + " characters");
-    }
+    manual.check();
     order.check();
     var _ = committee.read(); // Fails before a ledger is created.
     try (PrimaryLedger ledger = ledgerOptions.open()) {
@@ -117,37 +101,37 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       if (self != null && !members.gateways().isEmpty()) {
         var _ = LedgerSuccession.holdIfCopied(members, self, ledger.withdrawals());
       }
-      if ((paid == null || order.file != null || sheet != null) && !unpaid.isEmpty()) {
+      if ((manual.paid == null || order.file != null || sheet != null) && !unpaid.isEmpty()) {
         requireComplete(members, ledger);
       }
-      holds.apply(members, ledger.withdrawals(), ledgerOptions.wallet);
-      if (paid != null && !ledger.withdrawals().paid(paid, reference)) {
-        throw CommandFailure.refused(
-            "NOT_PAYABLE",
-            "withdrawal "
-                + paid
-                + " is not payable: it is unknown, voided, already paid, contradicted, or"
-                + " not yet acknowledged by a quorum");
-      }
-      List<BookedWithdrawal> payable = ledger.withdrawals().payable(LISTED_MAX);
-      CreditTransfer written = null;
-      if (order.file != null) {
-        written = order.write(payments(payable, members), ledger.withdrawals());
-        payable = ledger.withdrawals().payable(LISTED_MAX);
-      }
+      holds.apply(members, ledger, ledgerOptions.wallet);
+      BankOrders orders =
+          new BankOrders(
+              ledger, members::tokenBySymbol, System::currentTimeMillis, ZoneId.systemDefault());
+      String done = manual.apply(orders, members);
+      CreditTransfer written = order.write(orders);
+      List<Due> due = orders.due();
+      List<Due> payable =
+          due.stream().filter(each -> each.withdrawal().isPayable()).limit(LISTED_MAX).toList();
       // A backup taken since the ledger was opened lacks these changes, and must count as older.
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
       if (sheet != null) {
         DurableFiles.replace(
             sheet,
             WithdrawalCsvWriter.write(
-                payable.stream().filter(each -> !isForDesk(each)).toList(), members));
+                payable.stream()
+                    .filter(GatewayWithdrawals::isForSheet)
+                    .map(Due::withdrawal)
+                    .toList(),
+                members));
       }
       List<BookedWithdrawal> blocked =
-          ledger.withdrawals().unpaid(LISTED_MAX).stream()
+          due.stream()
+              .map(Due::withdrawal)
               .filter(each -> !each.isPayable())
+              .limit(LISTED_MAX)
               .toList();
-      show(output, members, payable, blocked, written);
+      show(output, members, done, payable, blocked, written);
     }
     return ExitCode.DONE;
   }
@@ -171,8 +155,9 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   }
 
   /** A cashier can pay such a withdrawal while the operator is still reading a list. */
-  private static boolean isForDesk(BookedWithdrawal booked) {
-    return booked.withdrawal().recipient().startsWith("cash:");
+  private static boolean isForSheet(Due due) {
+    return !due.withdrawal().withdrawal().isForDesk()
+        && (due.payee() == null || !due.payee().isSuspended());
   }
 
   private static boolean hasTokens(Committee members, List<BookedWithdrawal> withdrawals) {
@@ -180,17 +165,11 @@ final class GatewayWithdrawals extends GatewaySubcommand {
         .allMatch(each -> members.tokenBySymbol(each.withdrawal().token()) != null);
   }
 
-  private static List<Payment> payments(List<BookedWithdrawal> payable, Committee members) {
-    return payable.stream()
-        .map(each -> Payment.of(each, members.tokenBySymbol(each.withdrawal().token())))
-        .filter(Objects::nonNull)
-        .toList();
-  }
-
   private void show(
       Output output,
       Committee members,
-      List<BookedWithdrawal> payable,
+      String done,
+      List<Due> payable,
       List<BookedWithdrawal> blocked,
       @Nullable CreditTransfer written) {
     ObjectNode json = Output.object();
@@ -198,18 +177,18 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     List<String> lines = new ArrayList<>();
     List<String> atDesk = new ArrayList<>();
     BookedWithdrawal first = null;
-    for (BookedWithdrawal each : payable) {
+    for (Due due : payable) {
+      BookedWithdrawal each = due.withdrawal();
       WithdrawalRecord withdrawal = each.withdrawal();
-      Token token = members.tokenBySymbol(withdrawal.token());
       String amount = amount(withdrawal, members);
-      String obstacle = Payment.obstacle(each, token);
+      String obstacle = due.obstacle();
       boolean isForBank = obstacle == null;
       ObjectNode entry =
           add(all, each, members).put("byBank", isForBank).put("order", each.reference());
       if (obstacle != null) {
         entry.put("manualReason", obstacle);
       }
-      if (isForDesk(each)) {
+      if (withdrawal.isForDesk()) {
         entry.put("atDesk", true);
         atDesk.add(
             "%d  %s %s to %s"
@@ -238,24 +217,28 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     }
     if (!atDesk.isEmpty()) {
       lines.add(
-          "A cash desk can pay these at any moment. To pay one yourself, run --paid NUMBER first,"
+          "A cash desk can pay these at any moment. To pay one yourself, run --pay NUMBER first,"
               + " and hand out the cash only if that succeeds:");
       lines.addAll(atDesk);
     }
     addBlocked(json.putArray("notPayable"), lines, blocked, members);
-    if (Stream.concat(payable.stream(), blocked.stream())
+    if (Stream.concat(payable.stream().map(Due::withdrawal), blocked.stream())
         .anyMatch(each -> each.withdrawal().lacksDetails())) {
       lines.add(
           "This ledger lacks the payout details of the withdrawals to bank:HASH. Ask each payer for"
               + " the payout code and the recipient that their wallet shows, and enter them with"
               + " --details CODE TEXT.");
     }
+    if (!done.isEmpty()) {
+      json.put("done", done);
+      lines.addFirst(done);
+    }
     output.printableResult(json, lines);
     if (first != null) {
       List<Object> words = new ArrayList<>(List.of("gateway", "withdrawals"));
       words.addAll(ledgerOptions.arguments());
-      words.addAll(List.of("--committee", committee.file(), "--paid", first.id()));
-      output.note("To mark one as paid: " + Launcher.command(words.toArray()));
+      words.addAll(List.of("--committee", committee.file(), "--pay", first.id()));
+      output.note("To pay one yourself, first run: " + Launcher.command(words.toArray()));
     }
   }
 
@@ -300,7 +283,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
         .put("address", withdrawal.account());
   }
 
-  private static String amount(WithdrawalRecord withdrawal, Committee members) {
+  static String amount(WithdrawalRecord withdrawal, Committee members) {
     Token token = members.tokenBySymbol(withdrawal.token());
     return token == null ? "?" : token.format(withdrawal.amount());
   }

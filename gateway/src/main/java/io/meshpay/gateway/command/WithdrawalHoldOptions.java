@@ -7,8 +7,10 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
@@ -22,6 +24,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,8 +73,9 @@ final class WithdrawalHoldOptions {
               + " recipient, exactly as the payer's wallet shows them.")
   List<String> details = new ArrayList<>();
 
-  void apply(Committee committee, WithdrawalRepository withdrawals, Path wallet)
+  void apply(Committee committee, PrimaryLedger ledger, Path wallet)
       throws CommandFailure, IOException, LedgerException, WalletException {
+    WithdrawalRepository withdrawals = ledger.withdrawals();
     if (isClaiming) {
       requireFirst(committee, wallet);
       withdrawals.claim();
@@ -86,13 +91,37 @@ final class WithdrawalHoldOptions {
               + resolve
               + " is not contradicted; run without --resolve to list those that are");
     }
-    if (release != null && !withdrawals.release(release)) {
+    if (release != null && !release(ledger, release)) {
       throw CommandFailure.refused(
           "NOT_HELD",
           "withdrawal "
               + release
               + " is not on hold; run without --release to list those that are");
     }
+  }
+
+  private static boolean release(PrimaryLedger ledger, long id) throws LedgerException {
+    return ledger
+        .transactions()
+        .atomically(
+            () -> {
+              if (!ledger.withdrawals().release(id)) {
+                return false;
+              }
+              long units =
+                  Objects.requireNonNull(ledger.withdrawals().find(id)).withdrawal().amount();
+              new ActionTable(ledger.transactions())
+                  .append(
+                      new ActionTable.Action(
+                          "hold-release:" + UUID.randomUUID(),
+                          ActionTable.commandLineUser(),
+                          "hold-release",
+                          "",
+                          units,
+                          "#" + id),
+                      System.currentTimeMillis());
+              return true;
+            });
   }
 
   private static void addDetails(WithdrawalRepository withdrawals, String code, String text)
@@ -125,15 +154,13 @@ final class WithdrawalHoldOptions {
 
   private boolean resolve(Committee committee, WithdrawalRepository withdrawals, long id)
       throws CommandFailure, IOException, LedgerException {
-    List<BookedWithdrawal> found = id < 1 ? List.of() : withdrawals.after(id - 1, 1);
-    if (found.isEmpty()
-        || found.getFirst().id() != id
-        || found.getFirst().state() != BookedWithdrawal.State.CONTRADICTED) {
+    BookedWithdrawal found = withdrawals.find(id);
+    if (found == null || found.state() != BookedWithdrawal.State.CONTRADICTED) {
       return false;
     }
     try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
       try {
-        return reconciler(withdrawals, client).resolve(found.getFirst());
+        return reconciler(withdrawals, client).resolve(found);
       } catch (IOException e) {
         throw CommandFailure.noQuorum(FailureText.describe(e));
       }
@@ -144,7 +171,7 @@ final class WithdrawalHoldOptions {
   private void confirmPending(Committee committee, WithdrawalRepository withdrawals)
       throws CommandFailure, LedgerException {
     List<BookedWithdrawal> pending =
-        withdrawals.unacknowledged(System.currentTimeMillis(), PENDING_MAX).stream()
+        withdrawals.unacknowledged(PENDING_MAX).stream()
             .filter(BookedWithdrawal::isUnpaid)
             .toList();
     if (pending.isEmpty()) {

@@ -177,8 +177,7 @@ public final class WithdrawalRebuild {
     String address = Address.format(self);
     QueryOutcome.Answered account = mesh.query(self);
     List<Turnover> booked = ledger.turnoverOf(address);
-    List<BookedWithdrawal> untold =
-        ledger.withdrawals().unacknowledged(Long.MAX_VALUE, Integer.MAX_VALUE);
+    List<BookedWithdrawal> untold = ledger.withdrawals().unacknowledged(Integer.MAX_VALUE);
     missing = new LinkedHashMap<>();
     for (Token token : mesh.committee().tokens()) {
       BigInteger amount = account.balance(token.id());

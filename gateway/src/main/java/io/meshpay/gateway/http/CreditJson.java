@@ -2,6 +2,7 @@ package io.meshpay.gateway.http;
 
 import io.meshpay.client.committee.DefaultToken;
 import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.protocol.address.Address;
@@ -13,6 +14,7 @@ import io.meshpay.protocol.value.PublicKey;
 import java.time.Instant;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,7 +23,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts credits to and from the JSON format of the gateway's HTTP API. */
 final class CreditJson {
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final Set<String> FIELDS = Set.of("id", "address", "amount", "token", "name");
+  private static final Set<String> FIELDS =
+      Set.of("id", "address", "amount", "token", "name", "channel");
+
+  /** The id and the name with which the desks of version 1.0 book a top-up. */
+  private static final Pattern RELEASED_DESK = Pattern.compile("desk:[0-9a-f]{32} cashier .+");
+
+  /** A requested credit, and how its money came in. */
+  record Requested(Credit credit, Channel channel) {}
 
   private final Supplier<Committee> committee;
 
@@ -34,7 +43,7 @@ final class CreditJson {
    *
    * @throws IllegalArgumentException if it is invalid; the message says why
    */
-  Credit read(byte[] body) {
+  Requested read(byte[] body) {
     JsonNode json;
     try {
       json = JSON.readTree(body);
@@ -62,7 +71,19 @@ final class CreditJson {
     if (violation != null) {
       throw new IllegalArgumentException(violation);
     }
-    return credit;
+    return new Requested(
+        credit,
+        json.has("channel") ? Channel.ofCredit(text(json, "channel")) : releasedChannel(credit));
+  }
+
+  /** Recognizes the requests of MeshPay 1.0's own web nodes and commands, which name no channel. */
+  private static Channel releasedChannel(Credit credit) {
+    if (RELEASED_DESK.matcher(credit.requestId() + " " + credit.name()).matches()) {
+      return Channel.DESK;
+    }
+    return credit.requestId().equals("voucher:" + credit.account())
+        ? Channel.VOUCHER
+        : Channel.OTHER;
   }
 
   private static String text(JsonNode json, String field) {

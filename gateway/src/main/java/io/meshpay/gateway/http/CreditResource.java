@@ -52,8 +52,9 @@ final class CreditResource implements LedgerResource {
     Credit requested;
     CreditBooking booking;
     try {
-      requested = json.read(body);
-      booking = ledger.book(List.of(requested)).getFirst();
+      CreditJson.Requested read = json.read(body);
+      requested = read.credit();
+      booking = ledger.book(List.of(requested), read.channel()).getFirst();
     } catch (IllegalArgumentException e) {
       metrics.posted(CreditResult.REFUSED);
       throw e;

@@ -43,6 +43,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class HttpApi implements AutoCloseable {
   private static final String TILL_PATHS = "/till/";
   private static final int BODY_BYTES_MAX = 16 << 10;
+
+  /** A web node hands over all cashiers of a plan at once. */
+  private static final int IMPORT_BYTES_MAX = 1 << 20;
+
   private static final int ENTRIES_MAX = 1_000;
   private static final int IN_FLIGHT_PER_SOURCE_MAX = 200;
   private static final int IN_FLIGHT_MAX = 400;
@@ -118,7 +122,7 @@ public final class HttpApi implements AutoCloseable {
     resources =
         Map.of(
             "credits", new CreditResource(ledger, new CreditJson(committee), worker, metrics),
-            "withdrawals", new WithdrawalResource(ledger.withdrawals(), committee, worker));
+            "withdrawals", new WithdrawalResource(ledger, committee, worker));
     this.tokens = tokens;
     tills = Bulkhead.ofSite(vertx, "tills");
     desk = Bulkhead.ofSite(vertx, "desk");
@@ -234,13 +238,16 @@ public final class HttpApi implements AutoCloseable {
   }
 
   private void readBody(HttpServerRequest request, BodyHandler bodyHandler) {
+    int bytesMax = request.path().equals("/desk/import") ? IMPORT_BYTES_MAX : BODY_BYTES_MAX;
     RequestBody.read(
         request,
-        BODY_BYTES_MAX,
+        bytesMax,
         body -> work(request, () -> bodyHandler.handle(body.getBytes())),
         () ->
             answer(
-                request, ApiResponse.error(413, "the request body exceeds the limit of 16 KiB")));
+                request,
+                ApiResponse.error(
+                    413, "the request body exceeds the limit of " + (bytesMax >> 10) + " KiB")));
   }
 
   /**
@@ -325,7 +332,7 @@ public final class HttpApi implements AutoCloseable {
     if (request.path().startsWith(TILL_PATHS)) {
       return tills;
     }
-    if (request.path().startsWith("/desk/")) {
+    if (request.path().startsWith("/desk/") || request.path().startsWith("/cashier/")) {
       return desk;
     }
     // The desk reads a balance before each top-up, so that must not wait for a report.

@@ -1,15 +1,22 @@
 package io.meshpay.gateway.http;
 
+import io.meshpay.gateway.bank.BankOrders;
+import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -25,13 +32,23 @@ final class WithdrawalResource implements LedgerResource {
   private static final String PAID = "/paid";
   private static final String CLAIM = "/claim";
 
+  private static final String CALLER = "HTTP API";
+
   private final WithdrawalRepository withdrawals;
+  private final ManualPayouts payouts;
+  private final BankOrders orders;
   private final Supplier<Committee> committee;
   private final DepositWorker worker;
 
-  WithdrawalResource(
-      WithdrawalRepository withdrawals, Supplier<Committee> committee, DepositWorker worker) {
-    this.withdrawals = withdrawals;
+  WithdrawalResource(PrimaryLedger ledger, Supplier<Committee> committee, DepositWorker worker) {
+    withdrawals = ledger.withdrawals();
+    payouts = new ManualPayouts(ledger, System::currentTimeMillis);
+    orders =
+        new BankOrders(
+            ledger,
+            symbol -> committee.get().tokenBySymbol(symbol),
+            System::currentTimeMillis,
+            ZoneId.systemDefault());
     this.committee = committee;
     this.worker = worker;
   }
@@ -63,14 +80,11 @@ final class WithdrawalResource implements LedgerResource {
   }
 
   private @Nullable BookedWithdrawal find(String id) throws LedgerException {
-    long number;
     try {
-      number = Long.parseLong(id);
+      return withdrawals.find(Long.parseLong(id));
     } catch (NumberFormatException e) {
       return null;
     }
-    List<BookedWithdrawal> next = number < 1 ? List.of() : withdrawals.after(number - 1, 1);
-    return next.isEmpty() || next.getFirst().id() != number ? null : next.getFirst();
   }
 
   @Override
@@ -85,10 +99,18 @@ final class WithdrawalResource implements LedgerResource {
               + " /withdrawals/NUMBER/paid");
     }
     String reference = reference(body);
+    Payout.Payer payer = new Payout.Payer(channelOf(found), CALLER, reference);
     if (isClaim) {
-      return claim(found.id(), reference);
+      return claim(found.id(), payer);
     }
-    if (!withdrawals.paid(found.id(), reference) && !isAlreadyRecorded(found, reference)) {
+    ManualPayouts.Recording recording = payouts.record(found.id(), payer);
+    if (recording == ManualPayouts.Recording.FAILED_TRANSFER) {
+      return ApiResponse.error(
+          ApiResponse.CONFLICT,
+          "the bank has returned that transfer, so the withdrawal is owed again; if it has been paid since, give the new payment's reference");
+    }
+    if (recording == ManualPayouts.Recording.NOT_OWED
+        && !isAlreadyRecorded(Objects.requireNonNull(withdrawals.find(found.id())), reference)) {
       return ApiResponse.error(
           ApiResponse.CONFLICT,
           switch (found.state()) {
@@ -105,7 +127,16 @@ final class WithdrawalResource implements LedgerResource {
     return get(Long.toString(found.id()));
   }
 
-  private ApiResponse claim(long id, String reference) throws LedgerException {
+  /** The desks of version 1.0 pay through this resource. */
+  private Channel channelOf(BookedWithdrawal withdrawal) throws LedgerException {
+    if (withdrawal.withdrawal().isForDesk()) {
+      return Channel.DESK;
+    }
+    return orders.due(withdrawal).isCash() ? Channel.SAFE : Channel.BANK;
+  }
+
+  private ApiResponse claim(long id, Payout.Payer payer) throws LedgerException {
+    String reference = payer.reference();
     if (reference.isEmpty()) {
       throw new IllegalArgumentException("a claim needs a reference that no other caller uses");
     }
@@ -116,9 +147,9 @@ final class WithdrawalResource implements LedgerResource {
               .strip(),
           null);
     }
-    boolean isNew = withdrawals.claimPayout(id, reference);
+    boolean isNew = payouts.reserve(id, payer);
     // Read after the update, because a concurrent copy of this request may have won.
-    BookedWithdrawal now = withdrawals.after(id - 1, 1).getFirst();
+    BookedWithdrawal now = Objects.requireNonNull(withdrawals.find(id));
     if (now.state() == State.PAID && now.reference().equals(reference)) {
       return new ApiResponse(isNew ? ApiResponse.CREATED : ApiResponse.OK, write(now));
     }

@@ -1,16 +1,23 @@
 package io.meshpay.gateway.ledger;
 
 import java.time.LocalDate;
+import java.util.List;
 
 /**
- * A bank statement entry for a withdrawal: either its payout or the bank's return of that payout.
+ * A bank statement entry for a withdrawal: a debit, or the bank's return of one.
  *
- * @param key the idempotency key; a booking has the same key on every statement, and different
- *     bookings have different keys
- * @param reference the bank's reference, for display
+ * @param number the {@linkplain Payout#number number} in its EndToEndId
+ * @param key the idempotency key among the entries with that number; a booking has the same key on
+ *     every statement
+ * @param references all that the bank calls it, of which the first is displayed
  */
-public record BankEntry(boolean isReturn, String key, String reference, LocalDate bookingDay) {
-  boolean isSameBooking(BankEntry other) {
-    return isReturn == other.isReturn && key.equals(other.key);
+public record BankEntry(
+    boolean isReturn, long number, String key, List<String> references, LocalDate bookingDay) {
+  String reference() {
+    return references.getFirst();
+  }
+
+  boolean hasReference(String reference) {
+    return !reference.isEmpty() && references.stream().anyMatch(reference::equalsIgnoreCase);
   }
 }

@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>An account has one entry for each sequence number, whose outcome changes only by resolving
  *       a contradiction.
- *   <li>Only a PAYABLE withdrawal enters a bank order, or is claimed for a payout. One in a bank
- *       order cannot be claimed.
+ *   <li>Its payment is a summary of its {@link Payouts}.
  *   <li>A change of state and its postings commit together.
- *   <li>A payment on a bank statement is recorded in any state, because the money has left.
  * </ul>
  *
  * @param id its ledger id, which increases in booking order

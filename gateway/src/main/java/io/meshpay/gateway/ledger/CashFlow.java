@@ -4,69 +4,61 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** All money of one token that has entered and left the ledger, by how it did so. */
+/** All money of one token that has entered and left, summed from the {@link Journal}. */
 public final class CashFlow {
   /**
    * The sums. Each credit is in one {@code _IN}, and each payout that was made in one {@code _OUT}.
    */
   public enum Item {
+    /** Less the corrections, for which no cash has moved. */
     CASH_IN,
     BANK_IN,
     VOUCHERS_IN,
-
-    /** Aid from lists. No money came in for it; the organiser funds it. */
     AID_IN,
-    /** Credits that a restore found on the mesh, and whose origin is not known yet. */
     RECOVERED_IN,
     OTHER_IN,
-    /** Cash from a cashier's drawer. */
-    DESK_OUT,
-    /** Cash from the safe, paid to stalls. */
-    SAFE_OUT,
-    BANK_OUT,
+    VISITORS_CASH_OUT,
+    VISITORS_BANK_OUT,
+    STALLS_CASH_OUT,
+    STALLS_BANK_OUT,
     /** Payments to a gateway's account. */
     RETURNED,
+    /** The cash payouts and corrections that were not made from a drawer. */
+    FROM_SAFE,
+    /** What was paid twice, or was not owed. */
+    OVERPAID,
+    FEES,
+    /** All credits, whether or not they are paid on the mesh or corrected. */
+    CREDITED,
+    /** The credits that are known to be paid on the mesh. */
+    ISSUED,
+    WITHDRAWN,
     /** Settled withdrawals that are not paid yet. */
     UNPAID,
     /** The part of {@link #UNPAID} that is on hold. */
     ON_HOLD,
     /** Settled withdrawals whose receipt the authorities may not have yet. */
     UNACKNOWLEDGED,
-    /** Credits that no gateway has begun to pay. */
-    WAITING,
     /** Credits that a gateway is paying, and that the mesh may or may not show yet. */
     IN_FLIGHT
   }
 
   /**
-   * The channels are named by the prefixes of idempotency keys and payout references. One statement
-   * sees a concurrent booking in all sums or in none.
+   * Each row is a kind of posting or an item. One statement sees a concurrent booking in all sums
+   * or in none.
    */
   private static final String SUMS =
       """
-      SELECT item, SUM(amount) FROM (
-        SELECT token, amount, CASE
-          WHEN request_id LIKE 'desk:%' AND request_id NOT LIKE 'desk: %' THEN 'CASH_IN'
-          WHEN request_id LIKE 'bank: %' THEN 'BANK_IN'
-          WHEN request_id LIKE 'voucher:%' THEN 'VOUCHERS_IN'
-          WHEN request_id LIKE 'aid:%' AND request_id NOT LIKE 'aid: %' THEN 'AID_IN'
-          WHEN request_id LIKE 'recovered: %' THEN 'RECOVERED_IN'
-          ELSE 'OTHER_IN' END AS item FROM credit
-        UNION ALL SELECT token, amount, 'WAITING' FROM credit
-          WHERE NOT EXISTS (SELECT 1 FROM deposit WHERE credit_id = id)
-        UNION ALL SELECT token, amount, 'IN_FLIGHT' FROM credit
-          WHERE id IN (SELECT credit_id FROM deposit WHERE receipt IS NULL)
-        UNION ALL SELECT token, amount, 'RETURNED' FROM refund
-        UNION ALL SELECT token, amount, CASE
-          WHEN paid_millis IS NULL THEN 'UNPAID'
-          WHEN reference LIKE 'safe:%' THEN 'SAFE_OUT'
-          WHEN reference LIKE 'desk:%' OR recipient LIKE 'cash:%' THEN 'DESK_OUT'
-          ELSE 'BANK_OUT' END FROM withdrawal WHERE outcome = 'settled'
-        UNION ALL SELECT token, amount, 'ON_HOLD' FROM withdrawal
-          WHERE outcome = 'settled' AND paid_millis IS NULL AND hold <> 'NONE'
-        UNION ALL SELECT token, amount, 'UNACKNOWLEDGED' FROM withdrawal
-          WHERE outcome = 'settled' AND told_millis IS NULL) AS items
-      WHERE token = ? GROUP BY item""";
+      SELECT kind, channel, SUM(amount) FROM journal WHERE token = ? GROUP BY kind, channel
+      UNION ALL SELECT 'TO_STALLS', journal.channel, SUM(journal.amount)
+        FROM payee JOIN withdrawal ON withdrawal.account = payee.account JOIN journal ON withdrawal_id = withdrawal.id
+        WHERE journal.token = ? AND kind = 'PAYOUT' GROUP BY journal.channel
+      UNION ALL SELECT 'IN_FLIGHT', '', SUM(amount) FROM deposit JOIN credit ON id = credit_id WHERE token = ? AND receipt IS NULL
+      UNION ALL SELECT 'ON_HOLD', '', SUM(amount) FROM withdrawal
+        WHERE token = ? AND outcome = 'settled' AND paid_millis IS NULL AND hold <> 'NONE'
+      UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL""";
+
+  private record Row(String kind, Channel channel, long units) {}
 
   private final Map<Item, Long> sums = new EnumMap<>(Item.class);
 
@@ -77,9 +69,62 @@ public final class CashFlow {
     CashFlow flow = new CashFlow();
     ledger
         .transactions()
-        .query(SUMS, row -> Map.entry(Item.valueOf(row.getString(1)), row.getLong(2)), token)
-        .forEach(each -> flow.sums.put(each.getKey(), each.getValue()));
+        .query(
+            SUMS,
+            row ->
+                new Row(
+                    row.getString(1),
+                    row.getString(2).isEmpty() ? Channel.OTHER : Channel.valueOf(row.getString(2)),
+                    row.getLong(3)),
+            token,
+            token,
+            token,
+            token,
+            token)
+        .forEach(flow::add);
     return flow;
+  }
+
+  private void add(Row row) {
+    long units = row.units();
+    boolean isCash = row.channel() == Channel.DESK || row.channel() == Channel.SAFE;
+    Item toVisitors = isCash ? Item.VISITORS_CASH_OUT : Item.VISITORS_BANK_OUT;
+    switch (row.kind()) {
+      case "TOP_UP" -> add(Item.CREDITED, units).add(itemIn(row.channel()), units);
+      case "ISSUE" -> add(Item.ISSUED, units);
+      case "RETURN" -> add(Item.RETURNED, units);
+      case "FEE" -> add(Item.FEES, units);
+      case "WITHDRAWAL" -> add(Item.WITHDRAWN, units).add(Item.UNPAID, units);
+      case "PAYOUT", "CORRECTION" -> {
+        add(Item.UNPAID, -units).add(Item.FROM_SAFE, row.channel() == Channel.SAFE ? units : 0);
+        if (row.kind().equals("PAYOUT")) {
+          add(toVisitors, units);
+        } else {
+          add(Item.CASH_IN, -units);
+        }
+      }
+      case "TO_STALLS" ->
+          add(toVisitors, -units).add(isCash ? Item.STALLS_CASH_OUT : Item.STALLS_BANK_OUT, units);
+      case "OVERPAYMENT" -> add(Item.OVERPAID, units);
+      case "IN_FLIGHT", "ON_HOLD", "UNACKNOWLEDGED" -> add(Item.valueOf(row.kind()), units);
+      default -> {} // Cash has moved between a drawer and the safe.
+    }
+  }
+
+  private CashFlow add(Item item, long units) {
+    sums.merge(item, units, Math::addExact);
+    return this;
+  }
+
+  private static Item itemIn(Channel channel) {
+    return switch (channel) {
+      case DESK, SAFE -> Item.CASH_IN;
+      case BANK -> Item.BANK_IN;
+      case VOUCHER -> Item.VOUCHERS_IN;
+      case AID -> Item.AID_IN;
+      case RECOVERED -> Item.RECOVERED_IN;
+      case TERMINAL, OTHER -> Item.OTHER_IN;
+    };
   }
 
   /** Returns the face value of each funded voucher, by address. */
@@ -90,9 +135,10 @@ public final class CashFlow {
         .transactions()
         .query(
             """
-            SELECT account, amount FROM credit WHERE token = ? AND request_id LIKE 'voucher:%'
+            SELECT account, amount FROM credit WHERE token = ? AND channel = 'VOUCHER'
               AND EXISTS (SELECT 1 FROM deposit WHERE credit_id = id AND receipt IS NOT NULL)""",
-            row -> Map.entry(row.getString(1), row.getLong(2)), token)
+            row -> Map.entry(row.getString(1), row.getLong(2)),
+            token)
         .forEach(each -> vouchers.merge(each.getKey(), each.getValue(), Long::sum));
     return vouchers;
   }
@@ -121,7 +167,7 @@ public final class CashFlow {
     return units;
   }
 
-  /** Returns all credits. */
+  /** Returns all that came in. */
   public long inUnits() {
     return units(
         Item.CASH_IN,
@@ -134,7 +180,12 @@ public final class CashFlow {
 
   /** Returns all payouts that were made, and what was returned to a gateway. */
   public long outUnits() {
-    return units(Item.DESK_OUT, Item.SAFE_OUT, Item.BANK_OUT, Item.RETURNED);
+    return units(
+        Item.VISITORS_CASH_OUT,
+        Item.VISITORS_BANK_OUT,
+        Item.STALLS_CASH_OUT,
+        Item.STALLS_BANK_OUT,
+        Item.RETURNED);
   }
 
   /** Returns the organiser's funds: the money that they should have. */
@@ -144,11 +195,11 @@ public final class CashFlow {
 
   /** Returns the credits that are known to be paid on the mesh. */
   public long issuedUnits() {
-    return inUnits() - units(Item.WAITING, Item.IN_FLIGHT);
+    return units(Item.ISSUED);
   }
 
   /** Returns the money that has left the mesh, whether or not it is paid out yet. */
   public long redeemedUnits() {
-    return outUnits() + units(Item.UNPAID);
+    return units(Item.WITHDRAWN, Item.RETURNED);
   }
 }

@@ -1,5 +1,7 @@
 package io.meshpay.gateway.ledger;
 
+import java.util.List;
+
 /**
  * A deposit: money received outside the mesh, which the gateway must pay to an account on the mesh.
  *
@@ -12,6 +14,18 @@ package io.meshpay.gateway.ledger;
  */
 public record Credit(String requestId, String account, String token, long amount, String name) {
   public static final int TEXT_MAX = 250;
+
+  /** What {@code gateway credit} puts before its {@code --id}, and the HTTP API does not. */
+  private static final String COMMAND_PREFIX = "desk: ";
+
+  /** Returns a key, and then the spelling that it has when it comes by the other route. */
+  static List<String> spellings(String key) {
+    return List.of(
+        key,
+        key.startsWith(COMMAND_PREFIX)
+            ? key.substring(COMMAND_PREFIX.length())
+            : COMMAND_PREFIX + key);
+  }
 
   /** Rejects values that the ledger cannot store. */
   public Credit {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JdbcLedger implements PrimaryLedger {
   private final TransactionRunner transactions;
-  private static final Postings POSTINGS = new Postings("posting", "credit_id");
+  private final Payouts payouts;
   private final WithdrawalRepository withdrawals;
   private final BacklogQuery backlog = new BacklogQuery();
   private final Runnable closeDatabase;
@@ -29,28 +29,34 @@ final class JdbcLedger implements PrimaryLedger {
    */
   JdbcLedger(TransactionRunner transactions, Runnable closeDatabase, LongSupplier clockMillis) {
     this.transactions = transactions;
-    withdrawals = new JdbcWithdrawalRepository(transactions, clockMillis);
+    payouts = new Payouts(transactions, clockMillis);
+    withdrawals = new JdbcWithdrawalRepository(transactions, payouts, clockMillis);
     this.closeDatabase = closeDatabase;
     this.clockMillis = clockMillis;
   }
 
   @Override
-  public List<CreditBooking> book(List<Credit> credits) throws LedgerException {
+  public List<CreditBooking> book(List<Credit> credits, Channel channel, String account)
+      throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     return transactions.commit(
-        connection -> {
-          return bookings(connection, credits, nowMillis, true);
-        });
+        connection -> bookings(connection, credits, nowMillis, new Origin(channel, account)));
   }
+
+  /** Where the money of a credit is. */
+  record Origin(Channel channel, String account) {}
 
   @Override
   public List<CreditBooking> preview(List<Credit> credits) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    return transactions.read(connection -> bookings(connection, credits, nowMillis, false));
+    return transactions.read(connection -> bookings(connection, credits, nowMillis, null));
   }
 
+  /**
+   * @param origin null to change nothing
+   */
   private static List<CreditBooking> bookings(
-      Connection connection, List<Credit> credits, long nowMillis, boolean isWriting)
+      Connection connection, List<Credit> credits, long nowMillis, @Nullable Origin origin)
       throws SQLException {
     List<CreditBooking> bookings = new ArrayList<>();
     Map<String, CreditBooking> seen = new HashMap<>();
@@ -58,15 +64,15 @@ final class JdbcLedger implements PrimaryLedger {
     for (Credit credit : credits) {
       CreditBooking booking = seen.get(credit.requestId());
       if (booking == null) {
-        booking = find(connection, credit.requestId());
+        booking = find(connection, credit);
       }
       if (booking == null) {
-        booking = recovered(connection, credit, claimed, isWriting);
+        booking = recovered(connection, credit, claimed, origin);
       }
       if (booking == null) {
         CreditLimits.requireWithinTotalLimit(connection, credit);
-        if (isWriting) {
-          var _ = insert(connection, credit, nowMillis);
+        if (origin != null) {
+          var _ = insert(connection, credit, origin, nowMillis);
         }
         booking = new CreditBooking(credit, nowMillis, true);
       }
@@ -79,15 +85,16 @@ final class JdbcLedger implements PrimaryLedger {
 
   /** The payment that a restore found on the mesh for this request; null if there is none. */
   private static @Nullable CreditBooking recovered(
-      Connection connection, Credit request, Set<Long> claimed, boolean isWriting)
+      Connection connection, Credit request, Set<Long> claimed, @Nullable Origin origin)
       throws SQLException {
     RecoveryRepository.Unmatched match = RecoveryRepository.match(connection, request, claimed);
     if (match == null) {
       return null;
     }
     claimed.add(match.id());
-    if (isWriting) {
+    if (origin != null) {
       RecoveryRepository.claim(connection, match.id(), request);
+      Journal.reassign(connection, match.id(), origin.channel(), origin.account());
     }
     Credit paid = match.credit();
     return new CreditBooking(
@@ -97,37 +104,60 @@ final class JdbcLedger implements PrimaryLedger {
         false);
   }
 
-  /** Books a new credit and returns its id. The caller has locked the table. */
-  static long insert(Connection connection, Credit credit, long nowMillis) throws SQLException {
+  /** Books a new credit and returns its id. */
+  static long insert(Connection connection, Credit credit, Origin origin, long nowMillis)
+      throws SQLException {
     long id =
         Sql.query(
                 connection,
                 """
-                INSERT INTO credit (request_id, account, token, amount, name, booked_millis)
-                VALUES (?, ?, ?, ?, ?, ?) RETURNING id""",
+                INSERT INTO credit (request_id, account, token, amount, name, booked_millis, channel)
+                VALUES (?, ?, ?, ?, ?, ?, ?) RETURNING id""",
                 row -> row.getLong(1),
                 credit.requestId(),
                 credit.account(),
                 credit.token(),
                 credit.amount(),
                 credit.name(),
-                nowMillis)
+                nowMillis,
+                origin.channel().name())
             .getFirst();
-    post(connection, id, credit, Postings.RECEIVED, Postings.OWED, nowMillis);
+    Posting topUp =
+        new Posting(
+            Posting.Kind.TOP_UP,
+            origin.channel(),
+            origin.account(),
+            Posting.TOP_UPS_DUE,
+            credit.token(),
+            credit.amount(),
+            nowMillis);
+    Journal.post(connection, topUp, id, null, null);
     return id;
   }
 
-  private static @Nullable CreditBooking find(Connection connection, String requestId)
+  private static @Nullable CreditBooking find(Connection connection, Credit request)
       throws SQLException {
-    List<CreditBooking> found =
-        Sql.query(
-            connection,
-            """
-            SELECT request_id, account, token, amount, name, booked_millis
-            FROM credit WHERE request_id = ?""",
-            JdbcLedger::booking,
-            requestId);
-    return found.isEmpty() ? null : found.getFirst();
+    for (String key : Credit.spellings(request.requestId())) {
+      for (CreditBooking each :
+          Sql.query(
+              connection, "SELECT * FROM credit WHERE request_id = ?", JdbcLedger::booking, key)) {
+        Credit booked = each.credit();
+        // The command has no option for a name, so names cannot tell its request from that of the
+        // API.
+        return key.equals(request.requestId())
+            ? each
+            : new CreditBooking(
+                new Credit(
+                    request.requestId(),
+                    booked.account(),
+                    booked.token(),
+                    booked.amount(),
+                    request.name()),
+                each.bookedMillis(),
+                false);
+      }
+    }
+    return null;
   }
 
   static CreditBooking booking(ResultSet row) throws SQLException {
@@ -143,16 +173,15 @@ final class JdbcLedger implements PrimaryLedger {
         row.getString("name"));
   }
 
-  private static void post(
-      Connection connection, long id, Credit credit, String debit, String other, long nowMillis)
-      throws SQLException {
-    POSTINGS.add(connection, id, debit, other, credit.token(), credit.amount(), nowMillis);
-  }
-
   @Override
   public @Nullable BookedCredit find(String requestId) throws LedgerException {
-    List<BookedCredit> found = booked("request_id = ?", requestId, 1);
-    return found.isEmpty() ? null : found.getFirst();
+    for (String key : Credit.spellings(requestId)) {
+      List<BookedCredit> found = booked("request_id = ?", key, 1);
+      if (!found.isEmpty()) {
+        return found.getFirst();
+      }
+    }
+    return null;
   }
 
   @Override
@@ -231,13 +260,17 @@ final class JdbcLedger implements PrimaryLedger {
                 credit)
             == 1;
     if (isFirst) {
-      post(
-          connection,
-          credit,
-          creditOf(connection, credit),
-          Postings.OWED,
-          Postings.ISSUED,
-          nowMillis);
+      Credit paid = creditOf(connection, credit);
+      Posting issue =
+          new Posting(
+              Posting.Kind.ISSUE,
+              null,
+              Posting.TOP_UPS_DUE,
+              Posting.CIRCULATION,
+              paid.token(),
+              paid.amount(),
+              nowMillis);
+      Journal.post(connection, issue, credit, null, null);
     }
     return isFirst;
   }
@@ -272,6 +305,16 @@ final class JdbcLedger implements PrimaryLedger {
                   insert.setLong(5, refund.amount());
                   insert.setLong(6, nowMillis);
                   insert.addBatch();
+                  Posting returned =
+                      new Posting(
+                          Posting.Kind.RETURN,
+                          null,
+                          Posting.CIRCULATION,
+                          Posting.RETURNED,
+                          refund.token(),
+                          refund.amount(),
+                          nowMillis);
+                  Journal.post(connection, returned, null, null, refund.orderDigest());
                 }
                 return insert.executeBatch();
               }
@@ -286,6 +329,11 @@ final class JdbcLedger implements PrimaryLedger {
   @Override
   public WithdrawalRepository withdrawals() {
     return withdrawals;
+  }
+
+  @Override
+  public Payouts payouts() {
+    return payouts;
   }
 
   @Override

@@ -49,12 +49,8 @@ final class JdbcLedgerTotals {
             CASE WHEN at_millis < ? THEN amount ELSE 0 END,
             CASE WHEN at_millis < ? THEN amount ELSE 0 END
           FROM (
-            SELECT token, amount, posted_millis AS at_millis FROM posting WHERE credit = 'issued'
-            UNION ALL SELECT token, -amount, posted_millis
-            FROM withdrawal_posting WHERE debit = 'issued'
-            UNION ALL SELECT token, amount, posted_millis
-            FROM withdrawal_posting WHERE credit = 'issued'
-            UNION ALL SELECT token, -amount, taken_millis FROM refund) AS circulation
+            SELECT token, CASE kind WHEN 'ISSUE' THEN amount ELSE -amount END AS amount, posted_millis AS at_millis
+            FROM journal WHERE kind IN ('ISSUE', 'RETURN', 'WITHDRAWAL')) AS circulation
           ) AS movements
         GROUP BY token ORDER BY token"""
             .formatted(sum("received", "issued", "returned", "withdrawn", "opening", "closing"));
@@ -85,10 +81,10 @@ final class JdbcLedgerTotals {
         SELECT token, %s, 0 AS credits, SUM(deposits) AS deposits, SUM(refunds) AS refunds,
           SUM(withdrawals) AS withdrawals
         FROM (
-          SELECT posting.token AS token, posting.amount AS issued, 1 AS deposits, 0 AS returned,
+          SELECT token, amount AS issued, 1 AS deposits, 0 AS returned,
             0 AS refunds, 0 AS withdrawn, 0 AS withdrawals, 0 AS received
-          FROM posting JOIN deposit ON deposit.credit_id = posting.credit_id
-          WHERE posting.credit = 'issued' AND gateway = ?
+          FROM journal JOIN deposit ON deposit.credit_id = journal.credit_id
+          WHERE kind = 'ISSUE' AND gateway = ?
           UNION ALL SELECT token, 0, 0, amount, 1, 0, 0, 0 FROM refund WHERE gateway = ?
           UNION ALL SELECT token, 0, 0, 0, 0, amount, 1, 0 FROM withdrawal
           WHERE outcome = 'settled' AND told_millis IS NOT NULL AND gateway = ?) AS movements

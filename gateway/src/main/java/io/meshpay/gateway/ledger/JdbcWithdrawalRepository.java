@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,20 +15,18 @@ import org.jspecify.annotations.Nullable;
 final class JdbcWithdrawalRepository implements WithdrawalRepository {
   private static final String VOIDED = "voided";
 
-  /** The account for payouts of withdrawals that the mesh has voided. */
-  private static final String LOSS = "loss";
-
   static final String UNPAID = "outcome = 'settled' AND paid_millis IS NULL";
   static final String PAYABLE = UNPAID + " AND told_millis IS NOT NULL AND hold = 'NONE'";
   static final String HELD = UNPAID + " AND told_millis IS NOT NULL AND hold = 'UNVERIFIED'";
-  private static final String PAYABLE_OR_HELD = "((%s) OR (%s))".formatted(PAYABLE, HELD);
   static final String CONTRADICTED = "hold = 'CONTRADICTED'";
 
   private final TransactionRunner transactions;
   private final LongSupplier clockMillis;
-  private final Postings postings = new Postings("withdrawal_posting", "withdrawal_id");
+  private final Payouts payouts;
 
-  JdbcWithdrawalRepository(TransactionRunner transactions, LongSupplier clockMillis) {
+  JdbcWithdrawalRepository(
+      TransactionRunner transactions, Payouts payouts, LongSupplier clockMillis) {
+    this.payouts = payouts;
     this.transactions = transactions;
     this.clockMillis = clockMillis;
   }
@@ -51,7 +48,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
         connection -> {
           Long id = insert(connection, requested, nowMillis);
           if (id != null && !requested.isVoided()) {
-            post(connection, id, requested, Postings.ISSUED, Postings.PAYABLE, nowMillis);
+            post(connection, id, requested, 1, nowMillis);
           }
           if (id != null && isAdopted) {
             storeMeshReceipt(connection, id, requested, nowMillis);
@@ -138,12 +135,13 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
-  public List<BookedWithdrawal> unacknowledged(long endedBeforeMillis, int withdrawalsMax)
-      throws LedgerException {
-    return list(
-        "told_millis IS NULL AND hold <> 'CONTRADICTED' AND ended_millis < ?",
-        withdrawalsMax,
-        endedBeforeMillis);
+  public List<BookedWithdrawal> unacknowledged(int withdrawalsMax) throws LedgerException {
+    return list("told_millis IS NULL AND hold <> 'CONTRADICTED'", withdrawalsMax);
+  }
+
+  @Override
+  public @Nullable BookedWithdrawal find(long id) throws LedgerException {
+    return list("id = ?", 1, id).stream().findFirst().orElse(null);
   }
 
   private List<BookedWithdrawal> list(String condition, int withdrawalsMax, Object... values)
@@ -188,107 +186,9 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
-  public boolean ordered(long id, String before, String order) throws LedgerException {
-    String condition = "id = ? AND COALESCE(reference, '') = ? AND " + PAYABLE;
-    return change("reference = ?", condition, order, id, before) > 0;
-  }
-
-  @Override
-  public boolean paid(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, PAYABLE_OR_HELD);
-  }
-
-  @Override
-  public boolean paidByOrder(long id, String order, String reference) throws LedgerException {
-    return recordPayout(id, reference, PAYABLE_OR_HELD + " AND reference = ?", order);
-  }
-
-  @Override
-  public boolean paidWhileHeld(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, HELD);
-  }
-
-  @Override
-  public boolean claimPayout(long id, String reference) throws LedgerException {
-    return recordPayout(id, reference, PAYABLE + " AND COALESCE(reference, '') = ''");
-  }
-
-  private boolean recordPayout(long id, String reference, String condition, Object... values)
-      throws LedgerException {
-    long nowMillis = clockMillis.getAsLong();
-    Object[] all = Stream.concat(Stream.of(nowMillis, reference, id), Stream.of(values)).toArray();
-    return transactions.commit(
-        connection -> {
-          String assignments = "paid_millis = ?, reference = ?";
-          if (update(connection, assignments, "id = ? AND " + condition, all) == 0) {
-            return false;
-          }
-          WithdrawalRecord paid = row(connection, id).withdrawal();
-          post(connection, id, paid, Postings.PAYABLE, Postings.RECEIVED, nowMillis);
-          return true;
-        });
-  }
-
-  @Override
   public void markAcknowledged(long id) throws LedgerException {
     var _ =
         change("told_millis = ?", "id = ? AND told_millis IS NULL", clockMillis.getAsLong(), id);
-  }
-
-  @Override
-  public BankEntryResult book(long id, BankEntry entry) throws LedgerException {
-    long nowMillis = clockMillis.getAsLong();
-    return transactions.commit(
-        connection -> {
-          // Takes the row lock, so that two imports of one statement run one after the other.
-          update(connection, "hold = hold", "id = ?", id);
-          PayoutChange change = effect(connection, id, entry, nowMillis);
-          if (change.isNew()) {
-            JdbcBankEntries.add(connection, id, entry);
-            apply(connection, change, nowMillis);
-          }
-          return change.result();
-        });
-  }
-
-  @Override
-  public BankEntryResult preview(long id, BankEntry entry) throws LedgerException {
-    long nowMillis = clockMillis.getAsLong();
-    return transactions.read(connection -> effect(connection, id, entry, nowMillis).result());
-  }
-
-  private static PayoutChange effect(
-      Connection connection, long id, BankEntry entry, long nowMillis) throws SQLException {
-    BookedWithdrawal booked = row(connection, id);
-    long heldMillis =
-        Sql.query(
-                connection,
-                "SELECT held_millis FROM withdrawal WHERE id = ?",
-                row -> row.getLong(1),
-                id)
-            .getFirst();
-    return PayoutChange.of(
-        booked, heldMillis, JdbcBankEntries.of(connection, id), entry, nowMillis);
-  }
-
-  private void apply(Connection connection, PayoutChange change, long nowMillis)
-      throws SQLException {
-    BookedWithdrawal after = change.after();
-    long id = after.id();
-    update(
-        connection,
-        "paid_millis = ?, reference = ?, hold = ?",
-        "id = ?",
-        after.paidMillis(),
-        after.reference(),
-        after.hold().name(),
-        id);
-    String owed = after.withdrawal().isVoided() ? LOSS : Postings.PAYABLE;
-    if (change.payments() > 0) {
-      post(connection, id, after.withdrawal(), owed, Postings.RECEIVED, nowMillis);
-    } else if (change.payments() < 0) {
-      post(connection, id, after.withdrawal(), Postings.RECEIVED, owed, nowMillis);
-    }
   }
 
   @Override
@@ -334,15 +234,12 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
           }
           BookedWithdrawal booked = row(connection, id);
           // Corrections are dated like the withdrawal, because a day's turnover counts outcomes.
-          long endedMillis = booked.endedMillis();
-          if (prevailing.isVoided() && !booked.withdrawal().isVoided()) {
-            String debit = booked.isUnpaid() ? Postings.PAYABLE : LOSS;
-            post(connection, id, prevailing, debit, Postings.ISSUED, endedMillis);
+          if (prevailing.isVoided() != booked.withdrawal().isVoided()) {
+            post(connection, id, prevailing, prevailing.isVoided() ? -1 : 1, booked.endedMillis());
             update(connection, "paid_millis = NULL", "id = ?", id);
-          } else if (!prevailing.isVoided() && booked.withdrawal().isVoided()) {
-            post(connection, id, prevailing, Postings.ISSUED, Postings.PAYABLE, endedMillis);
           }
           storeMeshReceipt(connection, id, prevailing, nowMillis);
+          payouts.rebalance(connection, id);
           return true;
         });
   }
@@ -371,7 +268,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
     return transactions.read(WithdrawalClaim::isValid);
   }
 
-  private static BookedWithdrawal row(Connection connection, long id) throws SQLException {
+  static BookedWithdrawal row(Connection connection, long id) throws SQLException {
     List<BookedWithdrawal> found = select(connection, "id = ?", 1, id);
     if (found.isEmpty()) {
       throw new SQLException("there is no withdrawal " + id);
@@ -379,15 +276,22 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
     return found.getFirst();
   }
 
-  private void post(
-      Connection connection,
-      long id,
-      WithdrawalRecord of,
-      String debit,
-      String credit,
-      long atMillis)
+  /**
+   * @param sign -1 to reverse the withdrawal
+   */
+  private static void post(
+      Connection connection, long id, WithdrawalRecord of, int sign, long atMillis)
       throws SQLException {
-    postings.add(connection, id, debit, credit, of.token(), of.amount(), atMillis);
+    Posting posting =
+        new Posting(
+            Posting.Kind.WITHDRAWAL,
+            null,
+            Posting.CIRCULATION,
+            Posting.PAYOUTS_DUE,
+            of.token(),
+            sign * of.amount(),
+            atMillis);
+    Journal.post(connection, posting, null, id, null);
   }
 
   /** An {@link #update} in a transaction of its own. */

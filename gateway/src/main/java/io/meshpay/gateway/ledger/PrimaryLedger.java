@@ -16,9 +16,21 @@ public interface PrimaryLedger extends AutoCloseable {
   /**
    * Books the credits that are not yet in the ledger, atomically.
    *
+   * @param account the account of the journal that holds their money
    * @return the ledger entry of each credit, in the same order
    */
-  List<CreditBooking> book(List<Credit> credits) throws LedgerException;
+  List<CreditBooking> book(List<Credit> credits, Channel channel, String account)
+      throws LedgerException;
+
+  /** Books credits whose money is in their channel's own account. */
+  default List<CreditBooking> book(List<Credit> credits, Channel channel) throws LedgerException {
+    return book(credits, channel, channel.account());
+  }
+
+  /** Books credits whose channel is not known. */
+  default List<CreditBooking> book(List<Credit> credits) throws LedgerException {
+    return book(credits, Channel.OTHER);
+  }
 
   /** Returns what {@link #book} would return, without booking anything. */
   List<CreditBooking> preview(List<Credit> credits) throws LedgerException;
@@ -97,6 +109,12 @@ public interface PrimaryLedger extends AutoCloseable {
 
   /** Returns the repository of withdrawals. */
   WithdrawalRepository withdrawals();
+
+  Payouts payouts();
+
+  default Journal journal() {
+    return new Journal(transactions());
+  }
 
   /** The database transactions on which the other repositories of this package are built. */
   TransactionRunner transactions();

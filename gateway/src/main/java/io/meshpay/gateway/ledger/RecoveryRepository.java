@@ -200,7 +200,12 @@ public final class RecoveryRepository {
     String placeholder = "recovered: " + payment.gateway() + "/" + payment.number();
     Credit credit =
         new Credit(placeholder, payment.account(), payment.token(), payment.amount(), "");
-    long id = JdbcLedger.insert(connection, credit, payment.signedMillis());
+    long id =
+        JdbcLedger.insert(
+            connection,
+            credit,
+            new JdbcLedger.Origin(Channel.RECOVERED, Channel.RECOVERED.account()),
+            payment.signedMillis());
     Sql.update(
         connection,
         "INSERT INTO recovered_credit (credit_id, order_id) VALUES (?, ?)",
@@ -259,8 +264,10 @@ public final class RecoveryRepository {
    */
   static @Nullable Unmatched match(Connection connection, Credit request, Set<Long> taken)
       throws SQLException {
-    List<Unmatched> candidates =
-        unmatched(connection, "order_id = ?", CreditOrderId.of(request.requestId()).toString());
+    List<Unmatched> candidates = new ArrayList<>();
+    for (String key : Credit.spellings(request.requestId())) {
+      candidates.addAll(unmatched(connection, "order_id = ?", CreditOrderId.of(key).toString()));
+    }
     candidates.addAll(
         unmatched(
             connection,

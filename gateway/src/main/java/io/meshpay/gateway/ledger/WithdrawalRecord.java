@@ -36,6 +36,16 @@ public record WithdrawalRecord(
     return SavedText.visible(recipient);
   }
 
+  /** Returns whether a visitor collects it at a cash desk (docs/reference/site-api.md). */
+  public boolean isForDesk() {
+    return recipient.startsWith("cash:");
+  }
+
+  /** Returns whether it confirms the correction of a top-up, and so stands for no cash. */
+  boolean isCorrection() {
+    return recipient.startsWith("cash:000000000000");
+  }
+
   /** Returns a copy with another recipient. */
   public WithdrawalRecord withRecipient(String other) {
     return new WithdrawalRecord(

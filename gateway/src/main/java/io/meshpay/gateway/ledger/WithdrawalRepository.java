@@ -35,43 +35,8 @@ public interface WithdrawalRepository {
    */
   List<BookedWithdrawal> payable(int withdrawalsMax) throws LedgerException;
 
-  /**
-   * Records which bank order contains the payout of a withdrawal, so that no other order includes
-   * it.
-   *
-   * @param before the expected current reference; empty if none
-   * @param order the order's id, which is the reference until the recipient is paid
-   * @return false if the reference has changed meanwhile, or the withdrawal is not payable
-   */
-  boolean ordered(long id, String before, String order) throws LedgerException;
-
-  /**
-   * Records a payout without a statement, of a withdrawal that is payable or on hold.
-   *
-   * @param reference the payment's reference; may be empty
-   * @return false if the payout was already recorded, or there is nothing to pay
-   */
-  boolean paid(long id, String reference) throws LedgerException;
-
-  /**
-   * Like {@link #paid}, but only while the withdrawal is still in a bank order. A statement may
-   * have shown meanwhile that the bank has returned its payout.
-   */
-  boolean paidByOrder(long id, String order, String reference) throws LedgerException;
-
-  /**
-   * Like {@link #paid}, but only while the withdrawal is on hold. A statement may have ended the
-   * hold meanwhile, by showing that the bank has returned its payout.
-   */
-  boolean paidWhileHeld(long id, String reference) throws LedgerException;
-
-  /**
-   * Records a payout that has not happened yet, so that only one caller goes on to make it. Unlike
-   * {@link #paid}, this refuses a withdrawal that is on hold or in a bank order.
-   *
-   * @return false if nothing was recorded
-   */
-  boolean claimPayout(long id, String reference) throws LedgerException;
+  /** Returns the withdrawal with this ledger id; null if there is none. */
+  @Nullable BookedWithdrawal find(long id) throws LedgerException;
 
   /**
    * Returns one payer's withdrawals in booking order, whatever their state.
@@ -84,8 +49,7 @@ public interface WithdrawalRepository {
   /**
    * Returns the withdrawals whose receipts no quorum is known to have acknowledged, oldest first.
    */
-  List<BookedWithdrawal> unacknowledged(long endedBeforeMillis, int withdrawalsMax)
-      throws LedgerException;
+  List<BookedWithdrawal> unacknowledged(int withdrawalsMax) throws LedgerException;
 
   /** Records that a quorum has acknowledged the booked receipt, which makes it payable. */
   void markAcknowledged(long id) throws LedgerException;
@@ -95,12 +59,6 @@ public interface WithdrawalRepository {
    * first.
    */
   List<BookedWithdrawal> unpaid(int withdrawalsMax) throws LedgerException;
-
-  /** Books a payment or a return from a bank statement, whatever the withdrawal's state. */
-  BankEntryResult book(long id, BankEntry entry) throws LedgerException;
-
-  /** What {@link #book} would return, without changing anything. */
-  BankEntryResult preview(long id, BankEntry entry) throws LedgerException;
 
   /**
    * Books a receipt from the mesh, unless the withdrawal is already booked. A settled one is put on

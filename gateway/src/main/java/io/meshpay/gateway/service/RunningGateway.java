@@ -8,6 +8,7 @@ import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
@@ -20,6 +21,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.site.GatewaySite;
+import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
@@ -42,6 +44,7 @@ import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -72,6 +75,7 @@ public final class RunningGateway implements AutoCloseable {
       Committee committee,
       CommitteeStore store,
       MeshPay wallet,
+      Path walletFile,
       SigningKey key,
       PrimaryLedger ledger,
       RollbackMarker marker,
@@ -190,7 +194,7 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("listener", _ -> opened.close());
     opened.start(client);
 
-    SiteOperations site = startSite(client, worker);
+    SiteOperations site = startSite(client, worker, listeners.tokens());
     Http http = listeners.http();
     if (http != null) {
       GatewayTelemetry telemetry =
@@ -224,30 +228,44 @@ public final class RunningGateway implements AutoCloseable {
     LOG.info("{} has started: MeshPay {}", dependencies.self().name(), BuildVersion.number());
   }
 
-  private SiteOperations startSite(CommitteeClient client, DepositWorker worker)
+  private SiteOperations startSite(CommitteeClient client, DepositWorker worker, ApiTokens tokens)
       throws OperatorException, IOException, LedgerException {
-    GatewaySite site = dependencies.site();
-    if (site == null) {
-      return new SiteOperations();
-    }
-    return site.start(
+    GatewaySite.Host host =
         new GatewaySite.Host(
             dependencies.key(),
             dependencies.ledger(),
             dependencies.marker(),
             client,
             dependencies.options(),
-            () -> requireVerifiedLedger(worker),
-            worker::booked),
-        shutdown);
+            new WorkerCheck(worker),
+            worker::booked);
+    GatewaySite site = dependencies.site();
+    if (site != null) {
+      return site.start(host, shutdown);
+    }
+    GatewaySiteProvider provider =
+        tokens.allow(ApiScope.DESK) ? GatewaySiteProvider.find().orElse(null) : null;
+    return provider == null
+        ? new SiteOperations()
+        : provider.startDesk(host, dependencies.walletFile());
   }
 
   /** A ledger that was rolled back may also have lost revocations and payouts. */
-  private static void requireVerifiedLedger(DepositWorker worker) throws IOException {
-    if (!worker.isLedgerVerified()) {
-      String problem = worker.problem();
-      throw new IOException(
-          problem.isEmpty() ? "the gateway is still checking its ledger; try again" : problem);
+  private record WorkerCheck(DepositWorker worker) implements GatewaySite.LedgerCheck {
+    @Override
+    public void requireVerified() throws IOException {
+      if (!worker.isLedgerVerified()) {
+        String problem = worker.problem();
+        throw new IOException(
+            problem.isEmpty() ? "the gateway is still checking its ledger; try again" : problem);
+      }
+    }
+
+    @Override
+    public void requireNotBehind() throws IOException {
+      if (worker.isLedgerBehind()) {
+        throw new IOException(worker.problem());
+      }
     }
   }
 

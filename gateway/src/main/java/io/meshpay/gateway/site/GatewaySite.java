@@ -34,6 +34,9 @@ public interface GatewaySite {
   /** Refuses work while the ledger may have been rolled back. */
   interface LedgerCheck {
     void requireVerified() throws IOException;
+
+    /** Refuses only a ledger that is known to lack credits, so that it passes without a quorum. */
+    default void requireNotBehind() throws IOException {}
   }
 
   /**

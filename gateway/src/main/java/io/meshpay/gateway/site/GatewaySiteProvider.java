@@ -1,14 +1,17 @@
 package io.meshpay.gateway.site;
 
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.node.run.OperatorException;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds an event's stalls and cards to a gateway. The {@code site} module registers the
- * implementation as a service, so that a stand-alone gateway loads none of its classes.
+ * Adds a cash desk, and an event's stalls and cards, to a gateway. The {@code site} module
+ * registers the implementation as a service, so that a gateway does not depend on it.
  */
 public interface GatewaySiteProvider {
   /**
@@ -18,14 +21,22 @@ public interface GatewaySiteProvider {
    */
   GatewaySite read(GatewayConfig.Site settings, Path gatewayWallet) throws OperatorException;
 
+  /** Returns the operations of the cash desk in a gateway that has no site. */
+  SiteOperations startDesk(GatewaySite.Host host, Path gatewayWallet)
+      throws IOException, LedgerException;
+
+  /** Returns the registered implementation, if the program has one. */
+  static Optional<GatewaySiteProvider> find() {
+    return ServiceLoader.load(GatewaySiteProvider.class).findFirst();
+  }
+
   /** Reads the site with the registered implementation; null if there is no {@code [site]}. */
   static @Nullable GatewaySite load(GatewayConfig.@Nullable Site settings, Path gatewayWallet)
       throws OperatorException {
     if (settings == null) {
       return null;
     }
-    return ServiceLoader.load(GatewaySiteProvider.class)
-        .findFirst()
+    return find()
         .orElseThrow(
             () ->
                 OperatorException.configuration(

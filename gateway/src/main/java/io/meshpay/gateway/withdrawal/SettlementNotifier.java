@@ -58,9 +58,13 @@ public final class SettlementNotifier {
   }
 
   private void deliverUnacknowledged() throws LedgerException, IOException {
-    long dueMillis = clockMillis.getAsLong() - GRACE_PERIOD_MILLIS;
-    for (BookedWithdrawal each :
-        next(withdrawals.unacknowledged(dueMillis, LISTED_MAX), deliveredId, DELIVERIES_MAX)) {
+    long nowMillis = clockMillis.getAsLong();
+    // The clock may have been set back since a receipt was booked.
+    List<BookedWithdrawal> due =
+        withdrawals.unacknowledged(LISTED_MAX).stream()
+            .filter(each -> Math.abs(nowMillis - each.endedMillis()) > GRACE_PERIOD_MILLIS)
+            .toList();
+    for (BookedWithdrawal each : next(due, deliveredId, DELIVERIES_MAX)) {
       deliveredId = each.id();
       reconciler.confirm(each);
     }

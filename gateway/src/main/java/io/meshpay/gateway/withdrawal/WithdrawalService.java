@@ -113,7 +113,7 @@ public final class WithdrawalService {
     if (committee().retiredGateways().isEmpty()) {
       return;
     }
-    for (BookedWithdrawal each : withdrawals.unacknowledged(Long.MAX_VALUE, TAKEOVERS_LISTED_MAX)) {
+    for (BookedWithdrawal each : withdrawals.unacknowledged(TAKEOVERS_LISTED_MAX)) {
       if (reconciler.isOfRevokedGateway(each) && mayDecide()) {
         takeOver(each);
       }

@@ -15,10 +15,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.MeshPayment;
+import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
@@ -266,10 +268,18 @@ final class ReconciliationTest {
     assertProblem(file(53, credit(11, 1, "C", transaction("", name))), "not booked as a return");
     assertEquals(List.of(), withdrawals.payable(9));
     assertEquals(1, importer.read(file(54, returned)).returned().size());
-    assertTrue(withdrawals.ordered(withdrawal.id(), "", "second order"));
+    long second = importer.ledger().payouts().order(withdrawal, "second order", "treasurer");
     assertClean(file(53, paid, returned.replace("08-12", "08-13")), file(52, returned));
     assertEquals("second order", withdrawals.payable(9).getFirst().reference());
-    assertClean(file(53, debit(14, 25, "A", transaction("", name))));
+    assertClean(
+        file(
+            53,
+            debit(
+                14,
+                25,
+                "A",
+                transaction(
+                    "", endToEndId(PayoutEndToEndId.of(withdrawal.withdrawal(), second))))));
     assertEquals(List.of(), withdrawals.payable(9));
   }
 
@@ -297,7 +307,11 @@ final class ReconciliationTest {
   @Test
   void aPayoutAfterAManualPaymentIsReported() throws Exception {
     BookedWithdrawal withdrawal = withdraw();
-    assertTrue(withdrawals.paid(withdrawal.id(), "cash 7"));
+    assertTrue(
+        importer
+            .ledger()
+            .payouts()
+            .record(withdrawal.id(), new Payout.Payer(Channel.SAFE, "treasurer", "cash 7")));
     String payout = transaction("", endToEndId(PayoutEndToEndId.of(withdrawal)));
     assertProblem(file(53, debit(10, 25, "D1", payout)), "D1", "cash 7");
   }
@@ -310,8 +324,7 @@ final class ReconciliationTest {
         1, importer.read(file(53, debit(10, 25, "A", transaction("", earlier)))).paid().size());
     WithdrawalRecord otherVotes =
         new WithdrawalRecord(ANNA, 0, "USD", 2_500, "IBAN", false, BEN, "other", "r");
-    String lost =
-        endToEndId(PayoutEndToEndId.of(new BookedWithdrawal(77, otherVotes, 0, null, "")));
+    String lost = endToEndId(PayoutEndToEndId.of(new BookedWithdrawal(1, otherVotes, 0, null, "")));
     Reconciliation result =
         importer.read(file(53, credit(11, 25, "B", transaction("", lost, RETURN))));
     assertEquals(withdrawal.id(), result.returned().getFirst().id());

@@ -139,8 +139,9 @@ final class BankFilesTest {
     order(0, "four.xml", "--again", order);
     String fourth = Files.readString(directory.resolve("four.xml"));
     assertTrue(
-        fourth.contains(PayoutEndToEndId.of(first))
-            && !fourth.contains(PayoutEndToEndId.of(second)));
+        fourth.contains("withdrawal " + first.id() + "<")
+            && !fourth.contains("withdrawal " + second.id() + "<"));
+    assertFalse(fourth.contains(PayoutEndToEndId.of(first)), "each transfer has its own id");
   }
 
   @Test

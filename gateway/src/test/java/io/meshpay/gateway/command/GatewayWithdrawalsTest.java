@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
@@ -114,8 +116,8 @@ final class GatewayWithdrawalsTest {
 
     var _ = run(0, "--paid", "4");
     try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> FUTURE_MILLIS)) {
-      assertFalse(ledger.withdrawals().claimPayout(4, "desk"));
-      assertTrue(ledger.withdrawals().claimPayout(5, "desk"));
+      assertFalse(ledger.payouts().reserve(4, new Payout.Payer(Channel.DESK, "treasurer", "desk")));
+      assertTrue(ledger.payouts().reserve(5, new Payout.Payer(Channel.DESK, "treasurer", "desk")));
     }
     assertEquals("NOT_PAYABLE", run(1, "--paid", "5").path("code").asString());
   }

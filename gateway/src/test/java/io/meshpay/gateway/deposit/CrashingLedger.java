@@ -1,11 +1,13 @@
 package io.meshpay.gateway.deposit;
 
 import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerBacklog;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
+import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.PeriodClosing;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.Refund;
@@ -18,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Wraps a real ledger and simulates random crashes before and after its writes. */
 record CrashingLedger(PrimaryLedger delegate, FakeIssuerAccount process) implements PrimaryLedger {
   @Override
-  public List<CreditBooking> book(List<Credit> credits) throws LedgerException {
-    return delegate.book(credits);
+  public List<CreditBooking> book(List<Credit> credits, Channel channel, String account)
+      throws LedgerException {
+    return delegate.book(credits, channel, account);
   }
 
   @Override
@@ -96,5 +99,10 @@ record CrashingLedger(PrimaryLedger delegate, FakeIssuerAccount process) impleme
   @Override
   public void close() {
     delegate.close();
+  }
+
+  @Override
+  public Payouts payouts() {
+    return delegate.payouts();
   }
 }

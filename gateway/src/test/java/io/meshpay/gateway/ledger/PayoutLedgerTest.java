@@ -104,14 +104,16 @@ final class PayoutLedgerTest {
     WithdrawalRepository books = ledger.withdrawals();
     assertBalances(ledger, 0, 700, 0);
     for (int reading = 0; reading < 2; reading++) {
-      var _ = books.book(1, new BankEntry(true, "R1", "R1", DAY.plusDays(1)));
-      var _ = books.book(1, new BankEntry(false, "P1", "P1", DAY));
+      var _ =
+          ledger.payouts().book(1, new BankEntry(true, 1, "R1", List.of("R1"), DAY.plusDays(1)));
+      var _ = ledger.payouts().book(1, new BankEntry(false, 1, "P1", List.of("P1"), DAY));
       assertBalances(ledger, 700, 0, 0);
-      assertEquals(1, ledger.backlog().payable().count());
+      // Earlier versions gave all transfers of a withdrawal one number, so another may have paid
+      // it.
+      assertEquals(1, ledger.backlog().held().count());
     }
-    assertEquals(1, books.holdUnpaid());
-    assertEquals(1, ledger.backlog().held().count());
-    var _ = books.book(1, new BankEntry(false, "P2", "P2", DAY.plusDays(2)));
+
+    var _ = ledger.payouts().book(1, new BankEntry(false, 1, "P2", List.of("P2"), DAY.plusDays(2)));
     assertBalances(ledger, 0, 700, 0);
 
     assertTrue(books.contradicted(1));
@@ -124,7 +126,7 @@ final class PayoutLedgerTest {
     for (PeriodClosing each : ledger.closings(0, 10)) {
       assertEquals(BigInteger.ZERO, each.closing());
     }
-    var _ = books.book(1, new BankEntry(true, "R2", "R2", DAY.plusDays(3)));
+    var _ = ledger.payouts().book(1, new BankEntry(true, 1, "R2", List.of("R2"), DAY.plusDays(3)));
     assertBalances(ledger, 0, 0, 0);
   }
 
@@ -133,17 +135,13 @@ final class PayoutLedgerTest {
       throws LedgerException {
     assertEquals(
         List.of(payable, received, loss),
-        List.of(balance(ledger, "payable"), balance(ledger, "received"), balance(ledger, "loss")));
+        List.of(
+            balance(ledger, Posting.PAYOUTS_DUE),
+            balance(ledger, Channel.BANK.account()),
+            balance(ledger, Posting.OVERPAYMENTS)));
   }
 
   private static long balance(PrimaryLedger ledger, String account) throws LedgerException {
-    String query =
-        """
-        SELECT SUM(CASE WHEN credit = ? THEN amount WHEN debit = ? THEN -amount ELSE 0 END)
-        FROM withdrawal_posting""";
-    return ledger
-        .transactions()
-        .commit(connection -> Sql.query(connection, query, row -> row.getLong(1), account, account))
-        .getFirst();
+    return -ledger.journal().balances("USD").getOrDefault(account, 0L);
   }
 }

@@ -115,7 +115,8 @@ abstract class PrimaryLedgerContract
     ledger.withdrawals().markAcknowledged(settled.id());
     assertEquals(one, ledger.backlog().payable());
     assertEquals(one, ledger.backlog().unacknowledged());
-    assertTrue(ledger.withdrawals().paid(settled.id(), ""));
+    assertTrue(
+        ledger.payouts().record(settled.id(), new Payout.Payer(Channel.BANK, "treasurer", "")));
     ledger.withdrawals().markAcknowledged(voided.id());
     assertEquals(LedgerBacklog.NONE, ledger.backlog());
   }

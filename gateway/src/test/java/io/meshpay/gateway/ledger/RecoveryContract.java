@@ -121,7 +121,12 @@ interface RecoveryContract {
   @Test
   default void sumsBeyond64BitsOfEarlierVersionsAreExact() throws Exception {
     Credit largest = new Credit("largest", "mp1ben", "USD", Long.MAX_VALUE, "");
-    ledger().transactions().commit(connection -> JdbcLedger.insert(connection, largest, 1));
+    ledger()
+        .transactions()
+        .commit(
+            connection ->
+                JdbcLedger.insert(
+                    connection, largest, new JdbcLedger.Origin(Channel.OTHER, "assets:other"), 1));
     ledger().book(List.of(FIRST));
     assertEquals(
         BigInteger.valueOf(Long.MAX_VALUE).add(BigInteger.valueOf(1_000)),

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.StallPayment.Kind;
@@ -131,48 +132,66 @@ interface SalesContract {
 
   @Test
   default void theCashFlowNamesTheChannelOfEveryCreditAndPayout() throws Exception {
-    List<String> ids = List.of("voucher:v", "desk:1", "bank: 1", "desk: manual", "recovered: g/1");
+    // Fault L5: the keys are chosen by users, and say nothing about the channel.
+    List<String> ids = List.of("bank: 1", "voucher: 1", "aid:1", "Bank: 1", "desk:1");
+    List<Channel> channels =
+        List.of(Channel.VOUCHER, Channel.DESK, Channel.BANK, Channel.OTHER, Channel.RECOVERED);
     for (int i = 0; i < ids.size(); i++) {
-      ledger().book(List.of(new Credit(ids.get(i), "mp1a", "USD", 100L << i, "")));
+      ledger().book(List.of(new Credit(ids.get(i), "mp1a", "USD", 100L << i, "")), channels.get(i));
     }
     ledger().book(List.of(new Credit("desk:2", "mp1a", "BEANS", 1, "")));
     ledger().assign(1, "g", 0);
     ledger().paid(1, "receipt");
     ledger().assign(2, "g", 1);
     WithdrawalRepository withdrawals = ledger().withdrawals();
-    List<String> references = List.of("desk:1 cashier c", "safe:1 by o", "order-1", "");
-    for (int i = 0; i < references.size(); i++) {
+    List<Channel> payouts = List.of(Channel.DESK, Channel.SAFE, Channel.BANK);
+    new Payees(ledger().transactions())
+        .set("mp1payer1", new Payees.Payee("tea", Channel.SAFE, "", false));
+    for (int i = 0; i <= payouts.size(); i++) {
       long id =
           withdrawals
               .recordOutcome(
-                  new WithdrawalRecord("mp1a", i, "USD", 1L << i, "to", false, "g", "", ""))
+                  new WithdrawalRecord("mp1payer" + i, i, "USD", 1L << i, "to", false, "g", "", ""))
               .id();
-      if (!references.get(i).isEmpty()) {
+      if (i < payouts.size()) {
         withdrawals.markAcknowledged(id);
-        withdrawals.paid(id, references.get(i));
+        ledger().payouts().record(id, new Payout.Payer(payouts.get(i), "treasurer", "safe:1"));
       }
     }
 
     CashFlow flow = CashFlow.read(ledger(), "USD");
     assertEquals(
-        List.of(100L, 200L, 400L, 800L, 1_600L, 1L, 2L, 4L, 8L, 8L, 200L, 2_800L),
+        List.of(100L, 200L, 400L, 800L, 1_600L, 1L, 2L, 4L, 8L, 8L, 200L, 100L),
         List.of(
                 Item.VOUCHERS_IN,
                 Item.CASH_IN,
                 Item.BANK_IN,
                 Item.OTHER_IN,
                 Item.RECOVERED_IN,
-                Item.DESK_OUT,
-                Item.SAFE_OUT,
-                Item.BANK_OUT,
+                Item.VISITORS_CASH_OUT,
+                Item.STALLS_CASH_OUT,
+                Item.VISITORS_BANK_OUT,
                 Item.UNPAID,
                 Item.UNACKNOWLEDGED,
                 Item.IN_FLIGHT,
-                Item.WAITING)
+                Item.ISSUED)
             .stream()
             .map(flow::units)
             .toList());
     assertEquals(Map.of("mp1a", 100L), CashFlow.vouchers(ledger(), "USD"));
     assertEquals(3_000, CashFlow.unpaidCreditUnits(ledger(), "mp1a", "USD"));
+  }
+
+  @Test
+  default void aCreditHasOneKeyInTheCommandAndTheApi() throws Exception {
+    assertTrue(
+        ledger()
+            .book(List.of(new Credit("desk: slip 7", "mp1a", "USD", 5, "")))
+            .getFirst()
+            .isNew());
+    Credit posted = new Credit("slip 7", "mp1a", "USD", 5, "Anna");
+    CreditBooking repeat = ledger().book(List.of(posted)).getFirst();
+    assertEquals(List.of(posted, false), List.of(repeat.credit(), repeat.isNew()));
+    assertEquals(1, ledger().after(0, 10).size());
   }
 }

@@ -2,18 +2,24 @@ package io.meshpay.gateway.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.gateway.ledger.BankEntryResult.Kind;
-import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
+import io.meshpay.gateway.bank.ManualPayouts;
+import io.meshpay.gateway.bank.ManualPayouts.Recording;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import io.meshpay.gateway.ledger.Payout.Payer;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -53,12 +59,31 @@ interface WithdrawalRepositoryContract {
     return repository.after(id - 1, 1).getFirst().state();
   }
 
-  private static BankEntry payment(String reference, int day) {
-    return new BankEntry(false, reference, reference, LocalDate.of(2026, 3, day));
+  private static BankEntry payment(long number, String reference) {
+    return new BankEntry(false, number, reference, List.of(reference), LocalDate.EPOCH);
   }
 
-  private static BankEntry returned(String reference, int day) {
-    return new BankEntry(true, reference, reference, LocalDate.of(2026, 3, day));
+  private static BankEntry returned(long number, String reference) {
+    return new BankEntry(true, number, reference, List.of(reference), LocalDate.EPOCH);
+  }
+
+  private static Payer cash(String reference) {
+    return new Payer(Channel.SAFE, "treasurer", reference);
+  }
+
+  /** Returns the number of a new transfer. */
+  private long order(long id, String order) throws Exception {
+    return ledger().payouts().order(withdrawals().find(id), order, "treasurer");
+  }
+
+  /** Asserts what has left the bank account, and how much of that must be reclaimed. */
+  private void assertBank(long paid, long overpaid) throws Exception {
+    Map<String, Long> balances = ledger().journal().balances("USD");
+    assertEquals(
+        List.of(-paid, overpaid),
+        List.of(
+            balances.getOrDefault(Channel.BANK.account(), 0L),
+            balances.getOrDefault(Posting.OVERPAYMENTS, 0L)));
   }
 
   @Test
@@ -67,89 +92,122 @@ interface WithdrawalRepositoryContract {
     BookedWithdrawal pending = repository.recordOutcome(withdrawal(0, false, "mp1one"));
     assertEquals(State.PENDING, pending.state());
     assertEquals(List.of(), repository.payable(10));
-    assertFalse(repository.ordered(pending.id(), "", "order 1"));
-    assertFalse(repository.paid(pending.id(), "cash"));
+    assertThrows(IllegalStateException.class, () -> order(pending.id(), "order 1"));
+    assertFalse(ledger().payouts().record(pending.id(), cash("")));
     assertFalse(repository.release(pending.id()));
     assertEquals(List.of(pending), repository.unpaid(10));
   }
 
   @Test
   default void aReturnedPayoutIsOwedAgainOnce() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    long id = payable(repository, 0).id();
-    assertTrue(repository.ordered(id, "", "order 1"));
-    assertEquals(Kind.PAID, repository.book(id, payment("P1", 2)).kind());
-    assertEquals(Kind.OWED_AGAIN, repository.preview(id, returned("R1", 4)).kind());
-    assertEquals(State.PAID, state(repository, id));
-    assertEquals(Kind.OWED_AGAIN, repository.book(id, returned("R1", 4)).kind());
-    assertTrue(repository.ordered(id, "", "order 2"));
-    assertEquals(Kind.KNOWN, repository.book(id, payment("P1", 2)).kind());
-    assertEquals(Kind.KNOWN, repository.book(id, returned("R1", 4)).kind());
-    assertEquals("order 2", repository.payable(1).getFirst().reference());
-    assertEquals(Kind.PAID, repository.book(id, payment("P2", 6)).kind());
+    Payouts payouts = ledger().payouts();
+    long id = payable(withdrawals(), 0).id();
+    long first = order(id, "order 1");
+    assertEquals(id, first);
+    assertEquals(BankEntryResult.PAID, payouts.book(id, payment(first, "P1")));
+    assertEquals(
+        BankEntryResult.OWED_AGAIN,
+        ledger().transactions().preview(() -> payouts.book(id, returned(first, "R1"))));
+    assertEquals(State.PAID, state(withdrawals(), id));
+    assertEquals(BankEntryResult.OWED_AGAIN, payouts.book(id, returned(first, "R1")));
+    assertBank(0, 0);
+
+    long second = order(id, "order 2");
+    assertEquals(BankEntryResult.KNOWN, payouts.book(id, payment(first, "P1")));
+    assertEquals(BankEntryResult.KNOWN, payouts.book(id, returned(first, "R1")));
+    assertEquals("order 2", withdrawals().payable(1).getFirst().reference());
+    // Two transfers that the bank books on one day have the same key.
+    assertEquals(BankEntryResult.PAID, payouts.book(id, payment(second, "P1")));
+    assertBank(2_000, 0);
   }
 
+  /** Fault L1: the first transfer was replaced before any statement was imported. */
   @Test
   default void statementsMayBeReadInAnyOrder() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    List<BankEntry> entries = List.of(payment("P1", 2), returned("R1", 4), payment("P2", 6));
-    for (String order : List.of("012", "021", "102", "120", "201", "210")) {
-      long id = payable(repository, Long.parseLong(order)).id();
-      for (int i = 0; i < order.length(); i++) {
-        var _ = repository.book(id, entries.get(order.charAt(i) - '0'));
+    Payouts payouts = ledger().payouts();
+    long paid = 0;
+    for (String order : List.of("01", "10", "012", "021", "102", "120", "201", "210")) {
+      long id = payable(withdrawals(), Long.parseLong("1" + order)).id();
+      long first = order(id, "first " + order);
+      assertTrue(payouts.fail(payouts.live(id)));
+      long second = order(id, "second " + order);
+      assertTrue(payouts.confirm(payouts.live(id), ""));
+      List<BankEntry> entries =
+          List.of(payment(first, "P1"), returned(first, "R1"), payment(second, "P2"));
+      for (char each : order.toCharArray()) {
+        var _ = payouts.book(id, entries.get(each - '0'));
+        assertEquals(State.PAID, state(withdrawals(), id), order);
       }
-      assertEquals(State.PAID, state(repository, id), order);
-      assertEquals(Kind.KNOWN, repository.book(id, entries.getLast()).kind(), order);
+      paid += 2_000;
+      assertBank(paid, 0);
     }
   }
 
   @Test
-  default void aSecondBankPaymentNamesTheFirst() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    long id = payable(repository, 0).id();
-    assertTrue(repository.paid(id, "by hand"));
-    assertEquals(
-        new BankEntryResult(Kind.CONFIRMED, "by hand"), repository.book(id, payment("P1", 2)));
-    assertEquals(new BankEntryResult(Kind.PAID_TWICE, "P1"), repository.book(id, payment("P2", 3)));
-    assertEquals(new BankEntryResult(Kind.PAID_TWICE, "P1"), repository.book(id, payment("P2", 3)));
-    assertEquals(Kind.RECORDED, repository.book(id, returned("R2", 5)).kind());
-    assertEquals(State.PAID, state(repository, id));
-    long voided = repository.recordOutcome(withdrawal(1, true, "mp1one")).id();
-    assertEquals(Kind.NOT_OWED, repository.book(voided, payment("P3", 3)).kind());
+  default void aDebitOfAReplacedTransferIsAnOverpaymentUntilTheOtherFails() throws Exception {
+    Payouts payouts = ledger().payouts();
+    long id = payable(withdrawals(), 0).id();
+    long first = order(id, "order 1");
+    assertTrue(payouts.fail(payouts.live(id)));
+    var _ = order(id, "order 2");
+
+    assertEquals(BankEntryResult.RECORDED, payouts.book(id, payment(first, "P1")));
+    assertBank(2_000, 2_000);
+
+    assertTrue(payouts.fail(payouts.live(id)));
+    assertEquals("P1", withdrawals().find(id).reference());
+    assertEquals(State.PAID, state(withdrawals(), id));
+    assertBank(2_000, 0);
   }
 
   @Test
-  default void aHoldEndsByStatementOrRelease() throws Exception {
+  default void aRecordedPaymentIsTheOrderedTransferIfTheBankCallsItSo() throws Exception {
+    long id = payable(withdrawals(), 0).id();
+    long number = order(id, "order 1");
+    assertEquals(
+        Recording.BESIDE_ORDER,
+        new ManualPayouts(ledger(), () -> 0)
+            .record(id, new Payer(Channel.BANK, "treasurer", "P1")));
+
+    var _ = ledger().payouts().book(id, payment(number, "P1"));
+    assertBank(2_000, 0);
+    assertEquals(BankEntryResult.OWED_AGAIN, ledger().payouts().book(id, returned(number, "R1")));
+    assertBank(0, 0);
+  }
+
+  @Test
+  default void aSecondDebitIsAnOverpaymentUntilItIsReturned() throws Exception {
+    Payouts payouts = ledger().payouts();
+    long id = payable(withdrawals(), 0).id();
+    assertTrue(payouts.record(id, new Payer(Channel.BANK, "treasurer", "by hand")));
+    assertEquals(BankEntryResult.ASSUMED, payouts.book(id, payment(id, "P1")));
+    assertEquals(BankEntryResult.RECORDED, payouts.book(id, payment(id, "P2")));
+    assertBank(4_000, 2_000);
+    assertEquals(BankEntryResult.RECORDED, payouts.book(id, returned(id, "R2")));
+    assertEquals(State.PAID, state(withdrawals(), id));
+    assertBank(2_000, 0);
+
+    long voided = withdrawals().recordOutcome(withdrawal(1, true, "mp1one")).id();
+    assertEquals(BankEntryResult.NOT_OWED, payouts.book(voided, payment(voided, "P3")));
+    assertBank(4_000, 2_000);
+  }
+
+  @Test
+  default void aHoldEndsOnlyByAPaymentOrARelease() throws Exception {
     WithdrawalRepository repository = withdrawals();
     long restored = payable(repository, 0).id();
     assertEquals(1, repository.holdUnpaid());
     long adopted = repository.adopt(withdrawal(1, false, "mp1other")).id();
     assertEquals(List.of(), repository.payable(10));
-    assertFalse(repository.ordered(adopted, "", "order 1"));
-    assertEquals(Kind.PAID, repository.book(restored, payment("P1", 2)).kind());
-    assertEquals(Kind.OWED_AGAIN, repository.book(restored, returned("R1", 4)).kind());
+    assertThrows(IllegalStateException.class, () -> order(adopted, "order 1"));
+
+    assertEquals(BankEntryResult.PAID, ledger().payouts().book(restored, payment(77, "P1")));
+    assertEquals(BankEntryResult.OWED_AGAIN, ledger().payouts().book(restored, returned(77, "R1")));
     assertEquals(State.HELD, state(repository, restored), "a lost order may have paid it again");
-    var _ = repository.book(restored, new BankEntry(true, "R2", "R2", LocalDate.of(2100, 1, 1)));
-    assertEquals(State.PAYABLE, state(repository, restored));
+
     assertTrue(repository.release(adopted));
     assertEquals(State.PAYABLE, repository.adopt(withdrawal(1, false, "mp1other")).state());
-  }
-
-  /** A statement is imported while the console marks a held withdrawal as paid. */
-  @Test
-  default void aPayoutThatWasReturnedDuringItsHoldIsNotMarkedAsPaid() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    long held = payable(repository, 0).id();
-    long sentBack = payable(repository, 1).id();
-    assertEquals(2, repository.holdUnpaid());
-    var _ = repository.book(sentBack, new BankEntry(true, "R1", "R1", LocalDate.of(2100, 1, 1)));
-    List<BookedWithdrawal> before = repository.after(0, 10);
-
-    assertFalse(repository.paidWhileHeld(sentBack, "transfer 2"));
-    assertEquals(before, repository.after(0, 10));
-    assertTrue(repository.paidWhileHeld(held, "transfer 1"));
-    assertEquals(State.PAID, state(repository, held));
-    assertEquals(List.of(before.getLast()), repository.payable(10));
+    assertNotEquals(adopted, order(adopted, "order 1"), "a lost transfer may have had that number");
   }
 
   @Test
@@ -157,12 +215,12 @@ interface WithdrawalRepositoryContract {
     WithdrawalRepository repository = withdrawals();
     long unpaid = payable(repository, 0).id();
     long paid = payable(repository, 1).id();
-    assertTrue(repository.paid(paid, "cash"));
+    assertTrue(ledger().payouts().record(paid, cash("")));
     assertFalse(repository.resolve(unpaid, withdrawal(0, true, "mp1other")));
     assertTrue(repository.contradicted(unpaid));
     assertTrue(repository.contradicted(paid));
     assertFalse(repository.release(unpaid));
-    assertFalse(repository.paid(unpaid, "cash"));
+    assertFalse(ledger().payouts().record(unpaid, cash("")));
     assertEquals(List.of(), repository.payable(10));
     assertEquals(2, repository.unpaid(10).size());
     assertTrue(repository.resolve(unpaid, withdrawal(0, false, "mp1other")));
@@ -189,7 +247,7 @@ interface WithdrawalRepositoryContract {
     assertEquals(voided, repository.recordOutcome(withdrawal(7, false, "mp1other")));
     assertEquals(voided, repository.find("mp1anna", 7));
     assertFalse(voided.isPayable());
-    assertFalse(repository.paid(voided.id(), "transfer"), "nobody is to be paid");
+    assertFalse(ledger().payouts().record(voided.id(), cash("")), "nobody is to be paid");
     assertEquals(List.of(), repository.payable(10));
   }
 
@@ -200,8 +258,8 @@ interface WithdrawalRepositoryContract {
     BookedWithdrawal second = payable(repository, 1);
     assertEquals(List.of(first, second), repository.payable(10));
     assertEquals(List.of(first), repository.payable(1));
-    assertTrue(repository.paid(first.id(), "transfer 4711"));
-    assertFalse(repository.paid(first.id(), "transfer 4712"));
+    assertTrue(ledger().payouts().record(first.id(), cash("transfer 4711")));
+    assertFalse(ledger().payouts().record(first.id(), cash("transfer 4712")));
     assertEquals(List.of(second), repository.payable(10));
     BookedWithdrawal paid = repository.after(0, 1).getFirst();
     assertEquals("transfer 4711", paid.reference());
@@ -215,84 +273,87 @@ interface WithdrawalRepositoryContract {
     long held = payable(repository, 0).id();
     assertEquals(1, repository.holdUnpaid());
     long ordered = payable(repository, 1).id();
-    assertTrue(repository.ordered(ordered, "", "order 1"));
+    var _ = order(ordered, "order 1");
     BookedWithdrawal free = payable(repository, 2);
     List<BookedWithdrawal> before = repository.after(0, 10);
-    assertFalse(repository.claimPayout(held, "desk 1"));
-    assertFalse(repository.claimPayout(ordered, "desk 1"));
+    assertFalse(ledger().payouts().reserve(held, cash("desk 1")));
+    assertFalse(ledger().payouts().reserve(ordered, cash("desk 1")));
     assertEquals(before, repository.ofAccount(free.withdrawal().account(), 0, 10));
     assertEquals(List.of(), repository.ofAccount("another account", 0, 10));
 
-    assertTrue(repository.claimPayout(free.id(), "desk 1"));
-    assertFalse(repository.claimPayout(free.id(), "desk 2"));
-    assertFalse(repository.ordered(free.id(), "", "order 2"));
+    assertTrue(ledger().payouts().reserve(free.id(), cash("desk 1")));
+    assertFalse(ledger().payouts().reserve(free.id(), cash("desk 2")));
+    assertThrows(IllegalStateException.class, () -> order(free.id(), "order 2"));
     assertEquals(
         "desk 1",
         repository.ofAccount(free.withdrawal().account(), ordered, 10).getFirst().reference());
   }
 
-  /** Two operators may write bank orders concurrently. */
+  /** A statement is imported while somebody marks an order as paid. */
   @Test
-  default void payoutIsInOnlyOneBankOrder() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    long id = payable(repository, 0).id();
-    assertTrue(repository.ordered(id, "", "order 1"));
-    assertFalse(repository.ordered(id, "", "order 2"));
-    assertEquals("order 1", repository.payable(1).getFirst().reference());
-    assertTrue(repository.ordered(id, "order 1", "order 3"), "the bank has refused the first");
-    assertTrue(repository.paid(id, "transfer 4711"));
-    assertFalse(repository.ordered(id, "transfer 4711", "order 4"));
-    assertEquals("transfer 4711", repository.after(0, 1).getFirst().reference());
-    long voided = repository.recordOutcome(withdrawal(1, true, "mp1one")).id();
-    assertFalse(repository.ordered(voided, "", "order 5"));
-  }
+  default void aReturnedTransferIsNotMarkedAsPaid() throws Exception {
+    Payouts payouts = ledger().payouts();
+    long id = payable(withdrawals(), 0).id();
+    long number = order(id, "order 1");
+    Payout transfer = payouts.openIn("order 1").getFirst();
+    assertThrows(IllegalStateException.class, () -> order(id, "order 2"));
+    assertEquals(BankEntryResult.OWED_AGAIN, payouts.book(id, returned(number, "R1")));
+    List<BookedWithdrawal> before = withdrawals().after(0, 10);
+    ManualPayouts manual = new ManualPayouts(ledger(), () -> 0);
 
-  /** A statement is imported while the console marks an order as paid. */
-  @Test
-  default void aReturnedPayoutIsNotPaidByItsOrder() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    long executed = payable(repository, 0).id();
-    long sentBack = payable(repository, 1).id();
-    assertTrue(repository.ordered(executed, "", "order 1"));
-    assertTrue(repository.ordered(sentBack, "", "order 1"));
-    assertEquals(Kind.PAID, repository.book(sentBack, payment("P1", 2)).kind());
-    assertEquals(Kind.OWED_AGAIN, repository.book(sentBack, returned("R1", 4)).kind());
-    List<BookedWithdrawal> before = repository.after(0, 10);
+    assertFalse(payouts.confirm(transfer, ""));
+    for (String reference : List.of("", "order 1", "R1")) {
+      assertEquals(
+          Recording.FAILED_TRANSFER,
+          manual.record(id, new Payer(Channel.BANK, "treasurer", reference)));
+    }
 
-    assertFalse(repository.paidByOrder(sentBack, "order 1", "transfer 2"));
-    assertEquals(before, repository.after(0, 10));
-    assertTrue(repository.paidByOrder(executed, "order 1", "transfer 1"));
-    assertEquals(State.PAID, state(repository, executed));
-    assertEquals(List.of(before.getLast()), repository.payable(10));
-  }
-
-  @Test
-  default void aBankOrderThatLosesARaceChangesNothing() throws Exception {
-    WithdrawalRepository repository = withdrawals();
-    List<BookedWithdrawal> listed = List.of(payable(repository, 0), payable(repository, 1));
-    assertTrue(repository.claimPayout(listed.getLast().id(), "desk 1"));
-    List<BookedWithdrawal> before = repository.after(0, 10);
-    BankOrderRepository orders = new BankOrderRepository(ledger());
-    BankOrder order = new BankOrder("order 1", 1, "treasurer", 2, 4_000);
-
-    LedgerException refusal =
-        assertThrows(LedgerException.class, () -> orders.add("key", order, listed, "document"));
+    assertEquals(before, withdrawals().after(0, 10));
     assertEquals(
-        "no bank order was made, because one of its withdrawals has just changed; try again",
-        refusal.getMessage());
-    assertEquals(before, repository.after(0, 10));
-    assertNull(orders.findByKey("key"));
+        Recording.RECORDED,
+        manual.record(id, new Payer(Channel.BANK, "treasurer", "another transfer")));
+  }
+
+  @Test
+  default void aDecisionThatFailsChangesNothing() throws Exception {
+    BookedWithdrawal due = payable(withdrawals(), 0);
+    Map<String, Long> before = ledger().journal().balances("USD");
+
+    assertThrows(
+        IOException.class,
+        () ->
+            ledger()
+                .transactions()
+                .atomically(
+                    () -> {
+                      assertTrue(ledger().payouts().reserve(due.id(), cash("")));
+                      throw new IOException("refused");
+                    }));
+
+    assertEquals(List.of(due), withdrawals().payable(10));
+    assertEquals(before, ledger().journal().balances("USD"));
+  }
+
+  @Test
+  default void oneOfSeveralCallersIsGrantedAPayout() throws Exception {
+    long id = payable(withdrawals(), 0).id();
+    try (ExecutorService callers = Executors.newFixedThreadPool(4)) {
+      List<Future<Boolean>> asked =
+          callers.invokeAll(
+              Collections.<Callable<Boolean>>nCopies(
+                  8, () -> ledger().payouts().reserve(id, cash(""))));
+      assertEquals(1, asked.stream().filter(Future::resultNow).count());
+    }
+    assertEquals(-2_000, ledger().journal().balances("USD").get(Channel.SAFE.account()));
   }
 
   @Test
   default void listsUnacknowledgedWithdrawalsUntilAcknowledged() throws Exception {
     WithdrawalRepository repository = withdrawals();
     BookedWithdrawal ended = repository.recordOutcome(withdrawal(3, true, "mp1one"));
-    assertEquals(
-        List.of(), repository.unacknowledged(ended.endedMillis(), 10), "it has only just ended");
-    assertEquals(List.of(ended), repository.unacknowledged(ended.endedMillis() + 1, 10));
+    assertEquals(List.of(ended), repository.unacknowledged(10));
     repository.markAcknowledged(ended.id());
-    assertEquals(List.of(), repository.unacknowledged(ended.endedMillis() + 1, 10));
+    assertEquals(List.of(), repository.unacknowledged(10));
   }
 
   /** Some gateways settle the withdrawal while others void it. */

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
-import io.meshpay.gateway.ledger.BankOrderRepository;
-import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.withdrawal.WithdrawalEntryMapper;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
@@ -72,8 +72,9 @@ final class GatewayTreasurer {
       if (each.isPayable() && each.reference().isEmpty()) {
         payOut(primary, each, random);
       } else if (each.isPayable() && rejected.contains(each.reference())) {
-        BankOrderRepository orders = new BankOrderRepository(primary);
-        orders.release(requireNonNull(orders.find(each.reference())));
+        for (Payout transfer : primary.payouts().openIn(each.reference())) {
+          var _ = primary.payouts().fail(transfer);
+        }
       } else if (each.state() == BookedWithdrawal.State.HELD) {
         endHold(primary, each);
       } else {
@@ -89,17 +90,12 @@ final class GatewayTreasurer {
     boolean isFromConsole = !isCash && ledger.hasStallAndConsole && random.nextBoolean();
     boolean isGranted = false;
     try {
-      if (isFromConsole) {
-        long units = due.withdrawal().amount();
-        BankOrder order = new BankOrder(reference, ledger.nowMillis(), "treasurer", 1, units);
-        new BankOrderRepository(primary).add(reference, order, List.of(due), "");
-        isGranted = true;
-      } else {
-        isGranted =
-            isCash
-                ? primary.withdrawals().claimPayout(due.id(), reference)
-                : primary.withdrawals().ordered(due.id(), "", reference);
-      }
+      isGranted =
+          isCash
+              ? primary
+                  .payouts()
+                  .reserve(due.id(), new Payout.Payer(Channel.SAFE, "cashier", reference))
+              : order(primary, due, reference);
     } catch (InMemoryLedger.KilledError | LedgerException interrupted) {
       // Without an answer, the reference in the ledger shows whose payout it is.
       isGranted =
@@ -114,6 +110,23 @@ final class GatewayTreasurer {
         pay(due, isCash, random);
       }
     }
+  }
+
+  /**
+   * As the writer of bank files does, which takes only the recipients that a real bank could pay.
+   */
+  private static boolean order(PrimaryLedger primary, BookedWithdrawal due, String reference)
+      throws LedgerException {
+    return primary
+        .transactions()
+        .atomically(
+            () -> {
+              BookedWithdrawal now = primary.withdrawals().find(due.id());
+              return now != null
+                  && now.isPayable()
+                  && now.reference().isEmpty()
+                  && primary.payouts().order(now, reference, "treasurer") > 0;
+            });
   }
 
   private void pay(BookedWithdrawal due, boolean isCash, SplittableRandom random) {
@@ -145,7 +158,15 @@ final class GatewayTreasurer {
                 direction,
                 LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(ledger.nowMillis())),
                 "entry-" + entries.size(),
-                PayoutEndToEndId.of(due)));
+                PayoutEndToEndId.of(due.withdrawal(), numberOf(due))));
+  }
+
+  private long numberOf(BookedWithdrawal due) {
+    try {
+      return requireNonNull(ledger.view.payouts().live(due.id())).number();
+    } catch (LedgerException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private void importStatement(PrimaryLedger primary) throws LedgerException {
@@ -168,7 +189,16 @@ final class GatewayTreasurer {
     importStatement(primary);
     Settlement receipt = WithdrawalEntryMapper.receipt(held);
     if (checker.isPaidOut(receipt)) {
-      var _ = primary.withdrawals().paidWhileHeld(held.id(), "");
+      var _ =
+          primary
+              .transactions()
+              .atomically(
+                  () ->
+                      primary.withdrawals().find(held.id()) instanceof BookedWithdrawal now
+                          && now.state() == BookedWithdrawal.State.HELD
+                          && primary
+                              .payouts()
+                              .record(held.id(), new Payout.Payer(Channel.SAFE, "treasurer", "")));
     } else if (checker.isUndisputed(receipt)
         && world.gateways().get(receipt.gateway()).ledger() == ledger) {
       var _ = primary.withdrawals().release(held.id());

@@ -16,7 +16,9 @@ import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.card.CardOperations;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.LogCopyFile;
 import io.meshpay.site.accounts.custody.SiteFiles;
+import io.meshpay.site.accounts.desk.DeskOperations;
 import io.meshpay.site.accounts.payout.PayoutOperations;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
@@ -36,6 +38,22 @@ public final class SiteAccounts implements GatewaySite {
     public GatewaySite read(GatewayConfig.Site settings, Path gatewayWallet)
         throws OperatorException {
       return new SiteAccounts(SiteFiles.read(settings, gatewayWallet));
+    }
+
+    @Override
+    public SiteOperations startDesk(Host host, Path gatewayWallet)
+        throws IOException, LedgerException {
+      SiteOperations operations = new SiteOperations();
+      DeskOperations.register(
+          operations,
+          new DeskOperations.Host(
+              SiteLedger.of(host.ledger()),
+              LogCopyFile.beside(gatewayWallet),
+              calls(host, CUSTODIAL_FLOWS),
+              host.ledgerCheck(),
+              host.onCreditBooked(),
+              null));
+      return operations;
     }
   }
 
@@ -65,13 +83,8 @@ public final class SiteAccounts implements GatewaySite {
             check::requireVerified);
     shutdown.add("held accounts", _ -> custody.close());
     custody.serve(operations, host.key());
- custody.start();
-    CardOperations.register(
-        operations,
-        custody,
-        ledger.transactions(),
-        calls(host, FlowSettings.DEFAULT),
-        System::currentTimeMillis);
+    custody.start();
+    CardOperations.register(operations, custody, calls(host, FlowSettings.DEFAULT));
     SalesSubsystem sales =
         SalesSubsystem.start(custody.forSales(), custody.ledger(), host.client());
     shutdown.add("sales", _ -> sales.close());
@@ -79,13 +92,7 @@ public final class SiteAccounts implements GatewaySite {
     AutomaticRefunds refunds = new AutomaticRefunds(custody, sales);
     refunds.register(operations);
     sales.repeat("pay the automatic refunds", AutomaticRefunds.ROUND_MILLIS, refunds::runRound);
-    new PayoutOperations(
-            custody,
-            sales,
-            ledger,
-            host.marker(),
-            check::requireVerified,
-            System::currentTimeMillis)
+    new PayoutOperations(custody, sales, ledger, host.marker(), check::requireVerified)
         .register(operations);
     new AidOperations(
             custody,
@@ -94,6 +101,15 @@ public final class SiteAccounts implements GatewaySite {
             check::requireVerified,
             host.onCreditBooked())
         .register(operations);
+    DeskOperations.register(
+        operations,
+        new DeskOperations.Host(
+            custody.ledger(),
+            files.logCopy(),
+            calls(host, CUSTODIAL_FLOWS),
+            check,
+            host.onCreditBooked(),
+            custody));
     return operations;
   }
 

@@ -34,13 +34,10 @@ public final class LoginIndex {
 
   /** Returns the name that has this login code, or null. */
   public @Nullable String nameOf(String code) throws IOException {
-    BasicFileAttributes now;
-    try {
-      now = Files.readAttributes(file, BasicFileAttributes.class);
-    } catch (NoSuchFileException _) {
+    List<?> version = versionOf(file);
+    if (version.isEmpty()) {
       return null;
     }
-    List<?> version = Arrays.asList(now.fileKey(), now.lastModifiedTime(), now.size());
     Snapshot known = snapshot;
     if (!known.fileVersion().equals(version)) {
       known = new Snapshot(version, loader.namesByHash());
@@ -48,5 +45,15 @@ public final class LoginIndex {
     }
     // Comparing hashes in variable time reveals nothing about a code.
     return known.namesByHash().get(LoginCodes.hash(code));
+  }
+
+  /** Returns a value that changes whenever a file does, and that is empty if there is none. */
+  public static List<?> versionOf(Path file) throws IOException {
+    try {
+      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+      return Arrays.asList(now.fileKey(), now.lastModifiedTime(), now.size());
+    } catch (NoSuchFileException _) {
+      return List.of();
+    }
   }
 }

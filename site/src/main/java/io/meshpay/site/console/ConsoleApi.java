@@ -1,91 +1,72 @@
 package io.meshpay.site.console;
 
 import io.meshpay.command.Output;
+import io.meshpay.gateway.site.Operation;
 import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.api.ApiServer;
+import io.meshpay.site.api.LoginCodes;
+import io.meshpay.site.contract.DrawerRequest;
+import io.meshpay.site.contract.Operations;
+import io.meshpay.site.desk.DeskFiles;
+import io.meshpay.site.desk.GatewayException;
+import io.meshpay.site.forwarding.Forwarder;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The API of the console, {@code /api/console/*}. It authenticates organisers, answers the node's
- * own operations and forwards the others to the gateway. See {@code docs/reference/site-api.md}.
+ * The API of the console, {@code /api/console/*}. It authenticates organisers, answers {@code
+ * login} and {@code health}, and forwards everything else to the gateway. See {@code
+ * docs/reference/site-api.md}.
  */
 public final class ConsoleApi implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 4_096;
-
-  /** The gateway answers these from memory or with one transaction. */
-  private static final List<String> QUICK =
-      List.of(
-          "stalls",
-          "add-stall",
-          "edit-stall",
-          "revoke-stall",
-          "price-list",
-          "edit-product",
-          "add-terminal",
-          "revoke-terminal",
-          "end-sales",
-          "confirm-restore",
-          "sales",
-          "products",
-          "money",
-          "balance");
-
-  /** These read or pay every stall, or write a file. */
-  private static final List<String> SLOW =
-      List.of(
-          "export",
-          "payouts",
-          "settle",
-          "bank-file",
-          "bank-paid",
-          "pay-cash",
-          "hold-release",
-          "hold-paid",
-          "statement",
-          "final-report");
+  private static final int LOGIN_DIGITS = 32;
 
   /** Shorter than the page's timeout. */
   private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(55);
 
-  private final GatewayConnection gateway;
-  private final Map<String, ConsoleOperation> operations;
-  private final NodeActionLog log;
+  private final Map<String, Operation> operations = Operations.forwarded("console");
+  private final Forwarder gateway;
+  private final DeskFiles desk;
+  private final Path tokenFile;
+  private final Callable<JsonNode> health;
   private final ApiServer server;
 
   /**
-   * @param directory the node's directory, with {@link OrganiserFile#NAME} and the action log
-   * @param gateway a connection with the console scope, which {@link #close} closes
-   * @param local the operations that the node answers itself, by name
+   * @param directory the node's directory, with {@link OrganiserFile#NAME}
+   * @param gateway a connection with the console scope
+   * @param tokenFile the file of its API token
    */
   public ConsoleApi(
       Path directory,
       GatewayConnection gateway,
-      Map<String, ConsoleOperation> local,
+      Path tokenFile,
+      DeskFiles desk,
+      Callable<JsonNode> health,
       MeterRegistry registry) {
-    this.gateway = gateway;
-    log = new NodeActionLog(directory, InstantSource.system());
-    Map<String, ConsoleOperation> all = new HashMap<>(local);
-    all.put("login", request -> Output.object().put("organiser", request.organiser()));
-    all.put("actions", new MergedActions(forwarded(GatewayConnection.TIMEOUT)));
-    QUICK.forEach(name -> all.put(name, forwarded(GatewayConnection.TIMEOUT)));
-    SLOW.forEach(name -> all.put(name, forwarded(SLOW_TIMEOUT)));
-    operations = Map.copyOf(all);
+    this.gateway = new Forwarder(gateway, "console");
+    this.tokenFile = tokenFile;
+    this.desk = desk;
+    this.health = health;
+    Set<String> names = new HashSet<>(operations.keySet());
+    names.addAll(List.of("login", "health"));
     server =
         new ApiServer(
             "console",
-            operations.keySet(),
+            names,
             BODY_BYTES_MAX,
             OrganiserFile.logins(directory)::nameOf,
             this::dispatch,
@@ -98,34 +79,49 @@ public final class ConsoleApi implements AutoCloseable {
   }
 
   private JsonNode dispatch(ApiServer.Call call) throws Exception {
-    return Objects.requireNonNull(operations.get(call.operation()))
-        .call(new ConsoleRequest(call.operation(), call.caller(), call.body(), log));
+    return switch (call.operation()) {
+      case "login" -> Output.object().put("organiser", call.caller());
+      case "health" -> health.call();
+      case "add-cashier" -> forward(call, withLoginCode(call.body()));
+      default -> forward(call, call.body());
+    };
   }
 
-  private ConsoleOperation forwarded(Duration timeout) {
-    return request -> forward(request, timeout);
+  private JsonNode forward(ApiServer.Call call, String body) throws ApiRefusal, IOException {
+    Operation operation = Objects.requireNonNull(operations.get(call.operation()));
+    try {
+      desk.handOver();
+    } catch (IOException e) {
+      // A damaged file of the desk must not keep an organiser from revoking a till.
+      if (e instanceof GatewayException
+          || DrawerRequest.class.isAssignableFrom(operation.request())) {
+        throw e;
+      }
+    }
+    return gateway.forward(
+        operation.name(),
+        call.caller(),
+        body,
+        operation.isSlow() ? SLOW_TIMEOUT : GatewayConnection.TIMEOUT);
   }
 
-  private ObjectNode forward(ConsoleRequest request, Duration timeout)
-      throws ApiRefusal, IOException {
-    GatewayConnection.Reply reply =
-        gateway.call(
-            "/console/" + request.operation(), request.organiser(), request.body(), timeout);
-    JsonNode body = reply.json();
-    if (reply.status() == 200 && body instanceof ObjectNode result) {
-      return result;
-    }
-    // Only these two say that nothing changed. A 401 concerns the node, not the organiser's login.
-    if (reply.status() == 400 || reply.status() == 409) {
-      throw new ApiRefusal(
-          reply.status(), body.path("code").asString(""), body.path("message").asString(""));
-    }
-    throw gateway.unexpected(reply);
+  /**
+   * Derives a new login from the request's key, so that a repeat returns the same code although
+   * nothing stores it. The hash is truncated, so it cannot be extended.
+   */
+  private String withLoginCode(String body) throws ApiRefusal, IOException {
+    String prefix = "MeshPay cashier login\0" + Files.readString(tokenFile) + "\0";
+    return Forwarder.withField(
+        body,
+        "code",
+        request ->
+            JsonNodeFactory.instance.stringNode(
+                LoginCodes.hash(prefix + request.path("key").asString(""))
+                    .substring(0, LOGIN_DIGITS)));
   }
 
   @Override
   public void close() {
     server.close();
-    gateway.close();
   }
 }

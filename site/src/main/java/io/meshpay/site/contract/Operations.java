@@ -10,19 +10,20 @@ public final class Operations {
   private static final List<Class<?>> GROUPS =
       List.of(
           // Tills and card holders
- TillRequest.class,
+          TillRequest.class,
           SaleRequest.class,
 
           // Cashiers
+          CashierRequest.class,
+          DeskCardRequest.class,
+          DeskNodeRequest.class,
+          DrawerRequest.class,
+          PayoutRequest.class,
 
           // Stalls, sales, aid and logins
           AidRequest.class,
           StallRequest.class,
-          SalesRequest.class
-
-          // Drawers and payouts
-
-          );
+          SalesRequest.class);
 
   private Operations() {}
 

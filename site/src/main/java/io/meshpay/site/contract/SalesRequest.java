@@ -185,7 +185,12 @@ public sealed interface SalesRequest {
     @JsonProperty("top-ups")
     TOP_UPS,
     @JsonProperty("withdrawals")
-    WITHDRAWALS
+    WITHDRAWALS,
+    @JsonProperty("journal")
+    JOURNAL,
+    /** The journal as plain text for the accounting program hledger. */
+    @JsonProperty("hledger")
+    HLEDGER
   }
 
   /** A part of a file. {@code next} is null in the last one. */

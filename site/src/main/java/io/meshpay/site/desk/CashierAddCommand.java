@@ -9,6 +9,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.api.LoginCodes;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,20 +41,24 @@ final class CashierAddCommand extends DeskSubcommand {
       throws CommandFailure, IOException {
     Token token = tokenOption.of(committee);
     String code = LoginCodes.newCode();
-    Cashier cashier;
+    CashierLogin cashier;
     try {
-      cashier = new Cashier(name, token, amount("--limit", token, limit), LoginCodes.hash(code));
+      cashier =
+          new CashierLogin(
+              name, token.symbol(), amount("--limit", token, limit), LoginCodes.hash(code));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(FailureText.describe(e));
     }
-    try {
-      new CashierFile(config.directory(), () -> committee).add(cashier);
-    } catch (DeskRefusal e) {
-      throw e.toFailure();
-    }
-
+    changeLogin(
+        config,
+        committee,
+        output,
+        known -> {
+          cashier.requireAddableTo(known);
+          return cashier;
+        });
     String link = config.origin() + "/desk#login=" + code;
-    String limitText = token.format(cashier.limit());
+    String limitText = token.format(cashier.limitUnits());
     List<String> lines = new ArrayList<>(QrCode.of(link).lines());
     lines.add(
         "Added cashier %s, who may top up %s %s in any 24 hours."

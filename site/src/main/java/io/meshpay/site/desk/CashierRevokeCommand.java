@@ -4,6 +4,7 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -21,11 +22,7 @@ final class CashierRevokeCommand extends DeskSubcommand {
   @Override
   protected int run(WebConfig config, Committee committee, Output output)
       throws CommandFailure, IOException {
-    try {
-      new CashierFile(config.directory(), () -> committee).revoke(name);
-    } catch (DeskRefusal e) {
-      throw e.toFailure();
-    }
+    changeLogin(config, committee, output, known -> CashierLogin.named(name, known).withHash(""));
     output.result(
         Output.object().put("name", name).put("revoked", true),
         "Revoked the login of cashier "

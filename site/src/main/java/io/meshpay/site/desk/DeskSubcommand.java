@@ -3,14 +3,20 @@ package io.meshpay.site.desk;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.contract.DeskNodeRequest;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.config.WebSubcommand;
 import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Base class of the commands that need the committee and the {@code [desk]} settings. */
 public abstract class DeskSubcommand extends WebSubcommand {
@@ -18,7 +24,7 @@ public abstract class DeskSubcommand extends WebSubcommand {
 
   /** Runs the command and returns its exit code. */
   protected abstract int run(WebConfig config, Committee committee, Output output)
-      throws CommandFailure, IOException, OperatorException, GatewayException;
+      throws CommandFailure, IOException, OperatorException;
 
   @Override
   protected final int run(WebConfig config, Output output)
@@ -38,6 +44,49 @@ public abstract class DeskSubcommand extends WebSubcommand {
   protected static GatewayClient gateway(WebConfig config)
       throws CommandFailure, OperatorException {
     return GatewayClient.open(settings(config));
+  }
+
+  /** Computes a cashier's new login from all current ones. */
+  @FunctionalInterface
+  interface LoginChange {
+    CashierLogin apply(List<CashierLogin> known) throws SiteRefusal;
+  }
+
+  /** Changes a login in the node's file, and hands that to the gateway if it runs. */
+  static void changeLogin(WebConfig config, Committee committee, Output output, LoginChange change)
+      throws CommandFailure, IOException {
+    CashierFile file = new CashierFile(config.directory(), () -> committee);
+    try (var _ = file.lock()) {
+      List<CashierLogin> known = handOver(config, committee);
+      file.put(change.apply(known == null ? file.cashiers() : known));
+      if (known == null || handOver(config, committee) == null) {
+        output.note(
+            "The gateway does not respond. The web node hands it this change before the desk's next request.");
+      }
+    } catch (SiteRefusal e) {
+      throw CommandFailure.refused(e.code(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns the gateway's cashiers, or null if it cannot be reached. */
+  private static @Nullable List<CashierLogin> handOver(WebConfig config, Committee committee)
+      throws CommandFailure, IOException {
+    try {
+      return ask(config, committee, new DeskNodeRequest.Shifts()).cashiers().stream()
+          .map(DeskNodeRequest.CashierShifts::login)
+          .toList();
+    } catch (GatewayException | OperatorException _) {
+      return null;
+    }
+  }
+
+  /** Calls the gateway, after it has been given the node's files. */
+  static <R> R ask(WebConfig config, Committee committee, Request<R> request)
+      throws CommandFailure, IOException, OperatorException {
+    try (GatewayClient gateway = gateway(config)) {
+      new DeskFiles(config.directory(), () -> committee, gateway).handOver();
+      return gateway.call(request);
+    }
   }
 
   /** Parses the value of an option into the token's smallest unit. */

@@ -34,7 +34,7 @@ public final class CardHolderApi implements AutoCloseable {
   private final SequencedMap<String, TokenBucket> rates = new LinkedHashMap<>();
 
   public CardHolderApi(GatewayConnection gateway, MeterRegistry registry) {
-    forwarder = new Forwarder(gateway);
+    forwarder = new Forwarder(gateway, "till");
     server = new ApiServer("card", OPERATIONS, BODY_BYTES_MAX, _ -> null, this::forward, registry);
   }
 

@@ -3,24 +3,41 @@ package io.meshpay.site.forwarding;
 import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.forwarding.GatewayConnection.Reply;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Forwards a page's request to an operation under the gateway's {@code /till/}. Thread-safe. */
-final class Forwarder {
+/** Forwards a page's request to an operation of the gateway. Thread-safe. */
+public final class Forwarder {
   private static final int TURNS_MAX = 4;
 
   private final GatewayConnection gateway;
+  private final String api;
   private final Semaphore turns = new Semaphore(TURNS_MAX, /* fair= */ true);
 
-  Forwarder(GatewayConnection gateway) {
+  /**
+   * @param api the first segment of the path at the gateway
+   */
+  public Forwarder(GatewayConnection gateway, String api) {
+    this.api = api;
     this.gateway = gateway;
   }
 
   /** Returns the result, or throws the gateway's refusal. */
-  JsonNode forward(String operation, String login, String body) throws ApiRefusal, IOException {
-    Reply reply = gateway.call("/till/" + operation, login, body);
+  public JsonNode forward(String operation, String caller, String body)
+      throws ApiRefusal, IOException {
+    return forward(operation, caller, body, GatewayConnection.TIMEOUT);
+  }
+
+  public JsonNode forward(String operation, String caller, String body, Duration timeout)
+      throws ApiRefusal, IOException {
+    Reply reply = gateway.call("/" + api + "/" + operation, caller, body, timeout);
     JsonNode json = reply.json();
     return switch (reply.status()) {
       case 200 -> json;
@@ -30,6 +47,23 @@ final class Forwarder {
               reply.status(), json.path("code").asString(""), json.path("message").asString(""));
       default -> throw gateway.unexpected(reply);
     };
+  }
+
+  /** Returns a request with a field that the node sets, whatever the page has sent. */
+  public static String withField(String body, String field, Function<JsonNode, JsonNode> value)
+      throws ApiRefusal {
+    try {
+      if (JsonMapper.shared()
+              .reader()
+              .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+              .readTree(body)
+          instanceof ObjectNode request) {
+        return request.set(field, value.apply(request)).toString();
+      }
+    } catch (JacksonException _) {
+      // Reported below, like JSON that is not an object.
+    }
+    throw ApiRefusal.invalid("the request body must be a JSON object");
   }
 
   /**

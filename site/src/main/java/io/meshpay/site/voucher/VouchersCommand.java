@@ -68,7 +68,7 @@ public final class VouchersCommand extends DeskSubcommand {
 
   @Override
   protected int run(WebConfig config, Committee committee, Output output)
-      throws CommandFailure, IOException, OperatorException, GatewayException {
+      throws CommandFailure, IOException, OperatorException {
     Token token = tokenOption.of(committee);
     long units = amount("--amount", token, amount);
     if (count < 1 || count > VOUCHERS_MAX) {
@@ -150,7 +150,7 @@ public final class VouchersCommand extends DeskSubcommand {
     int credited = 0;
     for (Voucher voucher : batch.vouchers()) {
       credited +=
-          switch (gateway.credit(voucher.creditId(), voucher.address(), token, units, "voucher")) {
+          switch (gateway.fundVoucher(voucher.creditId(), voucher.address(), token, units)) {
             case GatewayClient.Recorded recorded -> recorded.isNew() ? 1 : 0;
             case GatewayClient.Rejected rejected ->
                 throw CommandFailure.refused(

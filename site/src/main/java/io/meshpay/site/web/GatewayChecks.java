@@ -5,9 +5,9 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
-import io.meshpay.site.desk.DeskApi;
+import io.meshpay.site.contract.DeskNodeRequest;
+import io.meshpay.site.desk.DeskFiles;
 import io.meshpay.site.desk.GatewayClient;
-import io.meshpay.site.desk.GatewayException;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.StallFollower;
 import io.meshpay.web.config.Loopback;
@@ -47,13 +47,13 @@ final class GatewayChecks {
   static Finding desk(WebConfig config, Committee committee) {
     WebConfig.Desk desk = Objects.requireNonNull(config.desk());
     try (GatewayClient gateway = GatewayClient.open(Objects.requireNonNull(config.deskGateway()))) {
-      DeskApi.checkJournal(config.directory(), committee);
-      gateway.check();
+      DeskFiles.check(config.directory(), committee);
+      var _ = gateway.call(new DeskNodeRequest.Missing());
       if (FilePermissions.isOpenToOthers(desk.tokenFile())) {
         return Finding.warning(
             "desk", "other users can read the API token; run: chmod 600 " + desk.tokenFile());
       }
-    } catch (GatewayException | OperatorException | IOException e) {
+    } catch (OperatorException | IOException e) {
       return Finding.error("desk", FailureText.describe(e));
     }
     return desk.gateway().getScheme().equals("http") && !Loopback.includes(desk.gateway().getHost())

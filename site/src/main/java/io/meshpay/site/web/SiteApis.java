@@ -5,12 +5,14 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.site.console.ConsoleApi;
-import io.meshpay.site.console.ConsoleOperation;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.desk.DeskApi;
+import io.meshpay.site.desk.DeskFiles;
+import io.meshpay.site.desk.GatewayClient;
 import io.meshpay.site.forwarding.CardHolderApi;
 import io.meshpay.site.forwarding.GatewayConnection;
+import io.meshpay.site.forwarding.LoginApi;
 import io.meshpay.site.forwarding.StallFollower;
-import io.meshpay.site.forwarding.TillApi;
 import io.meshpay.site.health.DeskNodeHealth;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.site.PublishedStalls;
@@ -21,9 +23,7 @@ import io.meshpay.web.site.WebNodeSiteProvider;
 import io.meshpay.web.status.WebMetrics.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ public final class SiteApis {
   private final WebConfig config;
   private final ShutdownSteps shutdown;
   private final List<Api> apis = new ArrayList<>();
-  private @Nullable DeskApi desk;
+  private @Nullable LoginApi desk;
   private @Nullable DeskNodeHealth health;
   private @Nullable StallFollower stalls;
 
@@ -75,22 +75,35 @@ public final class SiteApis {
         apis, stalls == null ? () -> PublishedStalls.NONE : stalls::current, this::statusPage);
   }
 
-  private void openDesk(WebConfig.Desk settings) throws OperatorException, IOException {
-    DeskApi opened = DeskApi.open(config, () -> host.relay().get().committee(), host.registry());
+  private void openDesk(WebConfig.Desk settings) throws OperatorException {
+    GatewayClient gateway = GatewayClient.open(Objects.requireNonNull(config.deskGateway()));
+    shutdown.add("desk's gateway", _ -> gateway.close());
+    DeskFiles files =
+        new DeskFiles(config.directory(), () -> host.relay().get().committee(), gateway);
+    LoginApi opened = DeskApi.open(settings, files, gateway.connection(), host.registry());
     desk = opened;
     shutdown.add("desk", _ -> opened.close());
     if (config.hasOpenDesk()) {
       apis.add(new Api("/api/desk/", Outcome.DESK, opened::serve));
     }
-    DeskNodeHealth watch = new DeskNodeHealth(settings, opened::topUpsMissingInLedger);
+    DeskNodeHealth watch =
+        new DeskNodeHealth(
+            settings,
+            () -> {
+              files.handOver();
+              return gateway.call(new DeskNodeRequest.Missing()).topUps();
+            });
     health = watch;
     shutdown.add("site health", _ -> watch.close());
 
-    Map<String, ConsoleOperation> local = new HashMap<>(opened.consoleOperations());
-    local.put("health", _ -> watch.assess(host.relay().get(), statusWithReport(watch)));
-    GatewayConnection gateway =
-        GatewayConnection.open(Objects.requireNonNull(config.deskGateway()));
-    ConsoleApi console = new ConsoleApi(config.directory(), gateway, local, host.registry());
+    ConsoleApi console =
+        new ConsoleApi(
+            config.directory(),
+            gateway.connection(),
+            settings.tokenFile(),
+            files,
+            () -> watch.assess(host.relay().get(), statusWithReport(watch)),
+            host.registry());
     shutdown.add("console", _ -> console.close());
     apis.add(new Api("/api/console/", Outcome.CONSOLE, console::serve));
   }
@@ -101,7 +114,7 @@ public final class SiteApis {
     StallFollower follower = StallFollower.start(gateway, config.siteStallsFile());
     stalls = follower;
     shutdown.add("stall names", _ -> follower.close());
-    TillApi tills = new TillApi(gateway, host.registry());
+    LoginApi tills = LoginApi.ofTills(gateway, host.registry());
     shutdown.add("tills", _ -> tills.close());
     apis.add(new Api("/api/till/", Outcome.TILL, tills::serve));
     CardHolderApi holders = new CardHolderApi(gateway, host.registry());

@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
@@ -31,11 +30,10 @@ public final class TestNode implements AutoCloseable {
 
   public final Path directory;
   public final FakeGateway gateway;
-  final AtomicLong clockMillis = new AtomicLong(System.currentTimeMillis());
 
   public TestNode(Path directory) throws IOException {
     this.directory = directory;
-    gateway = new FakeGateway(clockMillis::get);
+    gateway = new FakeGateway();
     Files.writeString(directory.resolve("committee.json"), CommitteeJson.write(COMMITTEE));
     Files.writeString(tokenFile(), FakeGateway.API_TOKEN + "\n");
     Files.writeString(

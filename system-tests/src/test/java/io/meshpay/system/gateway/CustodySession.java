@@ -1,9 +1,5 @@
 package io.meshpay.system.gateway;
 
-import java.util.HexFormat;
-import io.meshpay.protocol.crypto.SigningKey;
-import java.nio.charset.StandardCharsets;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -19,6 +15,7 @@ import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.site.accounts.card.CardOperations;
 import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.CustodialKeys;
@@ -29,17 +26,19 @@ import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
 import io.meshpay.site.accounts.custody.StallSettings;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -81,8 +80,8 @@ final class CustodySession implements AutoCloseable {
             gateway.publicKey(),
             () -> {});
     custody.serve(operations, gateway);
- custody.start();
-    CardOperations.register(operations, custody, ledger.transactions(), calls, clockMillis);
+    custody.start();
+    CardOperations.register(operations, custody, calls);
   }
 
   static SitePlan plan(CustodialKeys keys) {

@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.aid;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.CashFlow;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -151,7 +152,7 @@ public final class AidOperations {
     var _ =
         transactions.atomically(
             () -> {
-              var _ = ledger.book(lines.stream().map(Line::credit).toList());
+              var _ = ledger.book(lines.stream().map(Line::credit).toList(), Channel.AID);
               for (Line each : lines) {
                 transactions.update(
                     "INSERT INTO aid_credit SELECT id, ?, ? FROM credit WHERE request_id = ? ON CONFLICT DO NOTHING",

@@ -3,36 +3,42 @@ package io.meshpay.site.accounts.card;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.aid.AidCard;
 import io.meshpay.site.accounts.custody.CardRegistry;
 import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.contract.DeskCardRequest;
+import io.meshpay.site.contract.DeskCardRequest.DeskCard;
+import io.meshpay.site.contract.DeskCardRequest.DeskCardState;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
-/** Looks up, blocks and replaces cards for a cashier, whom the web node has authenticated. */
-record CardDesk(Custody site, CardRegistry cards, CardFunds funds, TransactionRunner ledger) {
-  ObjectNode lookUp(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    boolean needsBalance = !request.body().path("withoutBalance").asBoolean(false);
+/** Looks up, blocks and replaces cards for a cashier or an operator. */
+public record CardDesk(
+    Custody site, CardRegistry cards, CardFunds funds, TransactionRunner ledger) {
+  public DeskCard lookUp(String caller, DeskCardRequest.Card request)
+      throws SiteRefusal, LedgerException, IOException {
+    String stubCode = request.stubCode();
+    String pin = request.pin();
     for (CustodialCard card : candidates(request)) {
-      CardFunds.Reading reading = needsBalance ? funds.read(card) : null;
+      CardFunds.Reading reading =
+          Objects.equals(request.withoutBalance(), true) ? null : funds.read(card);
       // Every serial has an account, so a typing error would otherwise block the wrong card.
-      boolean isProven = request.has("card") || (request.has("serial") && request.has("stubCode"));
+      boolean isProven = request.card() != null || (request.serial() != null && stubCode != null);
       if (!isProven && !isKnown(card) && (reading == null || reading.isUnused())) {
         continue;
       }
-      if (request.has("stubCode")) {
-        cards.checkStubCode(card, request.caller(), request.text("stubCode"));
+      if (stubCode != null) {
+        cards.checkStubCode(card, caller, stubCode);
       }
-      if (request.has("pin")) {
-        cards.checkPin(card, request.caller(), request.text("pin"));
+      if (pin != null) {
+        cards.checkPin(card, caller, pin);
       }
-      ObjectNode json = reading == null ? describe(card) : describe(card, reading);
-      return request.has("recipient") ? json.put("recipientName", recipientName(card)) : json;
+      return describe(card, reading, request.recipient() == null ? null : recipientName(card));
     }
     throw new SiteRefusal(
         "UNKNOWN_CARD", "no such card has ever had money; check what you have typed");
@@ -44,8 +50,9 @@ record CardDesk(Custody site, CardRegistry cards, CardFunds funds, TransactionRu
         Stream.concat(Stream.of(card), cards.predecessors(card).stream()).toList()) {
       List<String> names =
           ledger.query(
-              "SELECT name FROM credit WHERE account = ? AND request_id LIKE 'aid:%' AND name <> '' ORDER BY id DESC LIMIT 1",
-              row -> row.getString(1), Address.format(cards.account(each.serial())));
+              "SELECT name FROM credit WHERE account = ? AND channel = 'AID' AND name <> '' ORDER BY id DESC LIMIT 1",
+              row -> row.getString(1),
+              Address.format(cards.account(each.serial())));
       if (!names.isEmpty()) {
         return names.getFirst();
       }
@@ -62,46 +69,32 @@ record CardDesk(Custody site, CardRegistry cards, CardFunds funds, TransactionRu
             .isEmpty();
   }
 
-  private List<CustodialCard> candidates(SiteRequest request) throws SiteRefusal, LedgerException {
-    if (Stream.of("card", "serial", "recipient").filter(request::has).count() != 1) {
-      throw new IllegalArgumentException("give exactly one of card, serial and recipient");
+  private List<CustodialCard> candidates(DeskCardRequest.Card request)
+      throws SiteRefusal, LedgerException {
+    String digits = request.card();
+    String serial = request.serial();
+    if (digits != null) {
+      return List.of(cards.scanned(digits));
     }
-    if (request.has("card")) {
-      return List.of(cards.scanned(request.text("card")));
-    }
-    if (request.has("serial")) {
-      return List.of(cards.card(request.text("serial")));
+    if (serial != null) {
+      return List.of(cards.card(serial));
     }
     // An aid list identifies its recipients by id, or else by name.
-    String recipient = request.text("recipient");
+    String recipient = Objects.requireNonNull(request.recipient());
     return List.of(
         cards.current(AidCard.of(site.keys(), recipient, "").code().serial()),
         cards.current(AidCard.of(site.keys(), "", recipient).code().serial()));
   }
 
-  ObjectNode address(SiteRequest request) throws SiteRefusal, LedgerException {
-    return describe(cards.usable(request.text("serial")));
-  }
-
-  ObjectNode setPin(SiteRequest request) throws SiteRefusal, LedgerException {
-    return describe(
-        cards.setPin(request.key(), request.caller(), request.text("serial"), request.text("pin")));
-  }
-
-  ObjectNode setBlocked(SiteRequest request, boolean blocked) throws SiteRefusal, LedgerException {
-    return describe(
-        cards.setBlocked(request.key(), request.caller(), request.text("serial"), blocked));
-  }
-
-  /** The two cards are the idempotency key. Reading the new card moves the balance to it. */
-  ObjectNode replace(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    CustodialCard blank = cards.scanned(request.text("newCard"));
-    CustodialCard old = cards.card(request.text("serial"));
+  /** Gives a card to a new one. Reading that moves the balance to it. */
+  public DeskCard replace(String caller, DeskCardRequest.CardReplace request)
+      throws SiteRefusal, LedgerException, IOException {
+    CustodialCard blank = cards.scanned(request.newCard());
+    CustodialCard old = cards.card(request.serial());
     try {
-      cards.replace(
-          request.caller(), old.serial(), request.text("newCard"), funds.classify(blank, old));
+      cards.replace(caller, old.serial(), request.newCard(), funds.classify(blank, old));
       CustodialCard issued = cards.card(blank.serial());
-      return describe(issued, funds.read(issued));
+      return describe(issued, funds.read(issued), null);
     } catch (IOException e) {
       if (cards.card(old.serial()).successor().equals(blank.serial())) {
         return describe(cards.card(blank.serial())); // The balance follows at its next use.
@@ -113,17 +106,22 @@ record CardDesk(Custody site, CardRegistry cards, CardFunds funds, TransactionRu
     }
   }
 
-  private ObjectNode describe(CustodialCard card, CardFunds.Reading reading) {
-    return describe(card)
-        .put("balanceUnits", Long.toString(reading.units()))
-        .put("sequenceNumber", Long.toString(reading.nextSequenceNumber()));
+  public DeskCard describe(CustodialCard card) {
+    return describe(card, null, null);
   }
 
-  private ObjectNode describe(CustodialCard card) {
-    ObjectNode json =
-        CardFunds.describe(card)
-            .put("address", Address.format(cards.account(card.serial())))
-            .put("token", site.token().symbol());
-    return card.isReplaced() ? json.put("replacedBy", card.successor()) : json;
+  private DeskCard describe(
+      CustodialCard card, CardFunds.@Nullable Reading reading, @Nullable String recipientName) {
+    DeskCardState state = card.blocked() ? DeskCardState.BLOCKED : DeskCardState.ACTIVE;
+    return new DeskCard(
+        card.serial(),
+        card.isReplaced() ? DeskCardState.REPLACED : state,
+        card.hasPin(),
+        Address.format(cards.account(card.serial())),
+        site.token().symbol(),
+        card.isReplaced() ? card.successor() : null,
+        recipientName,
+        reading == null ? null : reading.units(),
+        reading == null ? null : reading.nextSequenceNumber());
   }
 }

@@ -1,8 +1,8 @@
 package io.meshpay.site.accounts.card;
 
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -11,14 +11,14 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.contract.DeskCardRequest;
+import io.meshpay.site.contract.DeskCardRequest.MovedBalance;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Takes money off a card other than at a stall. Every till sees a card's code and PIN, so this
@@ -27,24 +27,23 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param gateways the accounts of the committee's gateways
  */
-record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gateways) {
+public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gateways) {
   private static final String HOLDER = "holder";
-
-  /** Only the desk pays such a withdrawal, and it names no person. */
-  private static final Pattern CASH = Pattern.compile("cash:[0-9a-f]{32}");
 
   @FunctionalInterface
   private interface Authorization {
     void check(CustodialCard card) throws SiteRefusal, LedgerException;
   }
 
-  ObjectNode moveForHolder(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    String serial = site.cards().register(request.text("card")).serial();
-    String stubCode = request.text("stubCode");
-    String pin = request.textOrEmpty("pin");
+  MovedBalance moveForHolder(DeskCardRequest.Holder.CardMove request)
+      throws SiteRefusal, LedgerException, IOException {
+    String serial = site.cards().register(request.card()).serial();
+    String stubCode = request.stubCode();
+    String pin = Objects.requireNonNullElse(request.pin(), "");
     return move(
-        request,
+        request.key(),
         serial,
+        request.address(),
         HOLDER,
         card -> {
           site.cards().checkStubCode(card, HOLDER, stubCode);
@@ -52,15 +51,20 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
         });
   }
 
-  ObjectNode moveAtDesk(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    return move(request, serial(request), request.caller(), _ -> {});
+  /** Moves a card's whole balance to a wallet, once for its key. */
+  public MovedBalance moveAtDesk(String caller, DeskCardRequest.CardMove request)
+      throws SiteRefusal, LedgerException, IOException {
+    return move(request.key(), serial(request.serial()), request.address(), caller, _ -> {});
   }
 
-  private ObjectNode move(
-      SiteRequest request, String serial, String caller, Authorization authorization)
+  private MovedBalance move(
+      String requestKey,
+      String serial,
+      PublicKey wallet,
+      String caller,
+      Authorization authorization)
       throws SiteRefusal, LedgerException, IOException {
-    String key = "move-card:" + serial + ":" + request.key();
-    PublicKey wallet = request.address("address");
+    String key = "move-card:" + serial + ":" + requestKey;
     return signOrRefuse(
         serial,
         key,
@@ -73,7 +77,7 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
                 && transfer.recipient().equals(wallet))) {
               throw SiteRefusal.keyReused();
             }
-            return moved(earlier, true);
+            return new MovedBalance(earlier.amount(), true);
           }
           authorization.check(site.cards().usable(serial));
           if (wallet.equals(account.address()) || !isVisitor(wallet)) {
@@ -85,7 +89,7 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
             throw new SiteRefusal("CARD_EMPTY", "there is no money on this card");
           }
           site.cards().record(key, caller, "move-card", serial, units);
-          return moved(account.transfer(orderId, caller, wallet, units), false);
+          return new MovedBalance(account.transfer(orderId, caller, wallet, units).amount(), false);
         });
   }
 
@@ -95,25 +99,16 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
         && !gateways.get().contains(account);
   }
 
-  private static ObjectNode moved(Order order, boolean isRepeat) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("units", Long.toString(order.amount()))
-        .put("repeated", isRepeat);
-  }
-
   /**
-   * Makes the withdrawal that the desk then pays like a wallet's. Its idempotency key is its
-   * sequence number, so two cashiers who have read the same balance withdraw it once.
+   * Makes the withdrawal that the desk then pays like a wallet's, unless its sequence number is
+   * used.
    */
-  ObjectNode withdraw(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    String serial = serial(request);
-    long number = request.units("sequenceNumber");
-    long units = request.positiveUnits("units");
-    String recipient = request.text("recipient");
-    if (!CASH.matcher(recipient).matches()) {
-      throw new IllegalArgumentException("recipient must be cash: and 32 hexadecimal digits");
-    }
+  public Request.Done withdraw(String caller, DeskCardRequest.CardWithdraw request)
+      throws SiteRefusal, LedgerException, IOException {
+    String serial = serial(request.serial());
+    long number = request.sequenceNumber();
+    long units = request.units();
+    String recipient = request.recipient();
     String key = "withdraw-card:%s:%d:%d:%s".formatted(serial, number, units, recipient);
     return signOrRefuse(
         serial,
@@ -127,10 +122,10 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
           if (number == account.nextSequenceNumber()) {
             var _ = site.cards().usable(serial);
             funds.requireBalance(account, units);
-            site.cards().record(key, request.caller(), "withdraw-card", serial, units);
+            site.cards().record(key, caller, "withdraw-card", serial, units);
             var _ = account.withdrawInClear(key, units, recipient);
           }
-          return JsonNodeFactory.instance.objectNode();
+          return new Request.Done();
         });
   }
 
@@ -138,8 +133,8 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
    * Turns a failure into a refusal if nothing was signed. The caller would otherwise repeat the
    * request, and debit the card when its holder has left.
    */
-  private ObjectNode signOrRefuse(
-      String serial, String key, @Nullable Long number, CustodialAccounts.Work<ObjectNode> work)
+  private <T> T signOrRefuse(
+      String serial, String key, @Nullable Long number, CustodialAccounts.Work<T> work)
       throws SiteRefusal, LedgerException, IOException {
     try {
       return funds.withCard(serial, work);
@@ -156,7 +151,7 @@ record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gatewa
     }
   }
 
-  private String serial(SiteRequest request) {
-    return CardCode.of(site.keys(), request.text("serial")).serial();
+  private String serial(String typed) {
+    return CardCode.of(site.keys(), typed).serial();
   }
 }

@@ -47,7 +47,7 @@ record ActionListing(ActionLog actions) {
         action.caller(),
         action.action(),
         action.stallId(),
-        stall != null ? stall.name() : Objects.requireNonNullElse(card, action.stallId()),
+        stall != null ? stall.name() : Objects.requireNonNullElse(card, action.subjectName()),
         action.units(),
         products == null ? details : SiteJson.write(products),
         card,

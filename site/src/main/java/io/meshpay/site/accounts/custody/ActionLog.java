@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.custody;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.gateway.ledger.Sql;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteLedger;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,7 @@ public final class ActionLog {
     requireSite(site, log.find(SiteAction.OPEN_SITE), "the ledger");
     log.reconcile(site);
     log.committed = log.readAfter(log.committed);
+    var _ = log.atomically(log::restorePayees);
     ledger.requests().beforeRepeat(log.publication);
     log.record(SiteAction.OPEN_SITE, SiteAction.GATEWAY, SiteAction.OPEN_SITE, "", 0, site);
     return log;
@@ -116,6 +119,14 @@ public final class ActionLog {
       restored += insert(connection, next.isEmpty() ? each.id() : next.getFirst(), each);
     }
     return restored;
+  }
+
+  /** An earlier version kept no payees, and a restore may have added changes of stalls. */
+  private boolean restorePayees() throws LedgerException {
+    for (CustodialStall each : state().stalls()) {
+      new Payees(ledger).set(each.address(), each.payee());
+    }
+    return true;
   }
 
   private Snapshot readAfter(Snapshot known) throws LedgerException {
@@ -206,8 +217,21 @@ public final class ActionLog {
   /** Records an action that creates or changes a stall. */
   void change(String key, String caller, String action, CustodialStall stall, String details)
       throws LedgerException {
-    append(
-        key, caller, action, stall.id(), 0, details, CustodyJson.MAPPER.writeValueAsString(stall));
+    var _ =
+        atomically(
+            () -> {
+              append(
+                  key,
+                  caller,
+                  action,
+                  stall.id(),
+                  0,
+                  details,
+                  CustodyJson.MAPPER.writeValueAsString(stall));
+              CustodialStall recorded = Objects.requireNonNull(refresh().find(stall.id()));
+              new Payees(ledger).set(recorded.address(), recorded.payee());
+              return true;
+            });
   }
 
   void change(String caller, String action, CustodialStall stall, String details)

@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
@@ -92,6 +94,16 @@ public record CustodialStall(
 
   public String name() {
     return settings.name();
+  }
+
+  /**
+   * Returns who is paid for its withdrawals. No desk pays its cash, which is not of the form {@code
+   * cash:HASH}.
+   */
+  public Payees.Payee payee() {
+    return settings.paysCash()
+        ? new Payees.Payee(id, Channel.SAFE, "cash from the safe for stall " + id, false)
+        : new Payees.Payee(id, Channel.BANK, settings.payeeName() + " " + settings.iban(), false);
   }
 
   CustodialStall with(Status other) {

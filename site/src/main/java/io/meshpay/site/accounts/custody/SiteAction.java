@@ -50,6 +50,11 @@ public record SiteAction(
   static final String RESTORE = "restore";
   static final String CONFIRM_RESTORE = "confirm-restore";
 
+  /** Returns its subject without the prefix that tells a cashier from a stall. */
+  String subjectName() {
+    return stallId.substring(stallId.indexOf(':') + 1);
+  }
+
   /** Returns the serial of the card that it concerns, or null. */
   @Nullable String card() {
     return stallId.startsWith(CustodialCard.SUBJECT_PREFIX)

@@ -1,89 +1,77 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.ledger.Payout.Payer;
+import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteAction;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Records the payouts that stalls get in cash from the safe. Each is in the ledger and in the
- * action log before the cash is handed out. The log has a copy outside the ledger, and so outlives
- * a restore.
+ * Grants the payouts that stalls get in cash from the safe. Each is in the action log, which has a
+ * copy outside the ledger, and so outlives a restore.
  */
-record CashPayouts(Custody site, WithdrawalRepository withdrawals) {
-  /** {@code CashFlow} counts the payouts with such a reference as cash from the safe. */
-  private static final String PREFIX = "safe:";
-
-  private static final String BY = " by ";
+record CashPayouts(Custody site, PrimaryLedger ledger) {
   private static final int NAME_CHARACTERS_MAX = 200;
   private static final int PERIODS_MAX = 100_000;
 
-  /** Returns who paid a payout with this reference; null if it was not paid from the safe. */
-  static @Nullable String payerIn(String reference) {
-    if (!reference.startsWith(PREFIX)) {
-      return null;
-    }
-    int by = reference.indexOf(BY);
-    return by < 0 ? "" : reference.substring(by + BY.length());
-  }
-
-  static String reference(String key, String caller) {
-    String name = SavedText.visible(caller);
-    return PREFIX + key + BY + name.substring(0, Math.min(name.length(), NAME_CHARACTERS_MAX));
-  }
-
-  /** Unlike the ledger's id, the sequence number is the same after a restore. */
-  private static String actionKey(String stallId, BookedWithdrawal payout) {
-    return "pay-cash:" + stallId + ":" + payout.withdrawal().number();
+  static Payer payer(String key, String caller) {
+    String name =
+        SavedText.visible(caller.substring(0, Math.min(caller.length(), NAME_CHARACTERS_MAX)));
+    return new Payer(Channel.SAFE, name, "safe:" + key + " by " + name);
   }
 
   /**
-   * Records a payout, unless it is paid, on hold or in a bank order.
+   * Grants a payout, unless it is paid, on hold or in a bank order. Call it in a transaction.
    *
-   * @return the ledger's entry afterwards
+   * @return false if version 1.0 has granted it to this request
    */
-  BookedWithdrawal pay(CustodialStall stall, PayoutPeriod period, String key, String caller)
+  boolean pay(CustodialStall stall, PayoutPeriod period, String key, String caller)
       throws SiteRefusal, LedgerException {
     BookedWithdrawal payout = period.withdrawal();
     if (payout == null) {
       throw notPayable("not in the ledger; run \"sudo meshpay site restore\"");
     }
-    String reference = reference(key, caller);
-    var _ = withdrawals.claimPayout(payout.id(), reference);
-    // Read after the update, because a concurrent copy of this request may have won.
-    BookedWithdrawal now =
-        Objects.requireNonNull(withdrawals.find(stall.address(), payout.withdrawal().number()));
-    if (!now.reference().equals(reference)) {
+    Payer payer = payer(key, caller);
+    if (ledger.payouts().reserve(payout.id(), payer)) {
+      site.actions()
+          .record(
+              ManualPayouts.cashActionKey(stall.id(), payout),
+              caller,
+              "pay-cash",
+              stall.id(),
+              period.payoutUnits(),
+              "#" + period.number());
+      return true;
+    }
+    BookedWithdrawal now = Objects.requireNonNull(ledger.withdrawals().find(payout.id()));
+    if (!now.reference().equals(payer.reference())) {
       throw notPayable(now.isPayable() ? "in a bank order" : now.state().text());
     }
-    site.actions()
-        .record(
-            actionKey(stall.id(), payout),
-            caller,
-            "pay-cash",
-            stall.id(),
-            period.payoutUnits(),
-            StallSettler.label(period));
-    return now;
+    return false;
   }
 
   private static SiteRefusal notPayable(String state) {
     return new SiteRefusal("NOT_PAYABLE", "do not hand out cash: this payout is " + state);
   }
 
-  /** Marks the payouts as paid that the action log shows and a restored ledger has forgotten. */
+  /** Records the payouts that the action log shows and a restored ledger has forgotten. */
   void recover() throws LedgerException {
     for (CustodialStall stall : site.stalls()) {
-      for (BookedWithdrawal each : withdrawals.ofAccount(stall.address(), 0, PERIODS_MAX)) {
-        SiteAction paid = each.isUnpaid() ? site.actions().find(actionKey(stall.id(), each)) : null;
+      for (BookedWithdrawal each :
+          ledger.withdrawals().ofAccount(stall.address(), 0, PERIODS_MAX)) {
+        SiteAction paid =
+            each.isUnpaid()
+                ? site.actions().find(ManualPayouts.cashActionKey(stall.id(), each))
+                : null;
         if (paid != null) {
-          var _ = withdrawals.paid(each.id(), reference("restored", paid.caller()));
+          var _ = ledger.payouts().record(each.id(), payer("restored", paid.caller()));
         }
       }
     }

@@ -1,16 +1,17 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.gateway.bank.BankOrders;
+import io.meshpay.gateway.bank.BankOrders.Due;
+import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
 import io.meshpay.gateway.ledger.BasketIndex;
-import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.SaleItem;
-import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
@@ -19,14 +20,18 @@ import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.ProductSales;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.BankOrderSummary;
+import io.meshpay.site.contract.PayoutRequest.Heading;
+import io.meshpay.site.contract.PayoutRequest.HeldWithdrawal;
+import io.meshpay.site.contract.PayoutRequest.Period;
+import io.meshpay.site.contract.PayoutRequest.StallFigures;
+import io.meshpay.site.contract.PayoutRequest.StallResult;
+import io.meshpay.site.contract.PayoutRequest.WrittenOrder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.LongSupplier;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Objects;
 
 /** The console's operations for payouts, as described in {@code docs/reference/site-api.md}. */
 public final class PayoutOperations {
@@ -35,11 +40,15 @@ public final class PayoutOperations {
   private final PrimaryLedger ledger;
   private final RollbackMarker marker;
   private final SigningGuard guard;
-  private final LongSupplier clockMillis;
+  private final Requests requests;
+  private final Statements statements;
   private final StallSettler settler;
   private final CashPayouts cash;
   private final BankFiles bank;
   private final WithdrawalHolds holds;
+
+  /** The stored reply to a cash payout. */
+  record Granted(Period period, boolean isNew) {}
 
   /** What is done for each of several stalls. */
   @FunctionalInterface
@@ -55,134 +64,181 @@ public final class PayoutOperations {
       SalesSubsystem sales,
       PrimaryLedger ledger,
       RollbackMarker marker,
-      SigningGuard guard,
-      LongSupplier clockMillis) {
+      SigningGuard guard) {
     this.site = site;
     this.sales = sales;
     this.ledger = ledger;
     this.marker = marker;
     this.guard = guard;
-    this.clockMillis = clockMillis;
+    requests = site.ledger().requests();
+    statements = new Statements(ledger.payouts());
     settler = new StallSettler(site, new AutomaticRefunds(site, sales));
-    cash = new CashPayouts(site, ledger.withdrawals());
-    bank = new BankFiles(site, ledger, clockMillis);
-    holds = new WithdrawalHolds(site, ledger.withdrawals());
+    cash = new CashPayouts(site, ledger);
+    bank = BankFiles.of(site);
+    holds = new WithdrawalHolds(site, bank.writer());
   }
 
   /** Serves the operations, after it has recorded the cash payouts that a restore has lost. */
   public void register(SiteOperations operations) throws LedgerException {
     cash.recover();
     operations
-        .console("payouts", _ -> payouts())
-        .console("statement", this::statement)
-        .console("settle", this::settle)
-        .console("pay-cash", this::payCash)
-        .console("bank-file", this::bankFile)
-        .console("bank-paid", this::bankPaid)
-        .console("hold-release", request -> resolveHold(request, /* isPaid= */ false))
-        .console("hold-paid", request -> resolveHold(request, /* isPaid= */ true))
-        .console("final-report", _ -> finalReport());
+        .serve(PayoutRequest.Payouts.class, (_, _) -> payouts())
+        .serve(PayoutRequest.Statement.class, (_, request) -> statement(request.stall()))
+        .serve(PayoutRequest.Settle.class, this::settle)
+        .serve(PayoutRequest.PayCash.class, this::payCash)
+        .serve(PayoutRequest.BankFile.class, this::bankFile)
+        .serve(
+            PayoutRequest.BankTransfers.class, (_, request) -> bank.openTransfers(request.order()))
+        .serve(PayoutRequest.BankPaid.class, this::bankPaid)
+        .serve(
+            PayoutRequest.HoldRelease.class,
+            (caller, request) ->
+                endHold(request.key(), caller, request.account(), request.number(), false))
+        .serve(
+            PayoutRequest.HoldPaid.class,
+            (caller, request) ->
+                endHold(request.key(), caller, request.account(), request.number(), true))
+        .serve(PayoutRequest.FinalReport.class, (_, _) -> finalReport());
   }
 
-  private ObjectNode payouts() throws SiteRefusal, LedgerException, IOException {
-    ObjectNode json = heading();
-    ArrayNode stalls = json.putArray("stalls");
-    json.set(
-        "unreadable",
-        forEach(site.stalls(), stall -> stalls.add(settler.statement(stall.id()).toJson())));
-    json.set("held", holds.list());
-    return json.setAll(bank.overview());
+  private PayoutRequest.PayoutOverview payouts() throws SiteRefusal, LedgerException, IOException {
+    List<StallFigures> stalls = new ArrayList<>();
+    List<StallResult> unreadable = readAll(stalls);
+    List<Due> due = bank.due();
+    List<Payment> next = bank.writer().next(due);
+    return new PayoutRequest.PayoutOverview(
+        heading(),
+        stalls,
+        unreadable,
+        holds.list(due),
+        bank.newest(),
+        new PayoutRequest.BankTotal(next.size(), BankOrders.units(next)),
+        bank.manual(due));
   }
 
-  private ObjectNode statement(SiteRequest request)
+  /** Adds the figures of every stall, and returns the stalls that could not be read. */
+  private List<StallResult> readAll(List<StallFigures> stalls)
       throws SiteRefusal, LedgerException, IOException {
-    StallStatement statement = settler.statement(request.text("stall"));
-    List<SaleItem> items = new BasketIndex(ledger.transactions()).of(statement.stall().id(), null);
-    return heading()
-        .setAll(statement.toJson())
-        .set("items", SiteJson.toTree(ProductSales.totals(items)));
+    return forEach(
+        site.stalls(), stall -> stalls.add(statements.describe(settler.statement(stall.id()))));
   }
 
-  private ObjectNode settle(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    String key = request.key();
+  private PayoutRequest.PrintedStatement statement(String stallId)
+      throws SiteRefusal, LedgerException, IOException {
+    StallFigures figures = statements.describe(settler.statement(stallId));
+    List<SaleItem> items = new BasketIndex(ledger.transactions()).of(figures.stall(), null);
+    return new PayoutRequest.PrintedStatement(heading(), figures, ProductSales.totals(items));
+  }
+
+  private PayoutRequest.Settlements settle(String caller, PayoutRequest.Settle request)
+      throws SiteRefusal, LedgerException, IOException {
+    String stallId = request.stall();
     List<CustodialStall> chosen =
-        request.has("stall") ? List.of(site.state().stall(request.text("stall"))) : site.stalls();
+        stallId == null ? site.stalls() : List.of(site.state().stall(stallId));
     requireTrustedLedger();
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    ArrayNode stalls = json.putArray("stalls");
-    ArrayNode failed =
+    List<StallResult> stalls = new ArrayList<>();
+    List<StallResult> failed =
         forEach(
             chosen,
             stall -> {
-              Optional<PayoutPeriod> period = settler.settle(stall.id(), key, request.caller());
-              ObjectNode entry = add(stalls, stall);
-              period.ifPresent(each -> entry.set("settled", each.toJson(stall.settings())));
+              PayoutPeriod period = settler.settle(stall.id(), request.key(), caller).orElse(null);
+              Period settled =
+                  period == null ? null : statements.describe(stall, period, period.withdrawal());
+              stalls.add(new StallResult(stall.id(), stall.name(), settled, null, null));
             });
     stalls.addAll(failed);
-    return json.put("complete", failed.isEmpty());
+    return new PayoutRequest.Settlements(stalls, failed.isEmpty());
   }
 
-  private ObjectNode payCash(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
-    String key = request.key();
-    CustodialStall stall = site.state().stall(request.text("stall"));
-    long number = request.number("period", 1, Integer.MAX_VALUE);
-    requireTrustedLedger();
-    PayoutPeriod period = settler.statement(stall.id()).settledPeriod(number);
-    if (period == null) {
-      throw new SiteRefusal("UNKNOWN_PAYOUT", "this period is not settled; settle the stall first");
+  private PayoutRequest.CashPayout payCash(String caller, PayoutRequest.PayCash request)
+      throws SiteRefusal, LedgerException, IOException {
+    Requests.Key key = Requests.Key.of(request.key(), caller, request, caller);
+    Requests.Outcome<Granted> outcome =
+        requests.prepareAndDecide(
+            key,
+            Granted.class,
+            _ -> {
+              CustodialStall stall = site.state().stall(request.stall());
+              requireTrustedLedger();
+              PayoutPeriod period = settler.statement(stall.id()).settledPeriod(request.period());
+              if (period == null) {
+                throw new SiteRefusal(
+                    "UNKNOWN_PAYOUT", "this period is not settled; settle the stall first");
+              }
+              return () -> {
+                boolean isNew = cash.pay(stall, period, request.key(), caller);
+                long id = Objects.requireNonNull(period.withdrawal()).id();
+                return new Granted(
+                    statements.describe(stall, period, ledger.withdrawals().find(id)), isNew);
+              };
+            });
+    markChanged();
+    return new PayoutRequest.CashPayout(
+        outcome.reply().period(), outcome.isRepeat() || !outcome.reply().isNew());
+  }
+
+  private WrittenOrder bankFile(String caller, PayoutRequest.BankFile request)
+      throws SiteRefusal, LedgerException, IOException {
+    String order = request.order();
+    if (order == null) {
+      String key = Objects.requireNonNull(request.key());
+      order =
+          requests
+              .prepareAndDecide(
+                  Requests.Key.of(key, caller, "bank-file", request),
+                  BankFiles.Made.class,
+                  _ -> {
+                    requireTrustedLedger();
+                    return () -> bank.create(key, caller, request);
+                  })
+              .reply()
+              .order();
+      markChanged();
     }
-    BookedWithdrawal paid = cash.pay(stall, period, key, request.caller());
-    marker.advance(ledger);
-    return period.with(paid).toJson(stall.settings()).put("repeat", period.isPaid());
-  }
-
-  private ObjectNode bankFile(SiteRequest request)
-      throws SiteRefusal, LedgerException, IOException {
     requireTrustedLedger();
-    BankOrder order =
-        request.has("order")
-            ? bank.order(request.text("order"))
-            : bank.create(
-                request.key(),
-                request.caller(),
-                request.has("again") ? bank.order(request.text("again")) : null);
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    if (order != null) {
-      // The mesh has no trace of an order, so only the marker reveals a ledger that has lost it.
-      marker.advance(ledger);
-      json.set("order", bank.toJson(order));
-      json.set("file", file(order.id() + ".xml", "application/xml", bank.document(order)));
-    }
-    return json;
+    return order == null ? new WrittenOrder(null, null) : bank.fetch(order);
   }
 
-  private ObjectNode bankPaid(SiteRequest request)
+  private BankOrderSummary bankPaid(String caller, PayoutRequest.BankPaid request)
       throws SiteRefusal, LedgerException, IOException {
-    BankOrder order = bank.order(request.text("order"));
-    bank.markPaid(order, request.caller());
-    marker.advance(ledger);
-    return bank.toJson(order);
+    BankOrder order = bank.order(request.order());
+    bank.writer().confirm(order, caller);
+    markChanged();
+    return bank.describe(order);
   }
 
-  private ObjectNode resolveHold(SiteRequest request, boolean isPaid)
+  private HeldWithdrawal endHold(
+      String key, String caller, String account, long number, boolean isPaid)
       throws SiteRefusal, LedgerException, IOException {
-    requireTrustedLedger();
-    ObjectNode resolved = holds.resolve(request, isPaid);
-    marker.advance(ledger);
-    return resolved;
+    HeldWithdrawal ended =
+        requests
+            .prepareAndDecide(
+                Requests.Key.of(key, caller, "end-hold", account, number, isPaid),
+                HeldWithdrawal.class,
+                _ -> {
+                  requireTrustedLedger();
+                  return () -> holds.end(key, caller, account, number, isPaid);
+                })
+            .reply();
+    markChanged();
+    holds.requireEnded(account, number);
+    return ended;
   }
 
-  private ObjectNode finalReport() throws SiteRefusal, LedgerException, IOException {
-    List<StallStatement> statements = new ArrayList<>();
-    List<String> unreadable = new ArrayList<>();
-    forEach(site.stalls(), stall -> statements.add(settler.statement(stall.id())))
-        .forEach(
-            each ->
-                unreadable.add(
-                    each.path("name").asString() + ": " + each.path("problem").asString()));
-    FinalReport report = new FinalReport(site.token(), sales.countMoney(), statements, unreadable);
-    ObjectNode json = heading().setAll(report.toJson());
-    return json.set("file", file("final-report.csv", "text/csv", report.toCsv()));
+  private PayoutRequest.EventReport finalReport() throws SiteRefusal, LedgerException, IOException {
+    List<StallFigures> stalls = new ArrayList<>();
+    List<String> unreadable =
+        readAll(stalls).stream().map(each -> each.name() + ": " + each.problem()).toList();
+    return new FinalReport(site.token(), sales.countMoney(), stalls, unreadable)
+        .describe(heading());
+  }
+
+  /**
+   * The mesh has no trace of a payout, so only the log's copy and the marker can reveal its loss.
+   */
+  private void markChanged() throws LedgerException, IOException {
+    var _ = site.actions().refresh();
+    marker.advance(ledger);
   }
 
   /** A restored ledger may show paid withdrawals as payable, and payees that have been replaced. */
@@ -202,17 +258,16 @@ public final class PayoutOperations {
    *
    * @throws IOException without a quorum, for which every stall would wait in turn
    */
-  private ArrayNode forEach(List<CustodialStall> stalls, StallWork work)
+  private List<StallResult> forEach(List<CustodialStall> stalls, StallWork work)
       throws SiteRefusal, LedgerException, IOException {
-    ArrayNode failed = JsonNodeFactory.instance.arrayNode();
+    List<StallResult> failed = new ArrayList<>();
     requireQuorum();
     for (CustodialStall stall : stalls) {
       try {
         work.run(stall);
       } catch (SiteRefusal | IOException e) {
-        add(failed, stall)
-            .put("problemCode", e instanceof SiteRefusal refusal ? refusal.code() : "UNAVAILABLE")
-            .put("problem", FailureText.describe(e));
+        String code = e instanceof SiteRefusal refusal ? refusal.code() : "UNAVAILABLE";
+        failed.add(new StallResult(stall.id(), stall.name(), null, code, FailureText.describe(e)));
         requireQuorum();
       }
     }
@@ -223,28 +278,11 @@ public final class PayoutOperations {
     var _ = site.accounts().withFees(CustodialAccount::balanceUnits);
   }
 
-  private ObjectNode heading() {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("event", site.plan().event())
-            .put("organiser", site.plan().organiserName())
-            .put("atMillis", clockMillis.getAsLong());
-    json.putObject("token")
-        .put("symbol", site.token().symbol())
-        .put("decimals", site.token().decimals());
-    return json;
-  }
-
-  private static ObjectNode add(ArrayNode list, CustodialStall stall) {
-    return list.addObject().put("stall", stall.id()).put("name", stall.name());
-  }
-
-  private static ObjectNode file(String name, String mediaType, String text) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("fileName", name)
-        .put("mediaType", mediaType)
-        .put("text", text);
+  private Heading heading() {
+    return new Heading(
+        site.plan().event(),
+        site.plan().organiserName(),
+        site.ledger().clock().wallMillis(),
+        new PayoutRequest.Currency(site.token().symbol(), site.token().decimals()));
   }
 }

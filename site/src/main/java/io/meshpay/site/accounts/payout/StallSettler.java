@@ -1,9 +1,7 @@
 package io.meshpay.site.accounts.payout;
 
-import io.meshpay.gateway.site.Requests;
-
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialStall;
@@ -27,7 +25,8 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
 
   /** Reads a stall's statement. This needs a quorum. */
   StallStatement statement(String stallId) throws SiteRefusal, LedgerException, IOException {
-    return site.accounts().withStall(stallId, account -> read(stallId, account, /* isThorough= */ false));
+    return site.accounts()
+        .withStall(stallId, account -> read(stallId, account, /* isThorough= */ false));
   }
 
   private StallStatement read(String stallId, CustodialAccount account, boolean isThorough)
@@ -49,7 +48,7 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
   private Optional<PayoutPeriod> settle(String stallId, CustodialAccount account, Requests.Key key)
       throws SiteRefusal, LedgerException, IOException {
     refunds.beforeSettling(stallId, account);
- StallStatement before = read(stallId, account, /* isThorough= */ true);
+    StallStatement before = read(stallId, account, /* isThorough= */ true);
     Requests.Outcome<Decided> outcome =
         site.ledger().requests().decide(key, Decided.class, () -> decideOnce(before, account, key));
     int number = outcome.reply().period();
@@ -57,7 +56,8 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
       return Optional.ofNullable(before.settledPeriod(number));
     }
     // The payout of the first request was voided.
-    if (outcome.isRepeat() && site.actions().atomically(() -> decide(before, account, key)).period() == 0) {
+    if (outcome.isRepeat()
+        && site.actions().atomically(() -> decide(before, account, key)).period() == 0) {
       return Optional.empty();
     }
     site.periods().finish(account);
@@ -96,13 +96,17 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
           "STALL_RECOVERED",
           "a restore found this stall without its fee and payee; enter them in the console first");
     }
-    // No cash desk pays this recipient, which is not of the form "cash:HASH".
-    String recipient =
-        stall.settings().paysCash() ? "cash from the safe for stall " + stall.id() : BankFiles.payee(stall.settings());
     PayoutPeriod period = before.next();
     site.periods()
-        .decide(account, period.number(), period.refundUnits(), period.feeUnits(), period.payoutUnits(), recipient);
-    site.actions().record(key.key(), key.caller(), "settle", stall.id(), period.payoutUnits(), label(period));
+        .decide(
+            account,
+            period.number(),
+            period.refundUnits(),
+            period.feeUnits(),
+            period.payoutUnits(),
+            stall.payee().recipient());
+    site.actions()
+        .record(key.key(), key.caller(), "settle", stall.id(), period.payoutUnits(), label(period));
     return new Decided(period.number());
   }
 

@@ -1,26 +1,17 @@
 package io.meshpay.site.accounts.payout;
 
-import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.StallPeriods;
-
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
-import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.StallPeriods;
 import io.meshpay.site.accounts.custody.StallSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A stall's settled periods, and its open one according to the balance that a quorum has signed. No
@@ -28,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>If a payout is voided after its fee, the period is open again, and that fee counts towards
  * what it owes.
- *
  *
  * @param settled the ended periods, oldest first
  * @param next the open period, with the fee and payout that it would have if it ended now
@@ -39,19 +29,29 @@ record StallStatement(
   /**
    * @param isThorough see {@link StallPeriods#settled}
    */
-  static StallStatement read(Custody site, CustodialStall stall, CustodialAccount account, boolean isThorough)
+  static StallStatement read(
+      Custody site, CustodialStall stall, CustodialAccount account, boolean isThorough)
       throws IOException, LedgerException {
     List<StallPeriods.Period> periods = site.periods().settled(account, isThorough);
     List<PayoutPeriod> settled = new ArrayList<>();
     for (StallPeriods.Period each : periods) {
-      BookedWithdrawal booked = site.ledger().ledger().withdrawals().find(stall.address(), each.payoutNumber());
+      BookedWithdrawal booked =
+          site.ledger().ledger().withdrawals().find(stall.address(), each.payoutNumber());
       settled.add(
-          new PayoutPeriod(each.number(), each.refundUnits(), each.feeUnits(), each.payoutUnits(), false, booked));
+          new PayoutPeriod(
+              each.number(),
+              each.refundUnits(),
+              each.feeUnits(),
+              each.payoutUnits(),
+              false,
+              booked));
     }
     StallPeriods.Period open = site.periods().open(account, periods);
     long netUnits = Math.addExact(account.balanceUnits(), open.feeUnits());
     long feeUnits = Math.max(open.feeUnits(), fee(netUnits, stall.settings().feeBasisPoints()));
-    PayoutPeriod next = new PayoutPeriod(open.number(), open.refundUnits(), feeUnits, netUnits - feeUnits, true, null);
+    PayoutPeriod next =
+        new PayoutPeriod(
+            open.number(), open.refundUnits(), feeUnits, netUnits - feeUnits, true, null);
     return new StallStatement(stall, settled, next, account.balanceUnits());
   }
 
@@ -89,23 +89,5 @@ record StallStatement(
 
   long payoutUnits() {
     return settledUnits(PayoutPeriod::payoutUnits);
-  }
-
-  ObjectNode toJson() {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("stall", stall.id())
-            .put("name", stall.name())
-            .put("feeBasisPoints", stall.settings().feeBasisPoints())
-            .put("salesUnits", Long.toString(saleUnits()))
-            .put("refundsUnits", Long.toString(refundUnits()))
-            .put("feeUnits", Long.toString(feeUnits()))
-            .put("payoutUnits", Long.toString(payoutUnits()))
-            .put("balanceUnits", Long.toString(balanceUnits));
-    ArrayNode periods = json.putArray("periods");
-    settled.forEach(each -> periods.add(each.toJson(stall.settings())));
-    json.set("next", next.toJson(stall.settings()));
-    return json;
   }
 }

@@ -1,130 +1,111 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.gateway.bank.BankOrders;
+import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.Payout.Payer;
+import io.meshpay.gateway.ledger.Payouts;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import io.meshpay.site.contract.PayoutRequest.HeldWithdrawal;
+import io.meshpay.site.contract.PayoutRequest.PayoutMethod;
+import io.meshpay.site.contract.PayoutRequest.PayoutStatus;
+import java.util.List;
 
-/**
- * Lets an organiser end the holds that a restore has put on unpaid withdrawals. A request names a
- * withdrawal by account and sequence number, because a restore changes the ledger's ids.
- * Thread-safe.
- */
-final class WithdrawalHolds {
-  private final Custody site;
-  private final WithdrawalRepository withdrawals;
-
-  WithdrawalHolds(Custody site, WithdrawalRepository withdrawals) {
-    this.site = site;
-    this.withdrawals = withdrawals;
-  }
-
+/** Lets an organiser end the hold of a withdrawal that may have been paid. */
+record WithdrawalHolds(Custody site, BankOrders orders) {
   /** Describes the oldest withdrawals that are on hold. */
-  ArrayNode list() throws LedgerException {
-    ArrayNode list = JsonNodeFactory.instance.arrayNode();
-    withdrawals.unpaid(BankFiles.UNPAID_MAX).stream()
-        .filter(each -> each.state() == State.HELD)
-        .filter(each -> each.withdrawal().token().equals(site.token().symbol()))
+  List<HeldWithdrawal> list(List<Due> due) {
+    return due.stream()
+        .filter(each -> each.withdrawal().state() == State.HELD)
         .limit(BankFiles.LISTED_MAX)
-        .forEach(each -> list.add(toJson(each)));
-    return list;
+        .map(this::describe)
+        .toList();
   }
 
-  /**
-   * Records a held withdrawal as paid, or releases it. The decision is logged first, so that no
-   * hold ends without a name. A logged key changes nothing, because a later restore may have put
-   * the withdrawal on hold again after it was paid.
-   */
-  synchronized ObjectNode resolve(SiteRequest request, boolean isPaid)
+  /** Records a held withdrawal as paid, or releases it. Call it in a transaction. */
+  HeldWithdrawal end(String key, String caller, String account, long number, boolean isPaid)
       throws SiteRefusal, LedgerException {
     String action = isPaid ? "hold-paid" : "hold-release";
-    String actionKey = action + ":" + request.key();
-    BookedWithdrawal held = find(request);
-    if (site.actions().find(actionKey) == null) {
-      if (held.state() != State.HELD) {
-        throw notHeld(held);
-      }
-      CustodialStall stall = stallOf(held);
-      site.actions()
-          .record(
-              actionKey,
-              request.caller(),
-              action,
-              stall == null ? "" : stall.id(),
-              held.withdrawal().amount(),
-              "#" + held.id());
-      var _ =
-          isPaid
-              ? withdrawals.paidWhileHeld(held.id(), reference(held, request))
-              : withdrawals.release(held.id());
+    String actionKey = action + ":" + key;
+    Due held = find(account, number);
+    BookedWithdrawal booked = held.withdrawal();
+    // The log outlives a restore, which may have put the withdrawal on hold again after it was
+    // paid.
+    if (site.actions().find(actionKey) != null) {
+      return describe(held);
     }
-    BookedWithdrawal now = find(request);
-    if (now.state() == State.HELD) {
+    if (booked.state() != State.HELD) {
+      throw new SiteRefusal(
+          "NOT_HELD", "this withdrawal is not on hold: it is " + booked.state().text());
+    }
+    site.actions()
+        .record(
+            actionKey,
+            caller,
+            action,
+            held.payee() == null ? "" : held.payee().stall(),
+            booked.withdrawal().amount(),
+            "#" + booked.id());
+    var _ =
+        isPaid ? recordPaid(held, key, caller) : orders.ledger().withdrawals().release(booked.id());
+    return describe(find(account, number));
+  }
+
+  private boolean recordPaid(Due held, String key, String caller) throws LedgerException {
+    Payouts payouts = orders.ledger().payouts();
+    BookedWithdrawal booked = held.withdrawal();
+    Payout open = payouts.live(booked.id());
+    if (open != null) {
+      return payouts.confirm(open, PayoutEndToEndId.of(booked.withdrawal(), open.number()));
+    }
+    if (!held.isCash()) {
+      return payouts.record(
+          booked.id(), new Payer(Channel.BANK, caller, PayoutEndToEndId.of(booked)));
+    }
+    return payouts.record(
+        booked.id(),
+        held.payee() == null
+            ? new Payer(Channel.DESK, caller, "")
+            : CashPayouts.payer(key, caller));
+  }
+
+  /** A repeated key changes nothing, so it cannot end a later hold. */
+  void requireEnded(String account, long number) throws SiteRefusal, LedgerException {
+    if (find(account, number).withdrawal().state() == State.HELD) {
       throw new SiteRefusal(
           "STILL_HELD", "this withdrawal is on hold; check it again, and send a new request");
     }
-    if (isPaid && now.state() != State.PAID) {
-      throw notHeld(now);
-    }
-    return toJson(now);
   }
 
-  private BookedWithdrawal find(SiteRequest request) throws SiteRefusal, LedgerException {
-    BookedWithdrawal found =
-        withdrawals.find(request.text("account"), request.number("number", 0, Long.MAX_VALUE));
+  private Due find(String account, long number) throws SiteRefusal, LedgerException {
+    BookedWithdrawal found = orders.ledger().withdrawals().find(account, number);
     if (found == null) {
       throw new SiteRefusal("UNKNOWN_PAYOUT", "the ledger has no such withdrawal");
     }
-    return found;
+    return orders.due(found);
   }
 
-  private static SiteRefusal notHeld(BookedWithdrawal booked) {
-    return new SiteRefusal(
-        "NOT_HELD", "this withdrawal is not on hold: it is " + booked.state().text());
-  }
-
-  /** The reference decides whether reports count a stall's payout as cash or as a transfer. */
-  private String reference(BookedWithdrawal held, SiteRequest request) {
-    return stallOf(held) != null && isCash(held)
-        ? CashPayouts.reference(request.key(), request.caller())
-        : PayoutEndToEndId.of(held);
-  }
-
-  private boolean isCash(BookedWithdrawal booked) {
-    CustodialStall stall = stallOf(booked);
-    return stall == null
-        ? booked.withdrawal().recipient().startsWith(BankFiles.DESK_PREFIX)
-        : stall.settings().paysCash() && booked.reference().isEmpty();
-  }
-
-  private @Nullable CustodialStall stallOf(BookedWithdrawal booked) {
-    return site.stalls().stream()
-        .filter(each -> each.address().equals(booked.withdrawal().account()))
-        .findFirst()
-        .orElse(null);
-  }
-
-  private ObjectNode toJson(BookedWithdrawal booked) {
-    CustodialStall stall = stallOf(booked);
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("withdrawal", Long.toString(booked.id()))
-            .put("account", booked.withdrawal().account())
-            .put("number", booked.withdrawal().number())
-            .put("stallName", stall == null ? "" : stall.name())
-            .put("to", booked.withdrawal().visibleRecipient())
-            .put("units", Long.toString(booked.withdrawal().amount()))
-            .put("status", booked.state().text());
-    return booked.isUnpaid() ? json.put("method", isCash(booked) ? "cash" : "bank") : json;
+  private HeldWithdrawal describe(Due due) {
+    BookedWithdrawal booked = due.withdrawal();
+    WithdrawalRecord withdrawal = booked.withdrawal();
+    CustodialStall stall = due.payee() == null ? null : site.state().find(due.payee().stall());
+    PayoutMethod method = due.isCash() ? PayoutMethod.CASH : PayoutMethod.BANK;
+    return new HeldWithdrawal(
+        Long.toString(booked.id()),
+        withdrawal.account(),
+        withdrawal.number(),
+        stall == null ? "" : stall.name(),
+        withdrawal.visibleRecipient(),
+        withdrawal.amount(),
+        PayoutStatus.valueOf(booked.state().name()),
+        booked.isUnpaid() ? method : null);
   }
 }

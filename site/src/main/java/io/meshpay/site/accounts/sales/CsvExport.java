@@ -5,7 +5,9 @@ import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.SaleItem;
 import io.meshpay.gateway.ledger.SalesIndex;
@@ -53,6 +55,11 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
     void write(StallAccount stall, LocalDate day, StallTotals totals) throws LedgerException;
   }
 
+  @FunctionalInterface
+  private interface PostingWriter {
+    void write(Journal.Entry entry, Posting posting, LocalDate day);
+  }
+
   ExportPart part(SalesRequest.Export request) throws LedgerException {
     LocalDate day = SalesRequest.selectedDay(request.day());
     Part part =
@@ -65,10 +72,16 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
           case PRODUCTS -> part.products();
           case TOP_UPS -> part.topUps();
           case WITHDRAWALS -> part.withdrawals();
+          case JOURNAL -> part.journal();
+          case HLEDGER -> part.hledger();
         };
     String name = words(request.kind()).replace(' ', '-') + (day == null ? "" : "-" + day);
+    boolean isCsv = request.kind() != SalesRequest.ExportKind.HLEDGER;
     return new ExportPart(
-        name + ".csv", "text/csv", part.text.toString(), next == END ? null : next);
+        name + (isCsv ? ".csv" : ".journal"),
+        isCsv ? "text/csv" : "text/plain",
+        part.text.toString(),
+        next == END ? null : next);
   }
 
   /** Writes one part. Each kind of file has a method, which returns the cursor of the next part. */
@@ -204,6 +217,66 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
         }
       }
       return withdrawals.size() < PART_ROWS_MAX ? END : withdrawals.getLast().id();
+    }
+
+    long journal() throws LedgerException {
+      header("day,time,number,kind,debit,credit,amount,concerning");
+      return byPosting(
+          (entry, posting, rowDay) ->
+              row(
+                  rowDay,
+                  time(posting.atMillis()),
+                  entry.id(),
+                  words(posting.kind()),
+                  posting.debit(),
+                  posting.credit(),
+                  new Units(posting.units()),
+                  entry.subject()));
+    }
+
+    /**
+     * See "Journal" in hledger's manual. A description ends at a semicolon, and a symbol with
+     * digits needs quotes.
+     */
+    long hledger() throws LedgerException {
+      if (after == 0) {
+        text.append("decimal-mark .\n");
+      }
+      String symbol =
+          site.token().symbol().matches("[A-Z]+")
+              ? site.token().symbol()
+              : '"' + site.token().symbol() + '"';
+      return byPosting(
+          (entry, posting, rowDay) -> {
+            String description =
+                (words(posting.kind()) + " " + SavedText.visible(entry.subject()).replace(';', ','))
+                    .strip();
+            if (day == null || day.equals(rowDay)) {
+              text.append(
+                  "\n%s (%d) %s\n    %s  %s %s\n    %s  %s %s\n"
+                      .formatted(
+                          rowDay,
+                          entry.id(),
+                          description,
+                          posting.debit(),
+                          site.token().format(posting.units()),
+                          symbol,
+                          posting.credit(),
+                          site.token().format(-posting.units()),
+                          symbol));
+            }
+          });
+    }
+
+    private long byPosting(PostingWriter writer) throws LedgerException {
+      List<Journal.Entry> entries = ledger.journal().after(after, PART_ROWS_MAX);
+      for (Journal.Entry entry : entries) {
+        Posting posting = entry.posting();
+        if (posting.token().equals(site.token().symbol())) {
+          writer.write(entry, posting, site.days().dayOf(posting.atMillis()));
+        }
+      }
+      return entries.size() < PART_ROWS_MAX ? END : entries.getLast().id();
     }
 
     private void header(String columns) {

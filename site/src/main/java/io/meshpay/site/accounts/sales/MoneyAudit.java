@@ -164,12 +164,13 @@ final class MoneyAudit {
 
   /** Returns what the ledger owes to accounts other than unsold vouchers. */
   private long walletsUnits(CashFlow flow) {
-    return flow.inUnits() - flow.redeemedUnits() - vouchersUnits();
+    return flow.units(Item.CREDITED) - flow.redeemedUnits() - vouchersUnits();
   }
 
   private static void addWarnings(List<Reason> reasons, CashFlow flow) {
     add(reasons, Code.RECOVERED_TOP_UPS, flow.units(Item.RECOVERED_IN));
     add(reasons, Code.WITHDRAWALS_ON_HOLD, flow.units(Item.ON_HOLD));
+    add(reasons, Code.PAID_TWICE, flow.units(Item.OVERPAID));
   }
 
   private static void add(List<Reason> reasons, Code code, long units) {

@@ -50,7 +50,9 @@ public record MoneySummary(
         "top-ups of %s were recovered after a restore, and may be cash or bank; replay the desk's"
             + " journal and import the bank files again"),
     WITHDRAWALS_ON_HOLD(
-        "withdrawals of %s are on hold and may have been paid; resolve them under Payouts in the console");
+        "withdrawals of %s are on hold and may have been paid; resolve them under Payouts in the console"),
+    PAID_TWICE(
+        "%s was paid twice or was not owed, and is missing until you have reclaimed it; the journal lists it under assets:overpayments");
 
     private final String explanation;
 
@@ -60,7 +62,7 @@ public record MoneySummary(
 
     /** Returns whether the totals add up all the same. */
     public boolean isWarning() {
-      return this == RECOVERED_TOP_UPS || this == WITHDRAWALS_ON_HOLD;
+      return this == RECOVERED_TOP_UPS || this == WITHDRAWALS_ON_HOLD || this == PAID_TWICE;
     }
   }
 

@@ -97,7 +97,7 @@ record SalesOperations(
         quorumAtNanos == null ? null : ageMillis(quorumAtNanos),
         money.signedUnits(),
         money.owedUnits() - flow.fundsUnits(),
-        flow.units(Item.SAFE_OUT),
+        flow.units(Item.FROM_SAFE),
         new Owed(
             money.visitorsUnits(),
             money.stallsUnits(),
@@ -107,8 +107,10 @@ record SalesOperations(
             money.owedUnits()),
         new Funds(
             flow.fundsUnits(),
-            Flow.of(flow.units(Item.CASH_IN), flow.units(Item.DESK_OUT, Item.SAFE_OUT)),
-            Flow.of(flow.units(Item.BANK_IN), flow.units(Item.BANK_OUT)),
+            Flow.of(
+                flow.units(Item.CASH_IN), flow.units(Item.VISITORS_CASH_OUT, Item.STALLS_CASH_OUT)),
+            Flow.of(
+                flow.units(Item.BANK_IN), flow.units(Item.VISITORS_BANK_OUT, Item.STALLS_BANK_OUT)),
             Flow.of(flow.units(Item.VOUCHERS_IN), 0),
             Flow.of(flow.units(Item.AID_IN), 0),
             Flow.of(flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0),

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.sales.MoneySummary;
 import io.meshpay.site.accounts.sales.MoneySummary.Code;
 import io.meshpay.site.accounts.sales.MoneySummary.Reason;
 import io.meshpay.site.accounts.sales.MoneySummary.Status;
+import io.meshpay.site.contract.PayoutRequest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,11 @@ final class FinalReportTest {
       List<Reason> reasons = List.of(new Reason(code, 500, null));
       MoneySummary money =
           new MoneySummary(status, CashFlow.read(ledger, "EUR"), 0, 0, 0, 0, 0L, reasons);
-      return new FinalReport(new Token(1, "EUR", 2), money, List.of(), List.of()).toJson();
+      return SiteJson.toTree(
+          new FinalReport(new Token(1, "EUR", 2), money, List.of(), List.of())
+              .describe(
+                  new PayoutRequest.Heading(
+                      "Fair", "Club", 0, new PayoutRequest.Currency("EUR", 2))));
     }
   }
 }

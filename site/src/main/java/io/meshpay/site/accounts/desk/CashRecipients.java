@@ -1,15 +1,13 @@
-package io.meshpay.site.desk;
+package io.meshpay.site.accounts.desk;
 
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.site.api.LoginCodes;
 import java.util.HexFormat;
 
-/**
- * Pickup secrets and login codes. With 128 random bits, they need neither a salt nor a slow hash.
- */
-final class Secrets {
+/** The recipients of the withdrawals that the desk pays. */
+final class CashRecipients {
   /** Starts the external recipient of a withdrawal that the desk pays. */
-  static final String CASH_PREFIX = "cash:";
+  private static final String CASH_PREFIX = "cash:";
 
   /** The recipient of a card's cash-outs. No known secret has this hash. */
   static final String CARD_RECIPIENT = CASH_PREFIX + "f".repeat(32);
@@ -17,15 +15,7 @@ final class Secrets {
   private static final int PICKUP_HASH_BYTES = 16;
   private static final int CORRECTION_ZEROS = 12;
 
-  private static final int LOGIN_DIGITS = 32;
-
-  private Secrets() {}
-
-  /** Derives a login code. The hash is truncated, so it cannot be extended. */
-  static String loginCode(String secret, String key) {
-    return LoginCodes.hash("MeshPay cashier login\0" + secret + "\0" + key)
-        .substring(0, LOGIN_DIGITS);
-  }
+  private CashRecipients() {}
 
   /**
    * Returns the recipient of a withdrawal with which a visitor confirms the correction of a top-up.

@@ -5,48 +5,78 @@ import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.api.ApiServer;
 import io.meshpay.site.api.ApiServer.Call;
 import io.meshpay.site.api.LoginCodes;
+import io.meshpay.site.contract.Operations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.SequencedSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Forwards {@code POST /api/till/*} to the gateway, which alone decides whether a login is valid.
+ * Forwards the requests of tills or of cashiers to the gateway, which alone decides whether a login
+ * is valid.
  *
  * <p>Any phone can send a made-up login, so there are two queues. Logins that the gateway has
  * accepted before are limited one by one. All others are limited by source address and take turns
- * at a few slots, so they crowd out working tills neither here nor at the gateway.
+ * at a few slots, so they crowd out working logins neither here nor at the gateway.
  */
-public final class TillApi implements AutoCloseable {
-  private static final List<String> OPERATIONS =
-      List.of(
-          "login", "refund", "basket", "return", "card", "card-pay", "card-sale", "cancel-sale");
+public final class LoginApi implements AutoCloseable {
   private static final Pattern LOGIN_CODE = Pattern.compile("[0-9a-f]{32}");
-
-  /** A basket of 50 lines fits. The gateway has the same limit. */
-  private static final int BODY_BYTES_MAX = 16 << 10;
 
   private static final int CONFIRMED_LOGINS_MAX = 10_000;
 
+  /** Prepares an admitted request, and returns the body to forward. */
+  @FunctionalInterface
+  public interface Preparation {
+    String bodyOf(Call call) throws ApiRefusal, IOException;
+  }
+
   private final Forwarder forwarder;
+  private final Preparation preparation;
+  private volatile @Nullable String problem;
   private final ApiServer confirmed;
   private final ApiServer unconfirmed;
 
   /** The hashes of the logins that the gateway has accepted, least recently used first. */
   private final SequencedSet<String> confirmedLogins = new LinkedHashSet<>();
 
-  public TillApi(GatewayConnection gateway, MeterRegistry registry) {
-    forwarder = new Forwarder(gateway);
+  /**
+   * @param name the second segment of the path at the node
+   */
+  public LoginApi(
+      String name,
+      Collection<String> operations,
+      int bodyBytesMax,
+      Forwarder forwarder,
+      Preparation preparation,
+      MeterRegistry registry) {
+    this.forwarder = forwarder;
+    this.preparation = preparation;
     confirmed =
-        new ApiServer(
-            "till", OPERATIONS, BODY_BYTES_MAX, LoginCodes::hash, this::forward, registry);
+        new ApiServer(name, operations, bodyBytesMax, LoginCodes::hash, this::forward, registry);
     unconfirmed =
         new ApiServer(
-            "till", OPERATIONS, BODY_BYTES_MAX, _ -> null, this::forwardUnconfirmed, registry);
+            name, operations, bodyBytesMax, _ -> null, this::forwardUnconfirmed, registry);
+  }
+
+  /** Returns the API of tills, {@code /api/till/*}. A basket of 50 lines fits into a request. */
+  public static LoginApi ofTills(GatewayConnection gateway, MeterRegistry registry) {
+    return new LoginApi(
+        "till",
+        Operations.forwarded("till").keySet(),
+        16 << 10,
+        new Forwarder(gateway, "till"),
+        Call::body,
+        registry);
+  }
+
+  /** Returns why the API was last unavailable, or null if it has worked since. */
+  public @Nullable String problem() {
+    return problem;
   }
 
   /** Serves a request. Call it on the event loop, before the body is read. */
@@ -61,22 +91,35 @@ public final class TillApi implements AutoCloseable {
 
   private JsonNode forwardUnconfirmed(Call call)
       throws ApiRefusal, IOException, InterruptedException {
-    JsonNode result = forwarder.forwardInTurn(call.operation(), call.loginCode(), call.body());
-    confirm(call.loginCode());
-    return result;
+    try {
+      return accepted(
+          call,
+          forwarder.forwardInTurn(call.operation(), call.loginCode(), preparation.bodyOf(call)));
+    } catch (IOException e) {
+      problem = e.getMessage();
+      throw e;
+    }
   }
 
   private JsonNode forward(Call call) throws ApiRefusal, IOException {
     try {
-      JsonNode result = forwarder.forward(call.operation(), call.loginCode(), call.body());
-      confirm(call.loginCode());
-      return result;
+      return accepted(
+          call, forwarder.forward(call.operation(), call.loginCode(), preparation.bodyOf(call)));
+    } catch (IOException e) {
+      problem = e.getMessage();
+      throw e;
     } catch (ApiRefusal e) {
       if (e.status() == 401) {
         forget(call.loginCode());
       }
       throw e;
     }
+  }
+
+  private JsonNode accepted(Call call, JsonNode result) {
+    confirm(call.loginCode());
+    problem = null;
+    return result;
   }
 
   private synchronized boolean isConfirmed(String code) {

@@ -1,0 +1,231 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.bank.CreditTransfer.Debtor;
+import io.meshpay.gateway.bank.CreditTransfer.Payment;
+import io.meshpay.gateway.ledger.ActionTable;
+import io.meshpay.gateway.ledger.BankOrderRepository;
+import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payees;
+import io.meshpay.gateway.ledger.Payees.Payee;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.protocol.committee.Token;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one writer of bank files, for the console and the command line. An order is stored with its
+ * document and its {@linkplain Payouts attempts} in one transaction, and is in the action log.
+ *
+ * @param tokens returns the token with a symbol, or null if no order may pay it
+ */
+public record BankOrders(
+    PrimaryLedger ledger,
+    Function<String, @Nullable Token> tokens,
+    LongSupplier clockMillis,
+    ZoneId zone) {
+  /** The rest waits for the next order. */
+  private static final int PAYMENTS_MAX = 10_000;
+
+  private static final int UNPAID_MAX = 100_000;
+
+  /**
+   * An unpaid or contradicted withdrawal.
+   *
+   * @param withdrawal with the recipient who would be paid now
+   * @param payee null unless it is a stall's
+   * @param obstacle why no bank order can pay it; null if one can once it is payable
+   */
+  public record Due(BookedWithdrawal withdrawal, @Nullable Payee payee, @Nullable String obstacle) {
+    /** Returns whether it is meant to be paid in cash. */
+    public boolean isCash() {
+      return payee == null
+          ? withdrawal.withdrawal().isForDesk()
+          : payee.channel() == Channel.SAFE && withdrawal.reference().isEmpty();
+    }
+
+    public boolean isOrderable() {
+      return obstacle == null && withdrawal.isPayable() && withdrawal.reference().isEmpty();
+    }
+  }
+
+  /** A new order and its document. */
+  public record Written(BankOrder order, CreditTransfer transfer) {}
+
+  /** Returns the withdrawals that are not paid, oldest first. */
+  public List<Due> due() throws LedgerException {
+    Map<String, Payee> payees = new Payees(ledger.transactions()).all();
+    return ledger.withdrawals().unpaid(UNPAID_MAX).stream()
+        .map(each -> due(each, payees.get(each.withdrawal().account())))
+        .toList();
+  }
+
+  /** Like {@link #due()}, for one withdrawal. */
+  public Due due(BookedWithdrawal withdrawal) throws LedgerException {
+    return due(
+        withdrawal, new Payees(ledger.transactions()).all().get(withdrawal.withdrawal().account()));
+  }
+
+  private Due due(BookedWithdrawal booked, @Nullable Payee payee) {
+    boolean isRedirected = payee != null && booked.isUnpaid() && booked.reference().isEmpty();
+    if (isRedirected && payee.isSuspended()) {
+      return new Due(
+          booked,
+          payee,
+          "its payee awaits confirmation in the console, or the gateway's first start");
+    }
+    BookedWithdrawal current = isRedirected ? booked.withRecipient(payee.recipient()) : booked;
+    return new Due(
+        current, payee, Payment.obstacle(current, tokens.apply(current.withdrawal().token())));
+  }
+
+  /** Returns what the next order would pay. */
+  public List<Payment> next(List<Due> due) {
+    return due.stream()
+        .filter(Due::isOrderable)
+        .map(
+            each ->
+                Objects.requireNonNull(
+                    Payment.of(
+                        each.withdrawal(), tokens.apply(each.withdrawal().withdrawal().token()))))
+        .limit(PAYMENTS_MAX)
+        .toList();
+  }
+
+  /** Returns the sum of the amounts, whatever their currencies, and at most the largest long. */
+  public static long units(List<Payment> payments) {
+    return payments.stream()
+        .mapToLong(each -> each.withdrawal().withdrawal().amount())
+        .reduce(0, (sum, each) -> sum + Math.min(each, Long.MAX_VALUE - sum));
+  }
+
+  /**
+   * Orders everything that a bank can pay.
+   *
+   * @param key 32 hexadecimal digits that no other order has
+   * @return null if there is nothing to pay
+   */
+  public @Nullable Written create(String key, String caller, Debtor debtor) throws LedgerException {
+    return ledger
+        .transactions()
+        .atomically(
+            () -> {
+              List<Payment> payments = next(due());
+              return payments.isEmpty()
+                  ? Optional.<Written>empty()
+                  : Optional.of(store(key, caller, debtor, payments));
+            })
+        .orElse(null);
+  }
+
+  private Written store(String key, String caller, Debtor debtor, List<Payment> payments)
+      throws LedgerException {
+    BankOrderRepository orders = new BankOrderRepository(ledger);
+    long nowMillis = clockMillis.getAsLong();
+    LocalDateTime time = LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMillis), zone);
+    // A repeat of a rejected order starts with the same payment, and may fall into the same second.
+    while (orders.find(CreditTransfer.newId(time, payments)) != null) {
+      time = time.plusSeconds(1);
+    }
+    String id = CreditTransfer.newId(time, payments);
+    List<Payment> numbered = new ArrayList<>();
+    for (Payment each : payments) {
+      numbered.add(each.withNumber(ledger.payouts().order(each.withdrawal(), id, caller)));
+    }
+    CreditTransfer transfer = new CreditTransfer(id, debtor, time, numbered);
+    BankOrder order = new BankOrder(id, nowMillis, caller, payments.size(), units(payments));
+    orders.add(key, order, new String(transfer.write(), StandardCharsets.UTF_8));
+    log("bank-file:" + key, caller, "bank-file", order.units(), id);
+    return new Written(order, transfer);
+  }
+
+  /**
+   * Fails transfers that the bank has not accepted, so that they can be ordered again or paid in
+   * cash.
+   *
+   * @param isChosen selects withdrawals by their ledger id
+   * @return how many have failed; those that are paid or on hold stay as they are
+   */
+  public int reject(String order, LongPredicate isChosen, String caller) throws LedgerException {
+    return ledger
+        .transactions()
+        .atomically(
+            () -> {
+              int failed = 0;
+              for (Payout each : ledger.payouts().openIn(order)) {
+                if (isChosen.test(each.withdrawalId())
+                    && ledger.payouts().fail(each)
+                    && failed++ == 0) {
+                  log(
+                      "bank-rejected:" + order + ":" + each.withdrawalId(),
+                      caller,
+                      "bank-rejected",
+                      0,
+                      order);
+                }
+              }
+              return failed;
+            });
+  }
+
+  /** Records that the bank has executed the open transfers of an order. */
+  public void confirm(BankOrder order, String caller) throws LedgerException {
+    var _ =
+        ledger
+            .transactions()
+            .atomically(
+                () -> {
+                  for (Payout each : ledger.payouts().openIn(order.id())) {
+                    WithdrawalRecord withdrawal =
+                        Objects.requireNonNull(ledger.withdrawals().find(each.withdrawalId()))
+                            .withdrawal();
+                    if (ledger
+                        .payouts()
+                        .confirm(each, PayoutEndToEndId.of(withdrawal, each.number()))) {
+                      log(
+                          "bank-paid:" + order.id(),
+                          caller,
+                          "bank-paid",
+                          order.units(),
+                          order.id());
+                    }
+                  }
+                  return order;
+                });
+  }
+
+  /** Returns whether sending an order to the bank now would pay nobody twice. */
+  public boolean maySend(BankOrder order) throws LedgerException {
+    List<Payout> open = ledger.payouts().openIn(order.id());
+    for (Payout each : open) {
+      if (!Objects.requireNonNull(ledger.withdrawals().find(each.withdrawalId())).isPayable()
+          || ledger.payouts().of(each.withdrawalId()).stream()
+              .anyMatch(other -> other.postedOverpayments() > 0)) {
+        return false;
+      }
+    }
+    return open.size() == order.payments();
+  }
+
+  private void log(String key, String caller, String action, long units, String order)
+      throws LedgerException {
+    new ActionTable(ledger.transactions())
+        .append(
+            new ActionTable.Action(key, caller, action, "", units, order), clockMillis.getAsLong());
+  }
+}

@@ -1,0 +1,496 @@
+package io.meshpay.gateway.ledger;
+
+import io.meshpay.gateway.ledger.Payout.Payer;
+import io.meshpay.gateway.ledger.Payout.State;
+import io.meshpay.gateway.ledger.Posting.Kind;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts to pay withdrawals, and the only code that marks one as paid or unpaid.
+ *
+ * <pre>
+ * {@link #order} -> OPEN -a debit, or {@link #confirm}-> DONE <- {@link #reserve}, {@link #record}
+ * OPEN -a return, or {@link #fail}-> FAILED <-a return- DONE
+ * FAILED -a debit, while no other attempt is live-> DONE
+ * </pre>
+ *
+ * <ul>
+ *   <li>A withdrawal has at most one live attempt, which is one that has not failed. Inserting it
+ *       is the only permission to pay.
+ *   <li>A debit or a return changes only the attempt that it names, and only the number of each
+ *       counts. Statements can therefore be imported repeatedly and in any order.
+ *   <li>Money that has left by any other attempt, or for a voided withdrawal, is an overpayment.
+ *   <li>Each change commits together with its postings.
+ * </ul>
+ */
+public final class Payouts {
+  private static final String SELECT =
+      """
+      SELECT payout.*, (SELECT COUNT(*) FROM payout_entry WHERE payout_id = payout.id AND kind = 'payment') AS debits,
+        (SELECT COUNT(*) FROM payout_entry WHERE payout_id = payout.id AND kind = 'return') AS returns
+      FROM payout WHERE %s ORDER BY id""";
+
+  private static final String OF_WITHDRAWAL = SELECT.formatted("withdrawal_id = ?");
+
+  private final TransactionRunner transactions;
+  private final LongSupplier clockMillis;
+
+  Payouts(TransactionRunner transactions, LongSupplier clockMillis) {
+    this.transactions = transactions;
+    this.clockMillis = clockMillis;
+  }
+
+  /** Returns the attempts to pay a withdrawal, oldest first. */
+  public List<Payout> of(long withdrawalId) throws LedgerException {
+    return transactions.read(connection -> of(connection, withdrawalId));
+  }
+
+  /** Returns a withdrawal's live attempt, or null. */
+  public @Nullable Payout live(long withdrawalId) throws LedgerException {
+    return live(of(withdrawalId));
+  }
+
+  /** Returns the open attempts of a bank order. */
+  public List<Payout> openIn(String bankOrder) throws LedgerException {
+    return transactions.query(
+        SELECT.formatted("state = 'OPEN' AND bank_order = ?"), Payouts::payout, bankOrder);
+  }
+
+  /** Returns the bank's references of the debits and returns of a withdrawal. */
+  public List<String> bankReferences(long withdrawalId) throws LedgerException {
+    return transactions.query(
+        "SELECT payout_entry.reference FROM payout_entry JOIN payout ON payout.id = payout_id WHERE withdrawal_id = ? ORDER BY payout_entry.id",
+        row -> row.getString(1),
+        withdrawalId);
+  }
+
+  /**
+   * Grants one caller the payment of a withdrawal, which counts as made from now on.
+   *
+   * @return false if it is not payable, or is in a bank order
+   */
+  public boolean reserve(long withdrawalId, Payer payer) throws LedgerException {
+    return transactions.commit(
+        connection -> {
+          if (!isFree(connection, withdrawalId)) {
+            return false;
+          }
+          insert(connection, withdrawalId, 0, payer, "", State.DONE);
+          rebalance(connection, withdrawalId);
+          return true;
+        });
+  }
+
+  /**
+   * Records a payment that has been made without {@link #reserve}, even if the withdrawal is on
+   * hold. An open bank transfer fails, so that its debit would be an overpayment.
+   *
+   * @return false if the withdrawal is neither payable nor on hold
+   */
+  public boolean record(long withdrawalId, Payer payer) throws LedgerException {
+    return transactions.commit(
+        connection -> {
+          if (!isOwed(row(connection, withdrawalId))) {
+            return false;
+          }
+          replaceLive(connection, withdrawalId, payer);
+          return true;
+        });
+  }
+
+  /** Moves a payout that has been made to the payer who has turned out to have made it. */
+  public void reassign(long withdrawalId, Payer payer) throws LedgerException {
+    var _ =
+        transactions.commit(
+            connection -> {
+              replaceLive(connection, withdrawalId, payer);
+              return true;
+            });
+  }
+
+  private void replaceLive(Connection connection, long withdrawalId, Payer payer)
+      throws SQLException {
+    Payout live = live(of(connection, withdrawalId));
+    if (live != null) {
+      setState(connection, live, State.FAILED);
+    }
+    insert(connection, withdrawalId, 0, payer, "", State.DONE);
+    rebalance(connection, withdrawalId);
+  }
+
+  /**
+   * Opens a bank transfer of a withdrawal to the recipient that it names.
+   *
+   * @return the number for its EndToEndId
+   * @throws IllegalStateException if it is not payable, or is in a bank order
+   */
+  public long order(BookedWithdrawal withdrawal, String bankOrder, String caller)
+      throws LedgerException {
+    long id = withdrawal.id();
+    return transactions.commit(
+        connection -> {
+          if (!isFree(connection, id)) {
+            throw new IllegalStateException("withdrawal " + id + " cannot be ordered");
+          }
+          long number = nextNumber(connection, id);
+          Sql.update(
+              connection,
+              "UPDATE withdrawal SET recipient = ? WHERE id = ?",
+              withdrawal.withdrawal().recipient(),
+              id);
+          insert(
+              connection, id, number, new Payer(Channel.BANK, caller, ""), bankOrder, State.OPEN);
+          rebalance(connection, id);
+          return number;
+        });
+  }
+
+  /**
+   * The first transfer has the withdrawal's number. A restore may have lost transfers, so all
+   * others take a number from the clock, which a lost one is unlikely to have had.
+   */
+  private long nextNumber(Connection connection, long withdrawalId) throws SQLException {
+    long highest = of(connection, withdrawalId).stream().mapToLong(Payout::number).max().orElse(0);
+    boolean wasHeld =
+        !Sql.query(
+                connection,
+                "SELECT 1 FROM withdrawal WHERE id = ? AND held_millis IS NOT NULL",
+                _ -> true,
+                withdrawalId)
+            .isEmpty();
+    return highest == 0 && !wasHeld
+        ? withdrawalId
+        : Math.max(
+            Math.max(highest, withdrawalId) + 1,
+            TimeUnit.MILLISECONDS.toSeconds(clockMillis.getAsLong()));
+  }
+
+  /** Records that the bank has executed a transfer; false if it is no longer open, or not owed. */
+  public boolean confirm(Payout transfer, String reference) throws LedgerException {
+    return transactions.commit(
+        connection -> {
+          if (!isOpen(connection, transfer) || !isOwed(row(connection, transfer.withdrawalId()))) {
+            return false;
+          }
+          setReference(connection, transfer, reference);
+          setState(connection, transfer, State.DONE);
+          rebalance(connection, transfer.withdrawalId());
+          return true;
+        });
+  }
+
+  /**
+   * Records that the bank will not execute a transfer; false if it is no longer open, or on hold.
+   */
+  public boolean fail(Payout transfer) throws LedgerException {
+    return transactions.commit(
+        connection -> {
+          if (!isOpen(connection, transfer)
+              || !row(connection, transfer.withdrawalId()).isPayable()) {
+            return false;
+          }
+          setState(connection, transfer, State.FAILED);
+          rebalance(connection, transfer.withdrawalId());
+          return true;
+        });
+  }
+
+  /** Books a debit or a return, whatever the withdrawal's state, because the money has moved. */
+  public BankEntryResult book(long withdrawalId, BankEntry entry) throws LedgerException {
+    return transactions.commit(connection -> book(connection, withdrawalId, entry));
+  }
+
+  private BankEntryResult book(Connection connection, long withdrawalId, BankEntry entry)
+      throws SQLException {
+    List<Payout> attempts = of(connection, withdrawalId);
+    String kind = entry.isReturn() ? "return" : "payment";
+    Payout named =
+        attempts.reversed().stream()
+            .filter(each -> each.number() == entry.number() && each.number() != 0)
+            .findFirst()
+            .orElse(null);
+    for (Payout each : attempts) {
+      boolean mayHaveIt = each.number() == entry.number() || (named == null && each.isAmbiguous());
+      if (mayHaveIt
+          && !Sql.query(
+                  connection,
+                  "SELECT 1 FROM payout_entry WHERE payout_id = ? AND kind = ? AND entry_key = ?",
+                  _ -> true,
+                  each.id(),
+                  kind,
+                  entry.key())
+              .isEmpty()) {
+        return BankEntryResult.KNOWN;
+      }
+    }
+    BookedWithdrawal before = row(connection, withdrawalId);
+    Payout live = live(attempts);
+    long target = target(connection, withdrawalId, named, live, entry);
+    Sql.update(
+        connection,
+        "INSERT INTO payout_entry (payout_id, kind, entry_key, reference, booking_day) VALUES (?, ?, ?, ?, ?)",
+        target,
+        kind,
+        entry.key(),
+        entry.reference(),
+        entry.bookingDay().toString());
+    if (!entry.isReturn()) {
+      Sql.update(
+          connection,
+          "UPDATE payout SET reference = ? WHERE id = ? AND state <> 'DONE'",
+          entry.reference(),
+          target);
+    }
+    rebalance(connection, withdrawalId);
+
+    Payout liveAfter = live(of(connection, withdrawalId));
+    if (liveAfter == null) {
+      return live == null || before.withdrawal().isVoided()
+          ? BankEntryResult.RECORDED
+          : BankEntryResult.OWED_AGAIN;
+    }
+    if (entry.isReturn() || liveAfter.id() != target) {
+      return BankEntryResult.RECORDED;
+    }
+    if (live == null || live.state() == State.OPEN) {
+      return isOwed(before) ? BankEntryResult.PAID : BankEntryResult.NOT_OWED;
+    }
+    boolean isProven =
+        live.hasEntries()
+            || !live.bankOrder().isEmpty()
+            || entry.hasReference(live.payer().reference());
+    return isProven ? BankEntryResult.RECORDED : BankEntryResult.ASSUMED;
+  }
+
+  /** Returns the id of the attempt that an entry concerns. It adds one that a restore has lost. */
+  private long target(
+      Connection connection,
+      long withdrawalId,
+      @Nullable Payout named,
+      @Nullable Payout live,
+      BankEntry entry)
+      throws SQLException {
+    // Somebody has recorded a transfer without a statement, and no number says which one it was.
+    if (live != null
+        && live.payer().channel() == Channel.BANK
+        && !live.hasEntries()
+        && (live.number() == 0 || live.isAmbiguous())) {
+      boolean isSame = entry.hasReference(live.payer().reference());
+      if (named == null) {
+        Sql.update(
+            connection,
+            "UPDATE payout SET number = ?, is_ambiguous = ? WHERE id = ?",
+            entry.number(),
+            isSame && !live.isAmbiguous() ? 0 : 1,
+            live.id());
+        return live.id();
+      }
+      if (isSame && live.number() == 0) {
+        setState(connection, live, State.FAILED);
+      }
+    }
+    if (named == null
+        && live != null
+        && live.isAmbiguous()
+        && live.payer().channel() == Channel.BANK) {
+      return live.id();
+    }
+    return named != null
+        ? named.id()
+        : insert(
+            connection,
+            withdrawalId,
+            entry.number(),
+            new Payer(Channel.BANK, "", ""),
+            "",
+            State.FAILED);
+  }
+
+  /**
+   * Derives the states of a withdrawal's attempts from their entries, posts what has changed, and
+   * updates the summary.
+   */
+  void rebalance(Connection connection, long withdrawalId) throws SQLException {
+    List<Payout> attempts = of(connection, withdrawalId);
+    Payout live = live(attempts);
+    if (live != null && live.hasEntries() && live.payments() == 0) {
+      setState(connection, live, State.FAILED);
+      if (live.isAmbiguous()) {
+        // The return may be that of an earlier transfer with this number, so a person must look.
+        Sql.update(
+            connection,
+            "UPDATE withdrawal SET hold = 'UNVERIFIED' WHERE id = ? AND hold = 'NONE' AND outcome = 'settled'",
+            withdrawalId);
+      }
+      live = null;
+    }
+    if (live == null) {
+      live =
+          attempts.stream()
+              .filter(each -> each.hasEntries() && each.payments() > 0)
+              .findFirst()
+              .orElse(null);
+    }
+    if (live != null && live.payments() > 0 && live.state() != State.DONE) {
+      setState(connection, live, State.DONE);
+    }
+
+    WithdrawalRecord withdrawal = row(connection, withdrawalId).withdrawal();
+    Long paidMillis = null;
+    String reference = "";
+    for (Payout each : of(connection, withdrawalId)) {
+      boolean isPayout = each.state() == State.DONE && !withdrawal.isVoided();
+      post(connection, each, withdrawal, isPayout ? 1 : 0);
+      if (isPayout) {
+        paidMillis = each.doneMillis();
+        reference = each.payer().reference();
+      } else if (each.state() == State.OPEN) {
+        reference = each.bankOrder();
+      }
+    }
+    Sql.update(
+        connection,
+        "UPDATE withdrawal SET paid_millis = ?, reference = ? WHERE id = ?",
+        paidMillis,
+        reference,
+        withdrawalId);
+  }
+
+  private void post(Connection connection, Payout attempt, WithdrawalRecord withdrawal, int payouts)
+      throws SQLException {
+    int overpayments = attempt.payments() - payouts;
+    if (payouts == attempt.postedPayouts() && overpayments == attempt.postedOverpayments()) {
+      return;
+    }
+    Payer payer = attempt.payer();
+    Kind kind =
+        withdrawal.isCorrection() && payer.channel() != Channel.BANK
+            ? Kind.CORRECTION
+            : Kind.PAYOUT;
+    long nowMillis = clockMillis.getAsLong();
+    for (Posting each :
+        List.of(
+            new Posting(
+                kind,
+                payer.channel(),
+                Posting.PAYOUTS_DUE,
+                payer.source(),
+                withdrawal.token(),
+                withdrawal.amount() * (payouts - attempt.postedPayouts()),
+                nowMillis),
+            new Posting(
+                Kind.OVERPAYMENT,
+                payer.channel(),
+                Posting.OVERPAYMENTS,
+                payer.source(),
+                withdrawal.token(),
+                Math.multiplyExact(
+                    withdrawal.amount(), overpayments - attempt.postedOverpayments()),
+                nowMillis))) {
+      Journal.post(connection, each, null, attempt.withdrawalId(), null);
+    }
+    Sql.update(
+        connection,
+        "UPDATE payout SET posted_payouts = ?, posted_overpayments = ? WHERE id = ?",
+        payouts,
+        overpayments,
+        attempt.id());
+  }
+
+  private static BookedWithdrawal row(Connection connection, long withdrawalId)
+      throws SQLException {
+    return JdbcWithdrawalRepository.row(connection, withdrawalId);
+  }
+
+  private static boolean isOwed(BookedWithdrawal withdrawal) {
+    return withdrawal.isPayable() || withdrawal.state() == BookedWithdrawal.State.HELD;
+  }
+
+  private static boolean isFree(Connection connection, long withdrawalId) throws SQLException {
+    return row(connection, withdrawalId).isPayable() && live(of(connection, withdrawalId)) == null;
+  }
+
+  private static boolean isOpen(Connection connection, Payout transfer) throws SQLException {
+    return of(connection, transfer.withdrawalId()).stream()
+        .anyMatch(each -> each.id() == transfer.id() && each.state() == State.OPEN);
+  }
+
+  private long insert(
+      Connection connection,
+      long withdrawalId,
+      long number,
+      Payer payer,
+      String bankOrder,
+      State state)
+      throws SQLException {
+    return Sql.query(
+            connection,
+            """
+            INSERT INTO payout (withdrawal_id, number, channel, source, payee, bank_order, reference, caller, state, done_millis)
+            VALUES (?, ?, ?, ?, (SELECT recipient FROM withdrawal WHERE id = ?), ?, ?, ?, ?, ?) RETURNING id""",
+            row -> row.getLong(1),
+            withdrawalId,
+            number,
+            payer.channel().name(),
+            payer.source(),
+            withdrawalId,
+            bankOrder,
+            payer.reference(),
+            payer.caller(),
+            state.name(),
+            doneMillis(state))
+        .getFirst();
+  }
+
+  private void setState(Connection connection, Payout attempt, State state) throws SQLException {
+    Sql.update(
+        connection,
+        "UPDATE payout SET state = ?, done_millis = ? WHERE id = ?",
+        state.name(),
+        doneMillis(state),
+        attempt.id());
+  }
+
+  private @Nullable Long doneMillis(State state) {
+    return state == State.DONE ? clockMillis.getAsLong() : null;
+  }
+
+  private static void setReference(Connection connection, Payout attempt, String reference)
+      throws SQLException {
+    Sql.update(connection, "UPDATE payout SET reference = ? WHERE id = ?", reference, attempt.id());
+  }
+
+  private static @Nullable Payout live(List<Payout> attempts) {
+    return attempts.stream().filter(Payout::isLive).findAny().orElse(null);
+  }
+
+  private static List<Payout> of(Connection connection, long withdrawalId) throws SQLException {
+    return Sql.query(connection, OF_WITHDRAWAL, Payouts::payout, withdrawalId);
+  }
+
+  private static Payout payout(ResultSet row) throws SQLException {
+    return new Payout(
+        row.getLong("id"),
+        row.getLong("withdrawal_id"),
+        row.getLong("number"),
+        new Payer(
+            Channel.valueOf(row.getString("channel")),
+            row.getString("source"),
+            row.getString("caller"),
+            row.getString("reference")),
+        row.getString("bank_order"),
+        State.valueOf(row.getString("state")),
+        row.getInt("is_ambiguous") == 1,
+        Sql.nullableLong(row, "done_millis"),
+        row.getInt("debits"),
+        row.getInt("returns"),
+        row.getInt("posted_payouts"),
+        row.getInt("posted_overpayments"));
+  }
+}

@@ -1,0 +1,64 @@
+package io.meshpay.gateway.ledger;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the {@link Journal}, which debits one account and credits another by the same amount.
+ *
+ * @param channel null unless money enters or leaves
+ * @param units negative if it reverses an earlier posting
+ */
+public record Posting(
+    Kind kind,
+    @Nullable Channel channel,
+    String debit,
+    String credit,
+    String token,
+    long units,
+    long atMillis) {
+  /** Money that has come in, and is not on the mesh yet. */
+  public static final String TOP_UPS_DUE = "liabilities:top-ups-due";
+
+  /** The money on the mesh, except in the fee account. */
+  public static final String CIRCULATION = "liabilities:circulation";
+
+  /** Money that has left the mesh, and has not reached its recipient yet. */
+  public static final String PAYOUTS_DUE = "liabilities:payouts-due";
+
+  public static final String FEES = "income:fees";
+
+  /** What the organiser has given in return for payments to a gateway's account. */
+  public static final String RETURNED = "assets:returned";
+
+  /** Payments that were made twice or were not owed, which the organiser must reclaim. */
+  public static final String OVERPAYMENTS = "assets:overpayments";
+
+  public static final String CASH_DIFFERENCES = "expenses:cash-differences";
+
+  /** What has happened. The ledger stores these names. */
+  public enum Kind {
+    TOP_UP,
+    /** A top-up has reached its account on the mesh. */
+    ISSUE,
+    /** A payment to a gateway's account. */
+    RETURN,
+    FEE,
+    WITHDRAWAL,
+    PAYOUT,
+    /** The payout that takes back a mistyped top-up. */
+    CORRECTION,
+    OVERPAYMENT,
+    FLOAT,
+    FROM_SAFE,
+    TO_SAFE,
+    /** A closed drawer goes to the safe. */
+    HAND_IN,
+    /** A closed drawer lacked this much. */
+    DIFFERENCE
+  }
+
+  /** Returns the account of a cashier's drawer in one shift. */
+  public static String drawer(String cashier, long shift) {
+    return "assets:cash:drawer:" + cashier + ":" + shift;
+  }
+}

@@ -1,0 +1,340 @@
+package io.meshpay.site.accounts.desk;
+
+import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.ledger.CreditLimits;
+import io.meshpay.gateway.ledger.CreditRefusedException;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.site.Requests;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.contract.CashierRequest;
+import io.meshpay.site.contract.CashierRequest.Completed;
+import io.meshpay.site.contract.CashierRequest.DeskEntry;
+import io.meshpay.site.contract.CashierRequest.EntryKind;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What cashiers do: top-ups, cash-outs, corrections and closing a shift.
+ *
+ * <ul>
+ *   <li>Limit, credit and drawer are one transaction, so concurrent top-ups cannot exceed the limit
+ *       together. With a balance cap they also take turns at the quorum.
+ *   <li>Cash leaves a drawer only after {@link Payouts#reserve} has granted it.
+ *   <li>A login is checked again in the transaction, so a revocation stops waiting requests.
+ * </ul>
+ */
+final class Desk {
+  private static final long ARRIVAL_WAIT_MILLIS = 2_000;
+
+  private final DeskLedger desk;
+  private final DeskOperations.Host host;
+  private final DeskQueries queries;
+  private final CardCounter cards;
+  private final PrimaryLedger ledger;
+
+  Desk(DeskLedger desk, DeskOperations.Host host, DeskQueries queries, CardCounter cards) {
+    this.desk = desk;
+    this.host = host;
+    this.queries = queries;
+    this.cards = cards;
+    ledger = desk.site().ledger();
+  }
+
+  Completed topUp(String login, CashierRequest.TopUp request)
+      throws SiteRefusal, LedgerException, IOException {
+    CashierLogin cashier = desk.authenticate(login);
+    DeskEntry draft =
+        DeskRecord.draft(
+            EntryKind.TOP_UP,
+            request.key(),
+            cashier,
+            Address.format(request.address()),
+            request.units(),
+            0,
+            null,
+            null,
+            request.serial(),
+            null);
+    Long capUnits = queries.capUnits(request.policy(), cashier);
+    Requests.Outcome<DeskRecord> outcome;
+    try (var _ =
+        desk.site().locks().acquire(capUnits == null ? "top-up " + draft.key() : "balance cap")) {
+      outcome =
+          desk.perform(
+              draft,
+              _ -> {
+                host.ledgerCheck().requireNotBehind();
+                Long roomUnits =
+                    capUnits == null || host.hasSalesEnded()
+                        ? null
+                        : queries.roomUnits(request.address(), cashier, capUnits);
+                return () -> book(desk.authenticate(login), draft, request.card(), roomUnits);
+              });
+    }
+    host.onCreditBooked().run();
+    return new Completed(
+        outcome.reply().entry(), outcome.isRepeat(), awaitArrival(outcome.reply()), null);
+  }
+
+  private DeskRecord book(
+      CashierLogin cashier, DeskEntry draft, @Nullable String card, @Nullable Long roomUnits)
+      throws SiteRefusal, LedgerException {
+    long remainingUnits = desk.remainingUnits(cashier);
+    DeskRecord record = desk.add(draft);
+    Credit credit = record.credit();
+    String violation = CreditLimits.violation(host.calls().committee(), credit);
+    if (violation != null) {
+      throw new SiteRefusal("CREDIT_REJECTED", violation);
+    }
+    CreditBooking booking;
+    try {
+      booking = ledger.book(List.of(credit), Channel.DESK, record.drawer()).getFirst();
+    } catch (CreditRefusedException e) {
+      throw new SiteRefusal("CREDIT_REJECTED", FailureText.describe(e));
+    }
+    if (!booking.credit().equals(credit)) {
+      throw SiteRefusal.keyReused();
+    }
+    if (!booking.isNew()) {
+      // Its entry was lost with a machine. The money is issued, so no rule may refuse it now.
+      ledger
+          .journal()
+          .reassign(
+              Objects.requireNonNull(ledger.find(credit.requestId())).id(),
+              Channel.DESK,
+              record.drawer());
+      return record;
+    }
+    Token token = queries.token(cashier);
+    if (host.hasSalesEnded()) {
+      throw new SiteRefusal("SALES_ENDED", "sales have ended, so the desk only pays out");
+    }
+    if (draft.serial() != null) {
+      cards.admitTopUp(draft, card);
+    }
+    if (draft.units() > remainingUnits) {
+      throw new SiteRefusal(
+          "LIMIT_EXCEEDED",
+          "the top-up exceeds your limit for 24 hours: %s %s remain"
+              .formatted(token.format(remainingUnits), token.symbol()));
+    }
+    if (roomUnits != null && draft.units() > roomUnits) {
+      throw new SiteRefusal(
+          "CAP_EXCEEDED",
+          "the top-up exceeds the balance cap: this account can take %s %s more"
+              .formatted(token.format(roomUnits), token.symbol()));
+    }
+    return record;
+  }
+
+  /** The top-up is booked, so a failure here must not make its outcome look unknown. */
+  private boolean awaitArrival(DeskRecord topUp) {
+    try {
+      return desk.site()
+          .await(
+              () ->
+                  ledger.find(topUp.credit().requestId()) instanceof BookedCredit booked
+                      && booked.receipt() != null,
+              ARRIVAL_WAIT_MILLIS);
+    } catch (LedgerException _) {
+      return false;
+    }
+  }
+
+  Completed cashOut(String login, CashierRequest.CashOut request)
+      throws SiteRefusal, LedgerException, IOException {
+    DeskEntry draft =
+        DeskRecord.draft(
+            EntryKind.CASH_OUT,
+            request.key(),
+            desk.authenticate(login),
+            Address.format(request.address()),
+            request.units(),
+            request.sequenceNumber(),
+            null,
+            null,
+            request.serial(),
+            null);
+    String recipient =
+        draft.serial() == null
+            ? DeskQueries.pickupRecipient(request.secret())
+            : CashRecipients.CARD_RECIPIENT;
+    return payOut(
+        login,
+        draft,
+        CardHolder.of(
+            request.card(),
+            request.serial(),
+            request.recipient(),
+            request.pin(),
+            request.stubCode()),
+        recipient);
+  }
+
+  /** The visitor has confirmed the correction by signing a withdrawal that names the top-up. */
+  Completed correct(String login, CashierRequest.Correct request)
+      throws SiteRefusal, LedgerException, IOException {
+    DeskEntry draft =
+        DeskRecord.draft(
+            EntryKind.CORRECTION,
+            request.key(),
+            desk.authenticate(login),
+            Address.format(request.address()),
+            request.units(),
+            request.sequenceNumber(),
+            request.topUp(),
+            null,
+            request.serial(),
+            null);
+    return payOut(
+        login,
+        draft,
+        CardHolder.of(
+            request.card(),
+            request.serial(),
+            request.recipient(),
+            request.pin(),
+            request.stubCode()),
+        CashRecipients.correctionRecipient(request.topUp()));
+  }
+
+  /**
+   * Only the cashier of a top-up may correct it, because a mistyped amount moves no cash and would
+   * otherwise leave two drawers wrong.
+   */
+  private void requireCorrectable(DeskEntry draft) throws SiteRefusal, LedgerException {
+    String key = draft.topUp();
+    if (key == null) {
+      return;
+    }
+    DeskEntry topUp = desk.tables().find(key) instanceof DeskRecord found ? found.entry() : null;
+    if (topUp == null
+        || topUp.kind() != EntryKind.TOP_UP
+        || !topUp.cashier().equals(draft.cashier())
+        || !cards.accounts(draft.address(), draft.serial()).contains(topUp.address())
+        || draft.units() > topUp.units() - desk.tables().correctedUnits(key)) {
+      throw new SiteRefusal(
+          "NOT_CORRECTABLE",
+          "you can correct only your own completed top-ups, by at most what is left of them");
+    }
+  }
+
+  /**
+   * Cashiers who have scanned one card at the same time name the same sequence number, so there is
+   * one withdrawal, and one of them is granted it.
+   */
+  private Completed payOut(String login, DeskEntry draft, CardHolder holder, String recipient)
+      throws SiteRefusal, LedgerException, IOException {
+    Requests.Outcome<DeskRecord> outcome =
+        desk.perform(
+            draft,
+            attempt -> {
+              requireCorrectable(draft);
+              // A ledger that has lost entries lists withdrawals as payable that may have been
+              // paid.
+              host.ledgerCheck().requireVerified();
+              if (draft.serial() != null) {
+                cards.withdraw(draft, holder, recipient, attempt);
+              }
+              // Version 1.0 has checked the pickup secret of a request that it left open.
+              boolean isMatched = attempt.isResumed() && draft.serial() == null;
+              return () -> {
+                var _ = desk.authenticate(login);
+                requireCorrectable(draft);
+                return reserve(
+                    draft,
+                    withdrawal ->
+                        isMatched
+                            ? withdrawal.isForDesk()
+                            : withdrawal.recipient().equals(recipient));
+              };
+            });
+    return new Completed(outcome.reply().entry(), outcome.isRepeat(), null, null);
+  }
+
+  private DeskRecord reserve(DeskEntry draft, Predicate<WithdrawalRecord> isCollected)
+      throws SiteRefusal, LedgerException {
+    BookedWithdrawal booked = ledger.withdrawals().find(draft.address(), draft.sequenceNumber());
+    if (booked != null
+        && isCollected.test(booked.withdrawal())
+        && booked.withdrawal().token().equals(draft.token())
+        && booked.withdrawal().amount() == draft.units()
+        && !queries.handedOut(draft.address()).containsKey(draft.sequenceNumber())) {
+      DeskRecord record = desk.add(draft);
+      if (ledger.payouts().reserve(booked.id(), record.payer())) {
+        return record;
+      }
+      if (booked.reference().equals(record.payer().reference())) {
+        ledger.payouts().reassign(booked.id(), record.payer()); // Version 1.0 has granted it.
+        return record;
+      }
+    }
+    throw new SiteRefusal(
+        "NOT_PAYABLE", "do not hand out cash: no payable cash withdrawal matches this request");
+  }
+
+  Completed changeCard(String login, CashierRequest.ChangeCard request)
+      throws SiteRefusal, LedgerException, IOException {
+    PublicKey wallet = request.kind() == EntryKind.CARD_MOVE ? request.address() : null;
+    DeskEntry draft =
+        DeskRecord.draft(
+            request.kind(),
+            request.key(),
+            desk.authenticate(login),
+            wallet == null ? "" : Address.format(wallet),
+            0,
+            0,
+            null,
+            null,
+            request.serial(),
+            null);
+    Requests.Outcome<DeskRecord> outcome =
+        desk.perform(
+            draft,
+            attempt -> {
+              cards.prepareChange(draft, request, attempt);
+              return () -> {
+                cards.commitChange(draft, request);
+                return desk.add(draft);
+              };
+            });
+    return new Completed(outcome.reply().entry(), outcome.isRepeat(), null, null);
+  }
+
+  Completed closeShift(String login, CashierRequest.CloseShift request)
+      throws SiteRefusal, LedgerException, IOException {
+    CashierLogin cashier = desk.authenticate(login);
+    DeskEntry draft =
+        DeskRecord.draft(
+            EntryKind.CLOSE_SHIFT,
+            request.key(),
+            cashier,
+            "",
+            0,
+            0,
+            null,
+            null,
+            null,
+            request.countedUnits());
+    Requests.Outcome<DeskRecord> outcome = desk.perform(draft, _ -> () -> desk.add(draft));
+    return new Completed(
+        outcome.reply().entry(),
+        outcome.isRepeat(),
+        null,
+        desk.drawers().totals(cashier.name(), cashier.token(), outcome.reply().shift()));
+  }
+}

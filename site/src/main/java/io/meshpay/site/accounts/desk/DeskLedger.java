@@ -1,0 +1,91 @@
+package io.meshpay.site.accounts.desk;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.Requests;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.gateway.site.SiteLedger;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.custody.LogCopy;
+import io.meshpay.site.api.LoginCodes;
+import io.meshpay.site.contract.CashierRequest.DeskEntry;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes each operation of the desk one transaction: its outcome, its entry, its credit or payout,
+ * and its postings. The entry is then appended to the {@link LogCopy}, before the caller gets a
+ * reply.
+ */
+record DeskLedger(SiteLedger site, LogCopy copy) {
+  /** A cashier's limit bounds their top-ups in any period of this length. */
+  static final long LIMIT_MILLIS = TimeUnit.HOURS.toMillis(24);
+
+  /** What precedes a cashier's name in the action log, where other entries have a stall's id. */
+  static final String SUBJECT_PREFIX = "cashier:";
+
+  DeskTables tables() {
+    return new DeskTables(site.transactions());
+  }
+
+  Drawers drawers() {
+    return new Drawers(tables(), site.ledger().journal());
+  }
+
+  /** Returns the cashier who has this login code. Comparing hashes reveals nothing about a code. */
+  CashierLogin authenticate(String code) throws SiteRefusal, LedgerException {
+    String hash = LoginCodes.hash(code);
+    return tables().cashiers().stream()
+        .filter(each -> each.codeHash().equals(hash))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new SiteRefusal(
+                    SiteRefusal.UNAUTHORIZED,
+                    "the login is unknown or revoked; ask the operator for a new link"));
+  }
+
+  /** Returns what a cashier's limit still allows. */
+  long remainingUnits(CashierLogin cashier) throws LedgerException {
+    return Math.max(
+        0,
+        cashier.limitUnits()
+            - tables().toppedUpUnits(cashier.name(), site.clock().steadyMillis() - LIMIT_MILLIS));
+  }
+
+  /** Returns the outcome of a request; see {@link Requests#prepareAndDecide}. */
+  Requests.Outcome<DeskRecord> perform(
+      DeskEntry draft, Requests.Preparation<DeskRecord> preparation)
+      throws SiteRefusal, LedgerException, IOException {
+    Requests.Outcome<DeskRecord> outcome =
+        site.requests().prepareAndDecide(DeskRecord.keyOf(draft), DeskRecord.class, preparation);
+    // Also for a repeat, because a crash may have come between the commit and the copy.
+    copy(List.of(outcome.reply()));
+    return outcome;
+  }
+
+  void copy(List<DeskRecord> records) throws IOException {
+    copy.append(LogCopy.Kind.DESK_ENTRY, records.stream().map(SiteJson::write).toList());
+  }
+
+  /** Adds an entry to the cashier's open shift. */
+  DeskRecord add(DeskEntry draft) throws LedgerException {
+    return add(draft, tables().openShift(draft.cashier()), null, false);
+  }
+
+  DeskRecord add(DeskEntry draft, long shift, @Nullable CashierLogin login, boolean isPlanned)
+      throws LedgerException {
+    DeskRecord record =
+        new DeskRecord(
+            DeskRecord.at(draft, site.clock().wallMillis()),
+            shift,
+            site.clock().stamp(),
+            login,
+            isPlanned);
+    tables().add(record);
+    drawers().post(record);
+    return record;
+  }
+}

@@ -1,0 +1,177 @@
+package io.meshpay.site.accounts.desk;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.site.contract.CashierRequest.DeskEntry;
+import io.meshpay.site.contract.CashierRequest.EntryKind;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The tables {@code cashier} and {@code desk_entry}. */
+record DeskTables(TransactionRunner transactions) {
+  /** Returns all cashiers, including revoked ones. */
+  List<CashierLogin> cashiers() throws LedgerException {
+    return CashierLogin.merge(logins(true), logins(false));
+  }
+
+  /** Returns the logins of the site's plan, or those that override them. */
+  List<CashierLogin> logins(boolean arePlanned) throws LedgerException {
+    return transactions.query(
+        "SELECT name, token, limit_units, code_hash FROM cashier WHERE is_planned = ? ORDER BY position",
+        row ->
+            new CashierLogin(row.getString(1), row.getString(2), row.getLong(3), row.getString(4)),
+        arePlanned ? 1 : 0);
+  }
+
+  /** Returns the cashiers, followed by those whom only entries of version 1.0 name, as revoked. */
+  List<CashierLogin> drawerOwners() throws LedgerException {
+    List<CashierLogin> owners = new ArrayList<>(cashiers());
+    owners.addAll(
+        transactions.query(
+            "SELECT cashier, MIN(token) FROM desk_entry WHERE cashier NOT IN (SELECT name FROM cashier) GROUP BY cashier ORDER BY cashier",
+            row -> new CashierLogin(row.getString(1), row.getString(2), 0, "")));
+    return owners;
+  }
+
+  /** Adds an entry, and the login that it has changed. */
+  void add(DeskRecord record) throws LedgerException {
+    DeskEntry entry = record.entry();
+    transactions.update(
+        """
+        INSERT INTO desk_entry (request_key, kind, cashier, token, shift, address, units, top_up, steady_millis, is_missing, document)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?)""",
+        entry.key(),
+        entry.kind().name(),
+        entry.cashier(),
+        entry.token(),
+        record.shift(),
+        entry.address(),
+        entry.units(),
+        Objects.requireNonNullElse(entry.topUp(), ""),
+        record.steadyMillis(),
+        SiteJson.write(record));
+    CashierLogin login = record.login();
+    if (login != null) {
+      transactions.update(
+          """
+          INSERT INTO cashier VALUES (?, ?, (SELECT COUNT(*) FROM cashier), ?, ?, ?) ON CONFLICT (name, is_planned)
+          DO UPDATE SET token = excluded.token, limit_units = excluded.limit_units, code_hash = excluded.code_hash""",
+          login.name(),
+          record.isPlanned() ? 1 : 0,
+          login.token(),
+          login.limitUnits(),
+          login.codeHash());
+    }
+  }
+
+  @Nullable DeskRecord find(String key) throws LedgerException {
+    return select("request_key = ?", key).stream().findAny().orElse(null);
+  }
+
+  Set<String> keys() throws LedgerException {
+    return new HashSet<>(
+        transactions.query("SELECT request_key FROM desk_entry", row -> row.getString(1)));
+  }
+
+  /** Returns the number of the cashier's open shift. The first is 1. */
+  long openShift(String cashier) throws LedgerException {
+    return 1
+        + number(
+            "SELECT MAX(shift) FROM desk_entry WHERE cashier = ? AND kind IN ('CLOSE_SHIFT', 'COUNT')",
+            cashier);
+  }
+
+  /** Returns the entry that closed a shift, and then its recounts. */
+  List<DeskRecord> closings(String cashier, long shift) throws LedgerException {
+    return select(
+        "cashier = ? AND kind IN ('CLOSE_SHIFT', 'COUNT') AND shift = ? ORDER BY id",
+        cashier,
+        shift);
+  }
+
+  long count(String cashier, long shift, EntryKind kind) throws LedgerException {
+    return number(
+        "SELECT COUNT(*) FROM desk_entry WHERE cashier = ? AND kind = ? AND shift = ?",
+        cashier,
+        kind.name(),
+        shift);
+  }
+
+  long countTopUps() throws LedgerException {
+    return number("SELECT COUNT(*) FROM desk_entry WHERE kind = 'TOP_UP'");
+  }
+
+  /** Returns a shift's newest entries that moved a visitor's cash. */
+  List<DeskRecord> recent(String cashier, long shift, int entriesMax) throws LedgerException {
+    return select(
+        "cashier = ? AND kind IN ('TOP_UP', 'CASH_OUT', 'CORRECTION') AND shift = ? ORDER BY id DESC LIMIT ?",
+        cashier,
+        shift,
+        entriesMax);
+  }
+
+  /** Returns a cashier's oldest top-ups whose credits are not paid on the mesh yet. */
+  List<DeskRecord> notArrived(String cashier, long sinceMillis, int entriesMax)
+      throws LedgerException {
+    return select(
+        """
+        cashier = ? AND kind = 'TOP_UP' AND steady_millis > ? AND NOT EXISTS (SELECT 1 FROM credit JOIN deposit ON credit_id = credit.id
+          WHERE request_id = 'desk:' || request_key AND receipt IS NOT NULL) ORDER BY id LIMIT ?""",
+        cashier,
+        sinceMillis,
+        entriesMax);
+  }
+
+  /** Returns the entries of a visitor's account, newest first. */
+  List<DeskRecord> ofAddress(String address) throws LedgerException {
+    return select("address = ? ORDER BY id DESC", address);
+  }
+
+  /**
+   * Returns a cashier's top-ups after a steady time. A correction reduces only its own top-up, so
+   * that of an older one frees nothing.
+   */
+  long toppedUpUnits(String cashier, long sinceMillis) throws LedgerException {
+    return number(
+        """
+        SELECT SUM(units - (SELECT COALESCE(SUM(units), 0) FROM desk_entry WHERE top_up <> '' AND top_up = paid.request_key))
+        FROM desk_entry AS paid WHERE cashier = ? AND kind = 'TOP_UP' AND steady_millis > ?""",
+        cashier,
+        sinceMillis);
+  }
+
+  long correctedUnits(String topUpKey) throws LedgerException {
+    return number("SELECT SUM(units) FROM desk_entry WHERE top_up <> '' AND top_up = ?", topUpKey);
+  }
+
+  /** Returns the entries whose credit or payout the ledger lacks, oldest first. */
+  List<DeskRecord> missing() throws LedgerException {
+    return select("is_missing = 1 ORDER BY id");
+  }
+
+  /** Returns whether that has changed the entry. */
+  boolean setMissing(DeskRecord record, boolean isMissing) throws LedgerException {
+    return transactions.update(
+            "UPDATE desk_entry SET is_missing = 1 - is_missing WHERE request_key = ? AND is_missing = ?",
+            record.entry().key(),
+            isMissing ? 0 : 1)
+        > 0;
+  }
+
+  private long number(String query, Object... parameters) throws LedgerException {
+    return transactions.query(query, row -> row.getLong(1), parameters).getFirst();
+  }
+
+  private List<DeskRecord> select(String condition, Object... parameters) throws LedgerException {
+    return transactions.query(
+        "SELECT document FROM desk_entry WHERE " + condition,
+        row -> SiteJson.read(row.getString(1), DeskRecord.class),
+        parameters);
+  }
+}

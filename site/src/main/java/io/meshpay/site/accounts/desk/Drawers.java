@@ -1,0 +1,113 @@
+package io.meshpay.site.accounts.desk;
+
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Journal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.Posting.Kind;
+import io.meshpay.site.contract.CashierRequest.DeskEntry;
+import io.meshpay.site.contract.CashierRequest.EntryKind;
+import io.meshpay.site.contract.CashierRequest.ShiftTotals;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The cashiers' drawers, each of which is an account of the journal for one shift. A closing hands
+ * the whole drawer in, so each shift starts empty, and neither a recount nor a late entry changes
+ * another shift.
+ */
+record Drawers(DeskTables tables, Journal journal) {
+  ShiftTotals totals(String cashier, String token, long shift) throws LedgerException {
+    Map<Kind, Long> moved = journal.movements(Posting.drawer(cashier, shift), token);
+    List<DeskRecord> closings = tables.closings(cashier, shift);
+    DeskEntry count =
+        closings.isEmpty() || closings.getLast().entry().countedUnits() == null
+            ? null
+            : closings.getLast().entry();
+    return new ShiftTotals(
+        shift,
+        sum(moved, Kind.FLOAT),
+        sum(moved, Kind.FROM_SAFE),
+        -sum(moved, Kind.TO_SAFE),
+        tables.count(cashier, shift, EntryKind.TOP_UP),
+        sum(moved, Kind.TOP_UP),
+        tables.count(cashier, shift, EntryKind.CORRECTION),
+        -sum(moved, Kind.CORRECTION),
+        tables.count(cashier, shift, EntryKind.CASH_OUT),
+        -sum(moved, Kind.PAYOUT, Kind.OVERPAYMENT),
+        expectedUnits(moved),
+        0,
+        closings.isEmpty() ? null : closings.getFirst().entry().atMillis(),
+        count == null ? null : count.countedUnits(),
+        count == null ? null : sum(moved, Kind.DIFFERENCE),
+        count == null ? null : Objects.requireNonNullElse(count.organiser(), cashier));
+  }
+
+  /** Returns a cashier's shifts, oldest first. The last one is open, and may be empty. */
+  List<ShiftTotals> all(CashierLogin cashier) throws LedgerException {
+    List<ShiftTotals> shifts = new ArrayList<>();
+    long open = tables.openShift(cashier.name());
+    for (long shift = 1; shift <= open; shift++) {
+      shifts.add(totals(cashier.name(), cashier.token(), shift));
+    }
+    return shifts;
+  }
+
+  /**
+   * Posts the cash that an entry moves between the safe and its drawer, and then empties the drawer
+   * if its shift is closed.
+   */
+  void post(DeskRecord record) throws LedgerException {
+    DeskEntry entry = record.entry();
+    String safe = Channel.SAFE.account();
+    switch (entry.kind()) {
+      case FLOAT -> post(record, Kind.FLOAT, record.drawer(), safe, entry.units());
+      case FROM_SAFE -> post(record, Kind.FROM_SAFE, record.drawer(), safe, entry.units());
+      case TO_SAFE -> post(record, Kind.TO_SAFE, safe, record.drawer(), entry.units());
+      default -> {}
+    }
+    empty(record);
+  }
+
+  /** The safe has what was counted, or else what was expected. The rest is a difference. */
+  void empty(DeskRecord record) throws LedgerException {
+    List<DeskRecord> closings = tables.closings(record.entry().cashier(), record.shift());
+    if (closings.isEmpty()) {
+      return;
+    }
+    Map<Kind, Long> moved = journal.movements(record.drawer(), record.entry().token());
+    long expected = expectedUnits(moved);
+    long handedIn = Objects.requireNonNullElse(closings.getLast().entry().countedUnits(), expected);
+    post(
+        record,
+        Kind.HAND_IN,
+        Channel.SAFE.account(),
+        record.drawer(),
+        handedIn + sum(moved, Kind.HAND_IN));
+    post(
+        record,
+        Kind.DIFFERENCE,
+        Posting.CASH_DIFFERENCES,
+        record.drawer(),
+        expected - handedIn + sum(moved, Kind.DIFFERENCE));
+  }
+
+  private void post(DeskRecord record, Kind kind, String debit, String credit, long units)
+      throws LedgerException {
+    journal.post(
+        new Posting(
+            kind, null, debit, credit, record.entry().token(), units, record.entry().atMillis()));
+  }
+
+  private static long expectedUnits(Map<Kind, Long> moved) {
+    return sum(moved, Kind.values()) - sum(moved, Kind.HAND_IN, Kind.DIFFERENCE);
+  }
+
+  private static long sum(Map<Kind, Long> moved, Kind... kinds) {
+    return Stream.of(kinds).mapToLong(each -> moved.getOrDefault(each, 0L)).sum();
+  }
+}

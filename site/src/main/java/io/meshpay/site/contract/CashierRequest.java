@@ -1,0 +1,355 @@
+package io.meshpay.site.contract;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.protocol.crypto.AccountKeys;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of the cash desk. The caller is a cashier's login code, and amounts are in that
+ * cashier's currency.
+ */
+@Request.Api("cashier")
+public sealed interface CashierRequest {
+  /** No drawer holds more, and thousands of such amounts still have a sum. */
+  long CASH_UNITS_MAX = 1_000_000_000_000_000L;
+
+  @Request.Query
+  record Login() implements Request<CashierSession>, CashierRequest {}
+
+  @Request.Query
+  record Shift() implements Request<Standing>, CashierRequest {}
+
+  /**
+   * Describes a visitor's account.
+   *
+   * @param secret a pickup secret; empty before a top-up
+   */
+  @Request.Query
+  record Visitor(
+      PublicKey address, String secret, @Nullable String serial, @Nullable TopUpPolicy policy)
+      implements Request<VisitorFacts>, CashierRequest {
+    public Visitor {
+      requireAccount(address);
+    }
+  }
+
+  /**
+   * With a card's {@code serial}, it includes the top-ups of the cards that this one has replaced.
+   */
+  @Request.Query
+  record TopUps(PublicKey address, @Nullable String serial)
+      implements Request<PastTopUps>, CashierRequest {
+    public TopUps {
+      requireAccount(address);
+    }
+  }
+
+  /**
+   * Books cash that a visitor has paid in.
+   *
+   * @param card the scanned code, which the first top-up of a card registers
+   */
+  record TopUp(
+      String key,
+      PublicKey address,
+      @Decimal long units,
+      @Nullable String serial,
+      @Nullable String card,
+      @Nullable TopUpPolicy policy)
+      implements Request<Completed>, CashierRequest {
+    public TopUp {
+      requireMoney(key, address, units, serial);
+    }
+  }
+
+  /**
+   * Grants the payment of a withdrawal from the drawer. With a {@code serial}, that card makes the
+   * withdrawal first.
+   */
+  record CashOut(
+      String key,
+      PublicKey address,
+      @Decimal long units,
+      @Decimal long sequenceNumber,
+      String secret,
+      @Nullable String card,
+      @Nullable String serial,
+      @Nullable String recipient,
+      @Nullable String pin,
+      @Nullable String stubCode)
+      implements Request<Completed>, CashierRequest {
+    public CashOut {
+      requireMoney(key, address, units, serial);
+    }
+  }
+
+  /**
+   * Takes back a mistyped top-up, or a part of it, as the payout of a withdrawal that names it.
+   *
+   * @param topUp its key
+   */
+  record Correct(
+      String key,
+      String topUp,
+      PublicKey address,
+      @Decimal long units,
+      @Decimal long sequenceNumber,
+      @Nullable String card,
+      @Nullable String serial,
+      @Nullable String recipient,
+      @Nullable String pin,
+      @Nullable String stubCode)
+      implements Request<Completed>, CashierRequest {
+    public Correct {
+      requireMoney(key, address, units, serial);
+      SiteJson.requireKey("topUp", topUp);
+    }
+  }
+
+  /** Describes a card. A wrong PIN or stub code counts as a guess. */
+  record Card(
+      @Nullable String card,
+      @Nullable String serial,
+      @Nullable String recipient,
+      @Nullable String pin,
+      @Nullable String stubCode)
+      implements Request<CardFacts>, CashierRequest {}
+
+  /**
+   * Changes a card without moving cash.
+   *
+   * @param newPin empty to remove the PIN
+   * @param address the wallet that the card's money moves to
+   */
+  record ChangeCard(
+      String key,
+      EntryKind kind,
+      @Nullable String card,
+      String serial,
+      @Nullable String recipient,
+      @Nullable String pin,
+      @Nullable String stubCode,
+      @Nullable String newPin,
+      @Nullable String newCard,
+      @Nullable PublicKey address)
+      implements Request<Completed>, CashierRequest {
+    public ChangeCard {
+      SiteJson.requireKey("key", key);
+      requireSerial(serial);
+      Object argument =
+          switch (kind) {
+            case CARD_PIN -> newPin;
+            case CARD_REPLACE -> newCard;
+            case CARD_MOVE -> address;
+            case CARD_BLOCK, CARD_UNBLOCK -> serial;
+            default ->
+                throw new IllegalArgumentException(
+                    "invalid kind: expected a change of a card, such as CARD_BLOCK");
+          };
+      if (argument == null) {
+        throw new IllegalArgumentException("this kind needs its newPin, newCard or address");
+      }
+      if (kind == EntryKind.CARD_MOVE) {
+        requireAccount(Objects.requireNonNull(address));
+      }
+    }
+  }
+
+  record CloseShift(String key, @Decimal @Nullable Long countedUnits)
+      implements Request<Completed>, CashierRequest {
+    public CloseShift {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("countedUnits", countedUnits, 0, CASH_UNITS_MAX);
+    }
+  }
+
+  private static void requireMoney(
+      String key, PublicKey address, long units, @Nullable String serial) {
+    SiteJson.requireKey("key", key);
+    requireAccount(address);
+    SiteJson.requirePositive("units", units);
+    if (serial != null && !serial.isEmpty()) {
+      requireSerial(serial);
+    }
+  }
+
+  private static void requireAccount(PublicKey address) {
+    if (!AccountKeys.isAcceptable(address)) {
+      throw new IllegalArgumentException("invalid address: its key is not valid for an account");
+    }
+  }
+
+  private static void requireSerial(String serial) {
+    if (!serial.matches("[0-9]{12}")) {
+      throw new IllegalArgumentException("invalid serial: expected 12 digits");
+    }
+  }
+
+  /**
+   * The settings of a web node's desk, as decimal numbers. The node adds them to a request, and
+   * drops any that a page has sent.
+   */
+  record TopUpPolicy(@Nullable String balanceCap, @Nullable String largeTopUp) {}
+
+  record CashierSession(String cashier, String token) {}
+
+  /** What was done at the desk. The ledger stores these names. */
+  enum EntryKind {
+    TOP_UP,
+    CASH_OUT,
+    CORRECTION,
+    FLOAT,
+    FROM_SAFE,
+    TO_SAFE,
+    CLOSE_SHIFT,
+    /** An organiser's count, which closes an open shift or replaces the count of a closed one. */
+    COUNT,
+    ADD_CASHIER,
+    LIMIT_CASHIER,
+    REVOKE_CASHIER,
+    /** A login from a web node's files. */
+    IMPORT_CASHIER,
+    CARD_PIN,
+    CARD_BLOCK,
+    CARD_UNBLOCK,
+    CARD_REPLACE,
+    CARD_MOVE
+  }
+
+  /** Only the journals of version 1.0 have entries that are not done. */
+  enum EntryState {
+    STARTED,
+    DONE,
+    REFUSED
+  }
+
+  /**
+   * Something that a cashier did, or that an organiser did to a cashier or a drawer.
+   *
+   * @param address the visitor's account; otherwise empty
+   * @param units the cash that moved, or a cashier's limit; otherwise 0
+   * @param sequenceNumber that of a withdrawal, or the shift that an organiser has named; otherwise
+   *     0
+   * @param topUp the key of the top-up that a correction reduces
+   */
+  record DeskEntry(
+      EntryKind kind,
+      String key,
+      String cashier,
+      String address,
+      String token,
+      @Decimal long units,
+      @Decimal long sequenceNumber,
+      EntryState state,
+      @Decimal long atMillis,
+      @Nullable String topUp,
+      @Nullable String organiser,
+      @Nullable String serial,
+      @Decimal @Nullable Long countedUnits) {}
+
+  /**
+   * The reply to a change.
+   *
+   * @param repeat whether an earlier request had made it
+   * @param arrived whether a top-up has reached its account
+   * @param totals of a shift that was closed
+   */
+  record Completed(
+      @JsonUnwrapped DeskEntry entry,
+      boolean repeat,
+      @Nullable Boolean arrived,
+      @Nullable ShiftTotals totals) {}
+
+  /**
+   * A drawer in one shift.
+   *
+   * @param unresolved always 0
+   */
+  record ShiftTotals(
+      @Decimal long shift,
+      @Decimal long floatUnits,
+      @Decimal long fromSafeUnits,
+      @Decimal long toSafeUnits,
+      long topUps,
+      @Decimal long topUpUnits,
+      long corrections,
+      @Decimal long correctionUnits,
+      long cashOuts,
+      @Decimal long cashOutUnits,
+      @Decimal long expectedUnits,
+      int unresolved,
+      @Decimal @Nullable Long closedMillis,
+      @Decimal @Nullable Long countedUnits,
+      @Decimal @Nullable Long differenceUnits,
+      @Nullable String countedBy) {
+    /** Returns the cash from visitors, less what went back to them. */
+    public long takenUnits() {
+      return topUpUnits - correctionUnits - cashOutUnits;
+    }
+  }
+
+  /**
+   * A cashier's open shift. The pages of version 1.0 need {@code unjournaledUnits} and {@code
+   * unresolved}, which are always zero and empty.
+   *
+   * @param notArrived top-ups that have not reached their accounts yet
+   */
+  record Standing(
+      @Decimal long remainingUnits,
+      @Decimal long unjournaledUnits,
+      ShiftTotals totals,
+      List<DeskEntry> unresolved,
+      List<DeskEntry> notArrived,
+      List<DeskEntry> recent) {}
+
+  /**
+   * A visitor's account. With a pickup secret, it has only the first two fields.
+   *
+   * @param largeUnits the smallest top-up about which the page asks again
+   * @param roomUnits what the account can take below the balance cap, if there is one
+   */
+  record VisitorFacts(
+      @Decimal long remainingUnits,
+      List<CashWithdrawal> withdrawals,
+      @Nullable Boolean salesEnded,
+      @Decimal @Nullable Long largeUnits,
+      @Decimal @Nullable Long roomUnits,
+      @Nullable List<PastTopUp> topUps) {}
+
+  record CashWithdrawal(
+      @Decimal long sequenceNumber,
+      @Decimal long units,
+      String status,
+      @Nullable String paidBy,
+      @Decimal @Nullable Long paidAtMillis) {}
+
+  /** Newest first. */
+  record PastTopUps(List<PastTopUp> topUps) {}
+
+  /**
+   * An earlier top-up of a visitor, by any cashier.
+   *
+   * @param confirmed the withdrawal with which the visitor has confirmed a correction that is not
+   *     recorded yet
+   */
+  record PastTopUp(
+      @JsonUnwrapped DeskEntry entry,
+      @Decimal long ageMillis,
+      @Decimal long correctedUnits,
+      String correctionRecipient,
+      @Nullable CashWithdrawal confirmed) {}
+
+  /**
+   * A card at the desk.
+   *
+   * @param withdrawals interrupted cash-outs, which no cashier has paid
+   */
+  record CardFacts(
+      @JsonUnwrapped DeskCardRequest.DeskCard card, List<CashWithdrawal> withdrawals) {}
+}

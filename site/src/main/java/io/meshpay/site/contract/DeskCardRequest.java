@@ -1,0 +1,132 @@
+package io.meshpay.site.contract;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on cards for commands and the web nodes of version 1.0. The caller names a person
+ * whom they have authenticated.
+ */
+@Request.Api("desk")
+public sealed interface DeskCardRequest {
+  /**
+   * Finds a card by one of {@code card}, {@code serial} and {@code recipient}, and checks a {@code
+   * pin} and a {@code stubCode}.
+   */
+  @Request.Internal
+  record Card(
+      @Nullable String card,
+      @Nullable String serial,
+      @Nullable String recipient,
+      @Nullable String pin,
+      @Nullable String stubCode,
+      @Nullable Boolean withoutBalance)
+      implements Request<DeskCard>, DeskCardRequest {
+    public Card {
+      if (Stream.of(card, serial, recipient).filter(Objects::nonNull).count() != 1) {
+        throw new IllegalArgumentException("give exactly one of card, serial and recipient");
+      }
+    }
+  }
+
+  /** Describes a card that may be topped up. */
+  @Request.Internal
+  record CardAddress(String serial) implements Request<DeskCard>, DeskCardRequest {}
+
+  @Request.Internal
+  record CardPin(String key, String serial, String pin)
+      implements Request<DeskCard>, DeskCardRequest {
+    public CardPin {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  @Request.Internal
+  record CardBlock(String key, String serial) implements Request<DeskCard>, DeskCardRequest {
+    public CardBlock {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  @Request.Internal
+  record CardUnblock(String key, String serial) implements Request<DeskCard>, DeskCardRequest {
+    public CardUnblock {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  /** The two cards are the idempotency key. */
+  @Request.Internal
+  record CardReplace(String serial, String newCard) implements Request<DeskCard>, DeskCardRequest {}
+
+  @Request.Internal
+  record CardMove(String key, String serial, PublicKey address)
+      implements Request<MovedBalance>, DeskCardRequest {
+    public CardMove {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  /**
+   * The sequence number is the idempotency key, so two cashiers who have read the same balance
+   * withdraw it once.
+   */
+  @Request.Internal
+  record CardWithdraw(
+      String serial, @Decimal long sequenceNumber, @Decimal long units, String recipient)
+      implements Request<Request.Done>, DeskCardRequest {
+    public CardWithdraw {
+      SiteJson.requirePositive("units", units);
+      // Only the desk pays such a withdrawal, and it names no person.
+      if (!recipient.matches("cash:[0-9a-f]{32}")) {
+        throw new IllegalArgumentException("recipient must be cash: and 32 hexadecimal digits");
+      }
+    }
+  }
+
+  /** What a card's holder may do without a login. */
+  @Request.Api("till")
+  sealed interface Holder extends DeskCardRequest {
+    @Request.Internal
+    record CardMove(
+        String key, String card, String stubCode, @Nullable String pin, PublicKey address)
+        implements Request<MovedBalance>, Holder {
+      public CardMove {
+        SiteJson.requireKey("key", key);
+      }
+    }
+  }
+
+  enum DeskCardState {
+    @JsonProperty("active")
+    ACTIVE,
+    @JsonProperty("blocked")
+    BLOCKED,
+    @JsonProperty("replaced")
+    REPLACED
+  }
+
+  /**
+   * A card. Its balance and the number of its next order need a quorum.
+   *
+   * @param recipientName if it was found by its recipient
+   */
+  record DeskCard(
+      String serial,
+      DeskCardState state,
+      boolean hasPin,
+      String address,
+      String token,
+      @Nullable String replacedBy,
+      @Nullable String recipientName,
+      @Decimal @Nullable Long balanceUnits,
+      @Decimal @Nullable Long sequenceNumber) {}
+
+  record MovedBalance(@Decimal long units, boolean repeated) {}
+}

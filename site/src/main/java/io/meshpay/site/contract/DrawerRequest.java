@@ -1,0 +1,122 @@
+package io.meshpay.site.contract;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.site.contract.CashierRequest.ShiftTotals;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The console's operations on cashiers and their drawers. */
+@Request.Api("console")
+public sealed interface DrawerRequest {
+  @Request.Query
+  record Cashiers() implements Request<CashierList>, DrawerRequest {}
+
+  /**
+   * Adds a login under a new or revoked name.
+   *
+   * @param code the login code, which the web node derives from the key
+   */
+  record AddCashier(String key, String name, @Decimal long limitUnits, @Nullable String code)
+      implements Request<NewCashier>, DrawerRequest {
+    public AddCashier {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireKey("code", code);
+      DeskNodeRequest.requireName(name);
+      SiteJson.requirePositive("limitUnits", limitUnits);
+    }
+  }
+
+  record LimitCashier(String key, String name, @Decimal long limitUnits)
+      implements Request<ChangedCashier>, DrawerRequest {
+    public LimitCashier {
+      SiteJson.requireKey("key", key);
+      SiteJson.requirePositive("limitUnits", limitUnits);
+    }
+  }
+
+  record RevokeCashier(String key, String name) implements Request<ChangedCashier>, DrawerRequest {
+    public RevokeCashier {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  @Request.Query
+  record Drawers() implements Request<DrawerList>, DrawerRequest {}
+
+  /**
+   * Records cash that moves between the safe and a drawer.
+   *
+   * @param shift a closed shift in which it has moved; by default the open one
+   */
+  record MoveCash(
+      String key,
+      String cashier,
+      CashDirection direction,
+      @Decimal long units,
+      @Decimal @Nullable Long shift)
+      implements Request<ShiftTotals>, DrawerRequest {
+    public MoveCash {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("units", units, 1, CashierRequest.CASH_UNITS_MAX);
+      SiteJson.requireRange("shift", shift, 1, Integer.MAX_VALUE);
+    }
+  }
+
+  /** It names its shift, because the cashier may close that at the same moment. */
+  record CountDrawer(String key, String cashier, @Decimal long shift, @Decimal long countedUnits)
+      implements Request<ShiftTotals>, DrawerRequest {
+    public CountDrawer {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("shift", shift, 1, Integer.MAX_VALUE);
+      SiteJson.requireRange("countedUnits", countedUnits, 0, CashierRequest.CASH_UNITS_MAX);
+    }
+  }
+
+  /** Books the top-ups and cash-outs that a restored ledger lacks. */
+  @Request.Slow
+  record ReplayDesk() implements Request<DeskReplay>, DrawerRequest {}
+
+  enum CashDirection {
+    @JsonProperty("float")
+    FLOAT,
+    @JsonProperty("fromSafe")
+    FROM_SAFE,
+    @JsonProperty("toSafe")
+    TO_SAFE
+  }
+
+  record CashierList(List<CashierLimit> cashiers) {}
+
+  record CashierLimit(
+      String name, @Decimal long limitUnits, @Decimal long remainingUnits, boolean revoked) {}
+
+  record NewCashier(String name, String code) {}
+
+  record ChangedCashier(String name) {}
+
+  /** Where the cash from visitors should be. */
+  record DrawerList(
+      List<Drawer> drawers,
+      @Decimal long takenUnits,
+      @Decimal long inDrawersUnits,
+      @Decimal long inSafeUnits,
+      @Decimal long differenceUnits) {}
+
+  /** A cashier's open shift and newest closed ones. The difference covers all of them. */
+  record Drawer(
+      String cashier,
+      boolean revoked,
+      @Decimal long differenceUnits,
+      ShiftTotals open,
+      List<ShiftTotals> closed) {}
+
+  /**
+   * The result of a replay.
+   *
+   * @param problems what the operator must settle by hand
+   */
+  record DeskReplay(int topUps, int cashOuts, List<String> problems) {}
+}

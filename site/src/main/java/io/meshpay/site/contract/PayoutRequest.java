@@ -1,0 +1,246 @@
+package io.meshpay.site.contract;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The console's operations that pay stalls and visitors. */
+@Request.Api("console")
+public sealed interface PayoutRequest {
+  @Request.Query
+  @Request.Slow
+  record Payouts() implements Request<PayoutOverview>, PayoutRequest {}
+
+  @Request.Query
+  @Request.Slow
+  record Statement(String stall) implements Request<PrintedStatement>, PayoutRequest {}
+
+  /** Settles one stall, or all. A repeated key begins no further period. */
+  @Request.Slow
+  record Settle(String key, @Nullable String stall) implements Request<Settlements>, PayoutRequest {
+    public Settle {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  /** Grants the payment of a settled period from the safe. */
+  @Request.Slow
+  record PayCash(String key, String stall, long period)
+      implements Request<CashPayout>, PayoutRequest {
+    public PayCash {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("period", period, 1, Integer.MAX_VALUE);
+    }
+  }
+
+  /**
+   * Makes a bank order with a {@code key}, or fetches the file of an {@code order} again.
+   *
+   * @param again an order whose transfers the bank has rejected, and that the new one replaces
+   * @param withdrawals the numbers of those transfers' withdrawals, if the bank has rejected only
+   *     some
+   */
+  @Request.Slow
+  record BankFile(
+      @Nullable String key,
+      @Nullable String order,
+      @Nullable String again,
+      @Nullable List<String> withdrawals)
+      implements Request<WrittenOrder>, PayoutRequest {
+    public BankFile {
+      SiteJson.requireKey("key", key);
+      if (key == null && order == null) {
+        throw new IllegalArgumentException("key is required");
+      }
+      if (withdrawals != null && (again == null || withdrawals.isEmpty())) {
+        throw new IllegalArgumentException(
+            "withdrawals must name at least one transfer of the order in again");
+      }
+    }
+  }
+
+  /** Lists the transfers of an order that are neither paid nor replaced. */
+  @Request.Query
+  record BankTransfers(String order) implements Request<OpenTransfers>, PayoutRequest {}
+
+  @Request.Slow
+  record BankPaid(String order) implements Request<BankOrderSummary>, PayoutRequest {}
+
+  /** A restore changes the ledger's ids, so this names the account and its sequence number. */
+  @Request.Slow
+  record HoldRelease(String key, String account, long number)
+      implements Request<HeldWithdrawal>, PayoutRequest {
+    public HoldRelease {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  @Request.Slow
+  record HoldPaid(String key, String account, long number)
+      implements Request<HeldWithdrawal>, PayoutRequest {
+    public HoldPaid {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  @Request.Query
+  @Request.Slow
+  record FinalReport() implements Request<EventReport>, PayoutRequest {}
+
+  /** What heads a printed document. */
+  record Heading(String event, String organiser, long atMillis, Currency token) {}
+
+  record Currency(String symbol, int decimals) {}
+
+  enum PayoutMethod {
+    @JsonProperty("bank")
+    BANK,
+    @JsonProperty("cash")
+    CASH
+  }
+
+  enum PayoutStatus {
+    @JsonProperty("open")
+    OPEN,
+    @JsonProperty("pending")
+    PENDING,
+    @JsonProperty("payable")
+    PAYABLE,
+    @JsonProperty("ordered")
+    ORDERED,
+    @JsonProperty("paid")
+    PAID,
+    @JsonProperty("held")
+    HELD,
+    @JsonProperty("contradicted")
+    CONTRADICTED,
+    @JsonProperty("voided")
+    VOIDED
+  }
+
+  /**
+   * Everything that a stall took between two payouts.
+   *
+   * @param paidBy who handed out the cash, if it was paid from the safe
+   */
+  record Period(
+      long period,
+      @Decimal long salesUnits,
+      @Decimal long refundsUnits,
+      @Decimal long feeUnits,
+      @Decimal long payoutUnits,
+      PayoutStatus status,
+      PayoutMethod method,
+      String payee,
+      @Nullable String withdrawal,
+      @Nullable Long settledMillis,
+      @Nullable Long paidMillis,
+      @Nullable String order,
+      @Nullable String paidBy) {}
+
+  /**
+   * A stall's totals.
+   *
+   * @param next the open period, as it would be settled now
+   */
+  record StallFigures(
+      String stall,
+      String name,
+      int feeBasisPoints,
+      @Decimal long salesUnits,
+      @Decimal long refundsUnits,
+      @Decimal long feeUnits,
+      @Decimal long payoutUnits,
+      @Decimal long balanceUnits,
+      List<Period> periods,
+      Period next) {}
+
+  record PrintedStatement(
+      @JsonUnwrapped Heading heading,
+      @JsonUnwrapped StallFigures figures,
+      SalesRequest.ItemTotals items) {}
+
+  /** What has become of one of several stalls. A {@code problem} is in English. */
+  record StallResult(
+      String stall,
+      String name,
+      @Nullable Period settled,
+      @Nullable String problemCode,
+      @Nullable String problem) {}
+
+  record Settlements(List<StallResult> stalls, boolean complete) {}
+
+  record CashPayout(@JsonUnwrapped Period paid, boolean repeat) {}
+
+  /**
+   * The state of all payouts.
+   *
+   * @param forBank what the next bank order would contain
+   * @param manual what no bank order can pay
+   */
+  record PayoutOverview(
+      @JsonUnwrapped Heading heading,
+      List<StallFigures> stalls,
+      List<StallResult> unreadable,
+      List<HeldWithdrawal> held,
+      List<BankOrderSummary> bankOrders,
+      BankTotal forBank,
+      List<ManualPayment> manual) {}
+
+  record BankTotal(int payments, @Decimal long units) {}
+
+  record ManualPayment(
+      String withdrawal, String to, @Decimal long units, String status, String reason) {}
+
+  /** A withdrawal that is or was on hold. A visitor's has an empty {@code stallName}. */
+  record HeldWithdrawal(
+      String withdrawal,
+      String account,
+      long number,
+      String stallName,
+      String to,
+      @Decimal long units,
+      PayoutStatus status,
+      @Nullable PayoutMethod method) {}
+
+  record BankOrderSummary(
+      String order,
+      long createdMillis,
+      String createdBy,
+      int payments,
+      @Decimal long units,
+      int openPayments) {}
+
+  /** Both are absent if there was nothing to pay. */
+  record WrittenOrder(@Nullable BankOrderSummary order, @Nullable TextFile file) {}
+
+  record TextFile(String fileName, String mediaType, String text) {}
+
+  record OpenTransfers(List<OpenTransfer> transfers) {}
+
+  record OpenTransfer(String withdrawal, String endToEndId, String to, @Decimal long units) {}
+
+  /** The final report. Its figures add up unless there are {@code problems}. */
+  record EventReport(
+      @JsonUnwrapped Heading heading,
+      SalesRequest.MoneyStatus moneyStatus,
+      List<ReportSection> sections,
+      List<StallFigures> stalls,
+      List<String> problems,
+      List<String> notes,
+      TextFile file) {}
+
+  record ReportSection(String id, String label, @Decimal long units, List<ReportRow> rows) {
+    public static ReportSection of(String id, String label, ReportRow... rows) {
+      return new ReportSection(
+          id, label, Stream.of(rows).mapToLong(ReportRow::units).sum(), List.of(rows));
+    }
+  }
+
+  record ReportRow(String id, String label, @Decimal long units) {}
+}
