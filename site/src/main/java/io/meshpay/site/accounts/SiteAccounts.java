@@ -5,12 +5,14 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.card.CardOperations;
@@ -24,6 +26,10 @@ import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Assembles a site's stalls, cards, sales, payouts and aid in a gateway. */
@@ -57,6 +63,24 @@ public final class SiteAccounts implements GatewaySite {
     }
   }
 
+  /**
+   * What a site runs on, in a gateway or in the simulator.
+   *
+   * @param readers runs the reads of the mesh that are made in parallel
+   */
+  public record Environment(
+      SiteLedger ledger,
+      Function<FlowSettings, ClientCalls> calls,
+      Executor readers,
+      Signer gateway,
+      RollbackMarker marker,
+      LedgerCheck ledgerCheck,
+      Runnable onCreditBooked) {}
+
+  /** A site's operations, and the parts whose rounds must be run in the background. */
+  public record Assembly(
+      SiteOperations operations, Custody custody, SalesSubsystem sales, AutomaticRefunds refunds) {}
+
   private final SiteFiles files;
 
   private SiteAccounts(SiteFiles files) {
@@ -71,33 +95,60 @@ public final class SiteAccounts implements GatewaySite {
   @Override
   public SiteOperations start(Host host, ShutdownSteps shutdown)
       throws OperatorException, IOException, LedgerException {
-    PrimaryLedger ledger = host.ledger();
+    ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor();
+    shutdown.add("readers", _ -> readers.shutdownNow());
+    Assembly site =
+        assemble(
+            files,
+            new Environment(
+                SiteLedger.of(host.ledger()),
+                settings -> calls(host, settings),
+                readers,
+                host.key(),
+                host.marker(),
+                host.ledgerCheck(),
+                host.onCreditBooked()));
+    shutdown.add("held accounts", _ -> site.custody().close());
+    shutdown.add("sales", _ -> site.sales().close());
+    site.custody().start();
+    site.sales().start(host.client());
+    site.sales()
+        .repeat(
+            "pay the automatic refunds", AutomaticRefunds.ROUND_MILLIS, site.refunds()::runRound);
+    return site.operations();
+  }
+
+  /** Opens a site and registers its operations, without starting a thread. */
+  public static Assembly assemble(SiteFiles files, Environment host)
+      throws OperatorException, IOException, LedgerException {
+    PrimaryLedger ledger = host.ledger().ledger();
     LedgerCheck check = host.ledgerCheck();
     SiteOperations operations = new SiteOperations();
     Custody custody =
         Custody.open(
             files,
-            SiteLedger.of(ledger),
-            calls(host, CUSTODIAL_FLOWS),
-            host.key().publicKey(),
+            host.ledger(),
+            host.calls().apply(CUSTODIAL_FLOWS),
+            host.gateway().publicKey(),
             check::requireVerified);
-    shutdown.add("held accounts", _ -> custody.close());
-    custody.serve(operations, host.key());
-    custody.start();
-    CardOperations.register(operations, custody, calls(host, FlowSettings.DEFAULT));
+    custody.serve(operations, host.gateway());
+    CardOperations.register(operations, custody, host.calls().apply(FlowSettings.DEFAULT));
     SalesSubsystem sales =
-        SalesSubsystem.start(custody.forSales(), custody.ledger(), host.client());
-    shutdown.add("sales", _ -> sales.close());
+        new SalesSubsystem(
+            custody.forSales(),
+            custody.ledger(),
+            host.calls().apply(SalesSubsystem.SETTINGS),
+            host.readers(),
+            host.ledger().waiting());
     sales.register(operations);
     AutomaticRefunds refunds = new AutomaticRefunds(custody, sales);
     refunds.register(operations);
-    sales.repeat("pay the automatic refunds", AutomaticRefunds.ROUND_MILLIS, refunds::runRound);
     new PayoutOperations(custody, sales, ledger, host.marker(), check::requireVerified)
         .register(operations);
     new AidOperations(
             custody,
             ledger,
-            calls(host, FlowSettings.DEFAULT),
+            host.calls().apply(FlowSettings.DEFAULT),
             check::requireVerified,
             host.onCreditBooked())
         .register(operations);
@@ -106,11 +157,11 @@ public final class SiteAccounts implements GatewaySite {
         new DeskOperations.Host(
             custody.ledger(),
             files.logCopy(),
-            calls(host, CUSTODIAL_FLOWS),
+            host.calls().apply(CUSTODIAL_FLOWS),
             check,
             host.onCreditBooked(),
             custody));
-    return operations;
+    return new Assembly(operations, custody, sales, refunds);
   }
 
   private static ClientCalls calls(Host host, FlowSettings settings) {

@@ -1,34 +1,26 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.protocol.order.ThawOrder;
-import io.meshpay.client.session.Wording;
-import io.meshpay.client.request.RefundId;
-
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.request.RefundId;
-import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.PaymentResult;
-import io.meshpay.client.session.Refunds;
 import io.meshpay.client.session.WalletSession;
-import io.meshpay.client.wallet.ThawedPayments;
+import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.OutboxWallet.Intent;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -39,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * A custodial account that one thread has opened through {@link CustodialAccounts}.
  *
  * <p>Each payment is made exactly once, whatever is lost on this machine. Its order id is derived
- * from its request id. Before anything is signed, the {@link Outbox} finishes its last order and obtains a
- * certificate for every sequence number that the account has used, which proves whether that id has
- * been paid.
+ * from its request id. Before anything is signed, the {@link Outbox} finishes its last order and
+ * obtains a certificate for every sequence number that the account has used, which proves whether
+ * that id has been paid.
  *
  * <p>A {@link SiteRefusal} means that the payment has not been made. After any other exception its
  * outcome is unknown, and the caller repeats it.
@@ -101,7 +93,12 @@ public final class CustodialAccount {
     wallet = stored.wallet();
     token = site.token();
     synchronizer =
-        new WalletSynchronizer(stored, key, site.wallets().calls(), site.wallets().actions()::nowMillis);
+        new WalletSynchronizer(
+            stored,
+            key,
+            site.keys().verifier(),
+            site.wallets().calls(),
+            site.wallets().actions()::nowMillis);
   }
 
   void synchronize() throws IOException, LedgerException {
@@ -133,7 +130,9 @@ public final class CustodialAccount {
     return balanceUnits;
   }
 
-  /** Returns what a stall can refund. A voided payout is not part of it, because its fee is paid. */
+  /**
+   * Returns what a stall can refund. A voided payout is not part of it, because its fee is paid.
+   */
   public long refundableUnits() throws LedgerException {
     return Math.max(0, balanceUnits - site.periods().voidedUnits(name));
   }
@@ -179,8 +178,6 @@ public final class CustodialAccount {
     return site.keys().orderId(name, requestId);
   }
 
-  
-
   /** Returns the sent order with this id, or null. */
   public @Nullable Order find(UUID orderId) throws LedgerException {
     Outbox.Entry found = entry(orderId);
@@ -225,7 +222,9 @@ public final class CustodialAccount {
   public Order withdraw(String requestId, long units, String recipient)
       throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        new Intent(orderId(requestId), SiteAction.GATEWAY), units, synchronizer.nowMicros(),
+        new Intent(orderId(requestId), SiteAction.GATEWAY),
+        units,
+        synchronizer.nowMicros(),
         session ->
             session.withdrawPrivately(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
   }
@@ -234,12 +233,15 @@ public final class CustodialAccount {
   public Order withdrawInClear(String requestId, long units, String recipient)
       throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        new Intent(orderId(requestId), SiteAction.GATEWAY), units, synchronizer.nowMicros(),
+        new Intent(orderId(requestId), SiteAction.GATEWAY),
+        units,
+        synchronizer.nowMicros(),
         session -> session.withdraw(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
   }
 
   /** Pays a till's refund, whose order id is the one that {@link RefundId} derives. */
-  Order refund(Intent intent, Certificate payment, long units) throws SiteRefusal, LedgerException, IOException {
+  Order refund(Intent intent, Certificate payment, long units)
+      throws SiteRefusal, LedgerException, IOException {
     Order paid = payment.order();
     // With the payment's timestamp, a restored ledger signs the same bytes again.
     return payOnce(

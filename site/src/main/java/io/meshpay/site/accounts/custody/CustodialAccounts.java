@@ -1,36 +1,22 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.site.KeyedLock;
-
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.ThawedPayments;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.KeyedLock;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.file.DurableFiles;
-import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one thread at a time the use of a custodial account. Its orders are in the {@link
- * Outbox}. All accounts share one client. Thread-safe.
+ * Gives one thread at a time the use of a custodial account. Its orders are in the {@link Outbox}.
+ * All accounts share one client. Thread-safe.
  */
 public final class CustodialAccounts {
   /** What is done with an account. No other order of that account is signed meanwhile. */
@@ -130,7 +116,9 @@ public final class CustodialAccounts {
 
   /** Returns the names of the accounts that have an order or a settlement to finish. */
   List<String> unfinished() throws LedgerException {
-    return Stream.concat(outbox.unfinished().stream(), site.periods().due().stream()).distinct().toList();
+    return Stream.concat(outbox.unfinished().stream(), site.periods().due().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns whether a restore may have lost an order of this account. */
@@ -140,7 +128,7 @@ public final class CustodialAccounts {
   }
 
   <T> T with(String name, Work<T> work) throws SiteRefusal, LedgerException, IOException {
-    SigningKey key = keys.key(name);
+    Signer key = keys.key(name);
     try (var _ = lock(name);
         OutboxWallet wallet = new OutboxWallet(site.wallets(), name, key.publicKey())) {
       CustodialAccount account = new CustodialAccount(site, key, wallet);

@@ -1,10 +1,10 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.ledger.CreditOrderId;
-import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
+import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.Digest;
@@ -18,10 +18,11 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Derives everything secret about a site's custodial accounts from the site secret, as HMAC-SHA256
@@ -48,9 +49,26 @@ public final class CustodialKeys {
   private static final HexFormat HEX = HexFormat.of();
 
   private final SecretKeySpec secret;
+  private final Function<byte[], Signer> signers;
+  private final Supplier<SignatureVerifier> verifiers;
 
-  private CustodialKeys(byte[] secret) {
-    this.secret = new SecretKeySpec(secret, HMAC);
+  private CustodialKeys(
+      SecretKeySpec secret,
+      Function<byte[], Signer> signers,
+      Supplier<SignatureVerifier> verifiers) {
+    this.secret = secret;
+    this.signers = signers;
+    this.verifiers = verifiers;
+  }
+
+  /**
+   * Returns the same keys with the simulator's signatures.
+   *
+   * @param otherSigners returns the signer for an account's seed
+   */
+  public CustodialKeys signingWith(
+      Function<byte[], Signer> otherSigners, Supplier<SignatureVerifier> otherVerifiers) {
+    return new CustodialKeys(secret, otherSigners, otherVerifiers);
   }
 
   /** Returns the contents of a new {@code site.secret}. */
@@ -70,7 +88,10 @@ public final class CustodialKeys {
     if (!FORMAT.matcher(line).matches()) {
       throw new IllegalArgumentException("it is damaged, or was written by a newer version");
     }
-    return new CustodialKeys(HEX.parseHex(line.substring(HEADER.length())));
+    return new CustodialKeys(
+        new SecretKeySpec(HEX.parseHex(line.substring(HEADER.length())), HMAC),
+        SigningKey::fromSeed,
+        SignatureVerifiers::ready);
   }
 
   /** Like {@link #parse}, for a file. */
@@ -123,8 +144,13 @@ public final class CustodialKeys {
     return CreditOrderId.of("held\0" + salt + "\0" + requestId);
   }
 
-  SigningKey key(String account) {
-    return SigningKey.fromSeed(derive("account", account));
+  Signer key(String account) {
+    return signers.apply(derive("account", account));
+  }
+
+  /** Returns a verifier for the certificates that the ledger has stored. */
+  SignatureVerifier verifier() {
+    return verifiers.get();
   }
 
   /** The login of a till that the console adds. It is derived, so that it need not be stored. */

@@ -1,7 +1,5 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.site.contract.TillRequest;
-
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -14,6 +12,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.sales.SalesSite;
+import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,7 +31,11 @@ public final class Custody implements AutoCloseable {
   private final Outbox outbox;
   private final StallPeriods periods;
 
-  private Custody(SiteFiles files, Token token, OutboxWallet.Site wallets, CustodialAccounts.SigningGuard guard) {
+  private Custody(
+      SiteFiles files,
+      Token token,
+      OutboxWallet.Site wallets,
+      CustodialAccounts.SigningGuard guard) {
     this.files = files;
     this.token = token;
     ledger = wallets.ledger();
@@ -41,7 +44,9 @@ public final class Custody implements AutoCloseable {
     outbox = wallets.outbox();
     feeAccount = wallets.feeAccount();
     periods = new StallPeriods(wallets);
-    accounts = new CustodialAccounts(new CustodialAccount.Site(wallets, files.keys(), token.id(), periods, guard));
+    accounts =
+        new CustodialAccounts(
+            new CustodialAccount.Site(wallets, files.keys(), token.id(), periods, guard));
     baskets = new BasketIndex(ledger.transactions());
     recovery = new CustodyRecovery(files.keys(), actions, accounts);
   }
@@ -81,7 +86,12 @@ public final class Custody implements AutoCloseable {
     new PlanImport(plan, files.keys(), actions).run();
     OutboxWallet.Site wallets =
         new OutboxWallet.Site(
-            ledger, new Outbox(ledger.transactions()), new GroupCommit(ledger), actions, calls, files.keys().feeAccount());
+            ledger,
+            new Outbox(ledger.transactions()),
+            new GroupCommit(ledger),
+            actions,
+            calls,
+            files.keys().feeAccount());
     new WalletImport(wallets, files.keys()).run(files.wallets());
     return new Custody(files, token, wallets, guard);
   }
@@ -116,7 +126,7 @@ public final class Custody implements AutoCloseable {
         .serve(TillRequest.Refund.class, new TillRefunds(this, logins)::refund);
     new TillBaskets(this, logins, baskets, calls.committee()).register(operations);
     new StallOperations(this).register(operations);
-    }
+  }
 
   /** Starts the thread that calls {@link #runRound}. */
   public void start() {
@@ -126,6 +136,11 @@ public final class Custody implements AutoCloseable {
   /** Finishes interrupted orders and settlements, and searches for what a restore has lost. */
   public void runRound() {
     recovery.runRound();
+  }
+
+  /** Like {@link #runRound}, without the search. */
+  public void finishOrders() throws LedgerException {
+    recovery.finishOrders();
   }
 
   /**

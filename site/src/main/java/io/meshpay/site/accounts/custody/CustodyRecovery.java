@@ -1,25 +1,25 @@
 package io.meshpay.site.accounts.custody;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finishes the orders of custodial accounts that a kill or a time-out has interrupted, and finds
- * the stalls that a restore has lost. A running gateway runs a round every few seconds on one thread.
+ * the stalls that a restore has lost. A running gateway runs a round every few seconds on one
+ * thread.
  */
 final class CustodyRecovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CustodyRecovery.class);
@@ -90,7 +90,7 @@ final class CustodyRecovery implements AutoCloseable {
               if (number > state.lastAddedNumber()) {
                 markRestored();
               }
-              
+
               StallSettings unknown = StallSettings.named("Recovered stall " + number);
               actions.change(
                   SiteAction.GATEWAY,
@@ -115,12 +115,16 @@ final class CustodyRecovery implements AutoCloseable {
     }
   }
 
+  void finishOrders() throws LedgerException {
+    for (String name : accounts.unfinished()) {
+      var _ = finish(name);
+    }
+  }
+
   /** Logs what fails, and leaves it to the next round. */
   void runRound() {
     try {
-      for (String name : accounts.unfinished()) {
-        var _ = finish(name);
-      }
+      finishOrders();
       findLostOrders();
       if (!hasSearched || rounds++ % POLLS_PER_SEARCH == 0) {
         findStalls(hasSearched ? 0 : START_LOOKAHEAD);
@@ -141,7 +145,8 @@ final class CustodyRecovery implements AutoCloseable {
     List<String> names = new ArrayList<>(List.of(CustodialKeys.FEES));
     state.stalls().forEach(each -> names.add(CustodialKeys.STALL_PREFIX + each.id()));
     for (String name : names) {
-      if (checkedRestores.getOrDefault(name, 0) != stage && (!accounts.isUnchecked(name) || finish(name))) {
+      if (checkedRestores.getOrDefault(name, 0) != stage
+          && (!accounts.isUnchecked(name) || finish(name))) {
         checkedRestores.put(name, stage);
       }
     }

@@ -1,7 +1,5 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.ledger.LedgerException;
-
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.QueryOutcome;
@@ -13,19 +11,25 @@ import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Brings the wallet of a custodial account in sync with the committee. It takes the decisions that
  * the owner of a wallet is otherwise asked for: every order was signed by this gateway for a valid
  * request, so each is finished, and a frozen account is unfrozen by paying them all.
  */
-record WalletSynchronizer(OutboxWallet stored, Signer key, ClientCalls calls, LongSupplier clockMillis) {
+record WalletSynchronizer(
+    OutboxWallet stored,
+    Signer key,
+    SignatureVerifier verifier,
+    ClientCalls calls,
+    LongSupplier clockMillis) {
   /** Each step finishes one order or imports some, and a wallet needs at most a few. */
   private static final int STEPS_MAX = 8;
 
@@ -43,7 +47,8 @@ record WalletSynchronizer(OutboxWallet stored, Signer key, ClientCalls calls, Lo
 
   /** Returns a session of the wallet whose order gets this id and timestamp. */
   WalletSession session(UUID orderId, long timestampMicros) {
-    return new WalletSession(wallet(), calls, () -> timestampMicros, () -> orderId, RESUME_ADVICE);
+    return new WalletSession(
+        wallet(), calls, verifier, () -> timestampMicros, () -> orderId, RESUME_ADVICE);
   }
 
   /**
@@ -92,7 +97,8 @@ record WalletSynchronizer(OutboxWallet stored, Signer key, ClientCalls calls, Lo
   }
 
   /** Returns false if the wallet differs from the state, or had something left to do. */
-  private boolean isComplete(WalletSession session, QueryOutcome.Answered state) throws IOException, WalletException, LedgerException {
+  private boolean isComplete(WalletSession session, QueryOutcome.Answered state)
+      throws IOException, WalletException, LedgerException {
     if (state.nextSequenceNumber() != wallet().nextSequenceNumber()
         || endWithdrawal(session)
         || adoptLostOrder()) {

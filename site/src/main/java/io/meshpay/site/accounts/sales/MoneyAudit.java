@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.sales;
 
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -22,10 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +43,17 @@ final class MoneyAudit {
 
   private static final int QUERIES_IN_FLIGHT_MAX = 16;
 
+  /** A query ends long before this, by its own deadline. */
+  private static final long QUERY_MILLIS_MAX = 60_000;
+
   /** Vouchers are read in turn. One that is out of date only shifts money to or from visitors. */
   private static final int VOUCHERS_PER_READING = 100;
 
   private final SalesSite site;
   private final PrimaryLedger ledger;
   private final ClientCalls calls;
+  private final Executor readers;
+  private final Waiting waiting;
   private final ToLongFunction<StallAccount> stallDifference;
   private final LongSupplier nanoClock;
 
@@ -62,11 +69,15 @@ final class MoneyAudit {
       SalesSite site,
       PrimaryLedger ledger,
       ClientCalls calls,
+      Executor readers,
+      Waiting waiting,
       ToLongFunction<StallAccount> stallDifference,
       LongSupplier nanoClock) {
     this.site = site;
     this.ledger = ledger;
     this.calls = calls;
+    this.readers = readers;
+    this.waiting = waiting;
     this.stallDifference = stallDifference;
     this.nanoClock = nanoClock;
   }
@@ -213,11 +224,25 @@ final class MoneyAudit {
 
   /** Returns the balances in order, up to the first for which no quorum responds. */
   private List<Long> balances(List<PublicKey> accounts) {
-    return accounts.stream()
-        .gather(Gatherers.mapConcurrent(QUERIES_IN_FLIGHT_MAX, this::balance))
-        .takeWhile(OptionalLong::isPresent)
-        .map(OptionalLong::getAsLong)
-        .toList();
+    List<Long> balances = new ArrayList<>();
+    for (int from = 0; from < accounts.size(); from += QUERIES_IN_FLIGHT_MAX) {
+      for (CompletableFuture<OptionalLong> query :
+          accounts.subList(from, Math.min(accounts.size(), from + QUERIES_IN_FLIGHT_MAX)).stream()
+              .map(each -> CompletableFuture.supplyAsync(() -> balance(each), readers))
+              .toList()) {
+        try {
+          waiting.await(query, QUERY_MILLIS_MAX);
+        } catch (InterruptedException _) {
+          Thread.currentThread().interrupt();
+        }
+        OptionalLong balance = query.getNow(OptionalLong.empty());
+        if (balance.isEmpty()) {
+          return balances;
+        }
+        balances.add(balance.getAsLong());
+      }
+    }
+    return balances;
   }
 
   private OptionalLong balance(PublicKey account) {

@@ -33,7 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class SalesSubsystem implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SalesSubsystem.class);
-  private static final FlowSettings SETTINGS =
+
+  /** The settings for its calls. */
+  public static final FlowSettings SETTINGS =
       FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.SECONDS.toMicros(4));
 
   /** An authority accepts 256 long polls from one address, which a web node may share. */
@@ -63,7 +65,7 @@ public final class SalesSubsystem implements AutoCloseable {
   private final ClientCalls calls;
   private final LongSupplier clockMillis;
   private final MoneyAudit audit;
-  private final ExecutorService threads;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, SalesFollower> followers = new ConcurrentHashMap<>();
   private final Wakeup auditWakeup = new Wakeup();
   private volatile CompletableFuture<Boolean> nextReading = new CompletableFuture<>();
@@ -72,22 +74,11 @@ public final class SalesSubsystem implements AutoCloseable {
   /**
    * Creates a subsystem that starts no thread.
    *
-   * @param readers runs the read of one authority's history, and may do so on the calling thread
+   * @param readers runs one read of the mesh, and may do so on the calling thread
    * @param waiting how a round waits for those reads
    */
   public SalesSubsystem(
       SalesSite site, SiteLedger ledger, ClientCalls calls, Executor readers, Waiting waiting) {
-    this(site, ledger, calls, readers, waiting, Executors.newVirtualThreadPerTaskExecutor());
-  }
-
-  private SalesSubsystem(
-      SalesSite site,
-      SiteLedger ledger,
-      ClientCalls calls,
-      Executor readers,
-      Waiting waiting,
-      ExecutorService threads) {
-    this.threads = threads;
     this.site = site;
     this.ledger = ledger.ledger();
     this.calls = calls;
@@ -95,25 +86,22 @@ public final class SalesSubsystem implements AutoCloseable {
     this.waiting = waiting;
     siteLedger = ledger;
     clockMillis = ledger.clock()::wallMillis;
-    audit = new MoneyAudit(site, this.ledger, calls, this::differenceUnits, ledger.clock()::nanos);
+    audit =
+        new MoneyAudit(
+            site,
+            this.ledger,
+            calls,
+            readers,
+            waiting,
+            this::differenceUnits,
+            ledger.clock()::nanos);
   }
 
-  /** Starts counting in the background. Close the result before the client and the ledger. */
-  public static SalesSubsystem start(SalesSite site, SiteLedger ledger, CommitteeFlows client) {
-    ClientCalls calls =
-        new ClientCalls(
-            client,
-            SETTINGS,
-            () -> TimeUnit.NANOSECONDS.toMicros(System.nanoTime()),
-            Waiting.ASLEEP,
-            ClientCalls.ProgressDisplay.NONE);
-    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    SalesSubsystem sales =
-        new SalesSubsystem(site, ledger, calls, threads, Waiting.ASLEEP, threads);
+  /** Starts counting in the background. Close this before the client and the ledger. */
+  public void start(CommitteeFlows client) {
     Set<String> followed = new HashSet<>();
-    sales.repeat("list the stalls", STALL_LIST_MILLIS, () -> sales.followNew(client, followed));
-    sales.repeat("count the money", sales.auditWakeup, IDLE_AUDIT_MILLIS, sales::takeReading);
-    return sales;
+    repeat("list the stalls", STALL_LIST_MILLIS, () -> followNew(client, followed));
+    repeat("count the money", auditWakeup, IDLE_AUDIT_MILLIS, this::takeReading);
   }
 
   /** Runs one round of every stall's follower. */

@@ -232,7 +232,8 @@ final class SalesIT {
   @Test
   void moneyAddsUpWhilePaymentsAreInFlightAndSaysWhyWhenItDoesNot() throws Exception {
     AtomicLong nanos = new AtomicLong();
-    MoneyAudit audit = new MoneyAudit(site, ledger, mesh.calls, _ -> 0, nanos::get);
+    MoneyAudit audit =
+        new MoneyAudit(site, ledger, mesh.calls, Runnable::run, Waiting.ASLEEP, _ -> 0, nanos::get);
     SigningKey guest = SigningKey.generate();
     SigningKey voucher = SigningKey.generate();
     topUp(1, "desk:1", guest, 5_000, audit);
@@ -296,7 +297,10 @@ final class SalesIT {
   @Test
   void theConsoleSeesASaleAndTheDeskABalance() throws Exception {
     SiteOperations operations = new SiteOperations();
-    try (SalesSubsystem sales = SalesSubsystem.start(site, siteLedger(), mesh.flows)) {
+    try (SalesSubsystem sales =
+        new SalesSubsystem(
+            site, siteLedger(), mesh.calls, Thread::startVirtualThread, Waiting.ASLEEP)) {
+      sales.start(mesh.flows);
       sales.register(operations);
       mesh.pay(visitor, stall.key(), 350);
       Await.until(() -> call(operations, "sales", "day", "all").at("/total/sales").asInt() == 1);
