@@ -22,6 +22,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Operation;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.gateway.site.SiteRefusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -209,7 +214,11 @@ final class ArchitectureTest {
               "io.meshpay.site.console..",
               "io.meshpay.site.desk..",
               "io.meshpay.site.forwarding..",
+              "io.meshpay.site.contract..",
               "io.meshpay.site.health..")
+          .or(
+              JavaClass.Predicates.belongToAnyOf(
+                  Decimal.class, Operation.class, Request.class, SiteJson.class, SiteRefusal.class))
           .as("run in a web node");
 
   /**

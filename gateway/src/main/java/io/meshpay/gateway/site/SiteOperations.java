@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The site operations that a gateway serves, by path. A gateway without a site has none. */
+/** The site operations that a gateway serves, by path. */
 public final class SiteOperations {
   private final Map<String, SiteOperation> byPath = new ConcurrentHashMap<>();
 
@@ -30,25 +30,8 @@ public final class SiteOperations {
   public <R, Q extends Request<R>> SiteOperations serve(Class<Q> type, Handler<Q, R> handler) {
     return add(
         new Operation(type).path(),
-        request ->
-            SiteJson.toTree(
-                handler.handle(
-                    request.caller(), SiteJson.readRequest(request.body().toString(), type))));
-  }
-
-  /** Serves an operation at {@code /till/NAME}. The operation must verify the caller's login. */
-  public SiteOperations till(String name, SiteOperation operation) {
-    return add("/till/" + name, operation);
-  }
-
-  /** Serves an operation at {@code /desk/NAME}. The web node has authenticated the cashier. */
-  public SiteOperations desk(String name, SiteOperation operation) {
-    return add("/desk/" + name, operation);
-  }
-
-  /** Serves an operation at {@code /console/NAME}. The web node has authenticated the caller. */
-  public SiteOperations console(String name, SiteOperation operation) {
-    return add("/console/" + name, operation);
+        (caller, body) ->
+            SiteJson.toTree(handler.handle(caller, SiteJson.readRequest(body, type))));
   }
 
   /** Returns the operation at this path, or null. */

@@ -16,8 +16,8 @@ import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteOperations;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
@@ -54,7 +54,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the gateway's HTTP API from the point of view of a bank's system. */
 @Timeout(60)
@@ -133,10 +132,10 @@ final class HttpApiTest {
         ledger,
         payouts,
         new SiteOperations()
-            .till("login", SiteRequest::body)
-            .desk("balance", SiteRequest::body)
-            .console("balance", SiteRequest::body)
-            .console("settle", this::settle),
+            .serve(Till.Login.class, (_, request) -> request)
+            .serve(Desk.Balance.class, (_, _) -> new Request.Done())
+            .serve(Console.Balance.class, (_, _) -> new Request.Done())
+            .serve(Console.Settle.class, (_, _) -> settle()),
         telemetry.pages(),
         metrics,
         new ApiTokens(tokens));
@@ -309,9 +308,26 @@ final class HttpApiTest {
     }
   }
 
-  private ObjectNode settle(SiteRequest request) {
+  @Request.Api("till")
+  interface Till {
+    record Login() implements Request<Login> {}
+  }
+
+  @Request.Api("desk")
+  interface Desk {
+    record Balance() implements Request<Request.Done> {}
+  }
+
+  @Request.Api("console")
+  interface Console {
+    record Balance() implements Request<Request.Done> {}
+
+    record Settle() implements Request<Request.Done> {}
+  }
+
+  private Request.Done settle() {
     settlements.acquireUninterruptibly();
-    return request.body();
+    return new Request.Done();
   }
 
   private HttpRequest postAs(String token, String path, String body) {

@@ -453,6 +453,61 @@ final class TwoDayEventIT {
     String text = CommandRun.of("site", "report", "--dir=" + site.file("")).out();
     assertTrue(text.matches("(?s).*Came in +" + BigDecimal.valueOf(books.cashIn, 2) + ".*"), text);
     System.out.println(text);
+    assertJournal(reported);
+  }
+
+  /**
+   * An accounting program accepts the exported journal, and its balances are the final report's.
+   */
+  private void assertJournal(Map<String, Long> report) throws Exception {
+    JsonNode export = people.console("export", Map.of("kind", "hledger"));
+    assertTrue(export.path("next").isNull());
+    Path journal =
+        Files.writeString(
+            directory.resolve(export.path("fileName").asString()), export.path("text").asString());
+    var _ = hledger(journal, "check");
+    Map<String, Long> balances = new TreeMap<>();
+    for (String line : hledger(journal, "balance", "--depth=2", "--flat", "--no-total")) {
+      String[] words = line.strip().split(" +");
+      balances.put(words[2], new BigDecimal(words[0]).movePointRight(2).longValueExact());
+    }
+    assertEquals(
+        Map.of(
+            "assets:cash",
+            report.get("cash")
+                - report.get("visitorsCash")
+                - report.get("stallsCash")
+                - MISSING_CENTS,
+            "assets:bank",
+            -report.get("visitorsBank") - report.get("stallsBank"),
+            "expenses:cash-differences",
+            MISSING_CENTS,
+            "income:fees",
+            -report.get("fees"),
+            "liabilities:circulation",
+            -report.get("visitors")),
+        balances);
+    assertEquals(
+        export.path("text").asString().lines().filter(each -> each.startsWith("20")).count() + 1,
+        people
+            .console("export", Map.of("kind", "journal"))
+            .path("text")
+            .asString()
+            .lines()
+            .count());
+  }
+
+  private static List<String> hledger(Path journal, String... arguments) throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder(
+                Stream.concat(Stream.of("hledger", "-f", journal.toString()), Stream.of(arguments))
+                    .toList())
+            .redirectErrorStream(true);
+    command.environment().put("LC_ALL", "C.UTF-8");
+    Process process = command.start();
+    List<String> lines = process.inputReader().lines().toList();
+    assertEquals(0, process.waitFor(), lines::toString);
+    return lines;
   }
 
   private void assertSafe() throws Exception {

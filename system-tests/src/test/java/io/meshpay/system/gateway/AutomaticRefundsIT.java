@@ -15,7 +15,6 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SaleId;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -83,7 +82,7 @@ final class AutomaticRefundsIT {
       try {
         var _ =
             Objects.requireNonNull(operations.at("/till/cancel-sale"))
-                .call(new SiteRequest(LOGIN, JsonMapper.shared().valueToTree(body)));
+                .call(LOGIN, JsonMapper.shared().valueToTree(body).toString());
         return "";
       } catch (SiteRefusal refusal) {
         return refusal.code();

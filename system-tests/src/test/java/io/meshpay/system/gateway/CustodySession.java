@@ -13,7 +13,6 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.site.accounts.card.CardOperations;
@@ -115,7 +114,7 @@ final class CustodySession implements AutoCloseable {
 
   JsonNode call(String path, String caller, Map<String, ?> body) throws Exception {
     return Objects.requireNonNull(operations.at(path))
-        .call(new SiteRequest(caller, JsonMapper.shared().valueToTree(body)));
+        .call(caller, JsonMapper.shared().valueToTree(body).toString());
   }
 
   JsonNode console(String name, Map<String, ?> body) throws Exception {

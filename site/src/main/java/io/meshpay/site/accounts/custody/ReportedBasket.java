@@ -1,18 +1,15 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.site.SiteJson;
-import io.meshpay.site.contract.TillRequest;
-
 import io.meshpay.gateway.ledger.SaleItem;
 import io.meshpay.gateway.ledger.SaleItem.Kind;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.contract.TillRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /**
  * The basket in a till's request.

@@ -1,8 +1,5 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.site.SiteJson;
-import io.meshpay.site.contract.TillRequest;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.contract.TillRequest;
 import io.meshpay.testing.Seed;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Tests how the plan and the console determine a price list, and which baskets it admits. */
 final class PriceListsTest {
@@ -130,8 +126,7 @@ final class PriceListsTest {
   }
 
   private static ReportedBasket basket(String json) {
-    return ReportedBasket.of(
-        SiteJson.readRequest(json, TillRequest.Basket.class));
+    return ReportedBasket.of(SiteJson.readRequest(json, TillRequest.Basket.class));
   }
 
   @Test

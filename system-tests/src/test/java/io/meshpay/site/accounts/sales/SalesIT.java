@@ -17,7 +17,6 @@ import io.meshpay.gateway.ledger.StallTotals;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
-import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -327,6 +326,6 @@ final class SalesIT {
   private static JsonNode call(SiteOperations operations, String name, String field, String value)
       throws Exception {
     return Objects.requireNonNull(operations.at("/console/" + name))
-        .call(new SiteRequest("", JsonNodeFactory.instance.objectNode().put(field, value)));
+        .call("", JsonNodeFactory.instance.objectNode().put(field, value).toString());
   }
 }
