@@ -198,6 +198,7 @@ components:
         amount: {type: string, example: "12.50"}
         token: {type: string, example: USD, description: The currency; required if the committee was created with several}
         name: {type: string, maxLength: 250, description: A human-readable name}
+        channel: {enum: [bank, terminal, voucher, other], default: other, description: "How the money came in, for the reports"}
     Withdrawal:
       type: object
       properties:

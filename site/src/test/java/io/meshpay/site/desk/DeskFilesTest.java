@@ -82,7 +82,8 @@ final class DeskFilesTest {
     try (TestNode node = new TestNode(folder)) {
       node.gateway.close();
       CashierFile file = new CashierFile(folder, () -> TestNode.COMMITTEE);
-      String link = node.run(new CashierAddCommand(), "anna", "--limit", "5").text("link");
+      String link =
+          node.run(new CashierAddCommand(), "anna", "--limit", "5", "--token", "USD").text("link");
       String code = link.substring(link.indexOf('=') + 1);
       Import added = file.toImport();
       assertEquals(
@@ -90,7 +91,8 @@ final class DeskFilesTest {
       assertFalse(Files.readString(folder.resolve("cashiers.json")).contains(code));
 
       assertEquals(
-          "EXISTS", node.run(new CashierAddCommand(), "anna", "--limit", "6").text("code"));
+          "EXISTS",
+          node.run(new CashierAddCommand(), "anna", "--limit", "6", "--token", "USD").text("code"));
       assertEquals("UNKNOWN_CASHIER", node.run(new CashierRevokeCommand(), "ben").text("code"));
       assertEquals("GATEWAY_UNAVAILABLE", node.run(new CashierListCommand()).text("code"));
       assertEquals(added, file.toImport());

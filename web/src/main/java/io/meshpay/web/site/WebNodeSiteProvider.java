@@ -20,7 +20,7 @@ public interface WebNodeSiteProvider {
   /** Checks the {@code [gateway]} section against the gateway. */
   Finding checkTills(WebConfig config);
 
-  /** Checks the {@code [desk]} section against the desk's journal and the gateway. */
+  /** Checks the {@code [desk]} section against the node's files and the gateway. */
   Finding checkDesk(WebConfig config, Committee committee);
 
   /** Returns the registered implementation. */

@@ -51,7 +51,7 @@ public final class SiteRestore {
    * @param from a backup, its directory or its disk; null for the site's own place
    * @param number the backup to take from there; null for the latest
    * @param isReplacement whether the operator has confirmed that the old machine stays off
-   * @return false if the desk's journal shows cash-outs that need the operator's attention
+   * @return false if the desk has cash-outs that need the operator's attention
    */
   public boolean run(@Nullable Path from, @Nullable Long number, boolean isReplacement)
       throws IOException, CommandFailure {
