@@ -251,9 +251,10 @@ public final class Payouts {
 
     Payout liveAfter = live(of(connection, withdrawalId));
     if (liveAfter == null) {
-      return live == null || before.withdrawal().isVoided()
-          ? BankEntryResult.RECORDED
-          : BankEntryResult.OWED_AGAIN;
+      boolean hasEnded = live != null || (entry.isReturn() && named == null);
+      return hasEnded && !before.withdrawal().isVoided()
+          ? BankEntryResult.OWED_AGAIN
+          : BankEntryResult.RECORDED;
     }
     if (entry.isReturn() || liveAfter.id() != target) {
       return BankEntryResult.RECORDED;

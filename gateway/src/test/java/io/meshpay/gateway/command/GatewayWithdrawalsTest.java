@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
@@ -41,9 +43,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class GatewayWithdrawalsTest {
   private static final String IBAN = "DE02120300000000202051";
 
-  /** The command delivers only receipts from the past, so these tests need no authorities. */
-  private static final long FUTURE_MILLIS = 9_000_000_000_000L;
-
   @TempDir private Path folder;
 
   @BeforeEach
@@ -51,10 +50,13 @@ final class GatewayWithdrawalsTest {
     Files.writeString(
         folder.resolve("committee.json"),
         CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee()));
-    try (PrimaryLedger ledger =
-        LedgerDatabase.openFile(folder.resolve("gateway.books"), () -> FUTURE_MILLIS)) {
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("gateway.books"), () -> 1)) {
       WithdrawalRepository books = ledger.withdrawals();
-      var _ = books.recordOutcome(withdrawal(0));
+      // The command would deliver a pending receipt, and these tests have no authorities.
+      var _ =
+          books.adopt(
+              new WithdrawalRecord(
+                  "mp1anna", 0, "USD", 500, IBAN + " Anna", true, "mp1gate", "c0", "r"));
       var _ = books.adopt(withdrawal(1));
       long id = books.recordOutcome(withdrawal(2)).id();
       books.markAcknowledged(id);
@@ -92,8 +94,7 @@ final class GatewayWithdrawalsTest {
     JsonNode listed = order(0, "order.xml");
     assertTrue(listed.path("payable").isEmpty());
     assertEquals(
-        List.of("pending", "held", "contradicted"),
-        listed.path("notPayable").findValuesAsString("status"));
+        List.of("held", "contradicted"), listed.path("notPayable").findValuesAsString("status"));
     assertFalse(Files.exists(folder.resolve("order.xml")));
     var _ = run(0, "--csv=" + folder.resolve("sheet.csv"));
     assertEquals(1, Files.readAllLines(folder.resolve("sheet.csv")).size());
@@ -102,7 +103,7 @@ final class GatewayWithdrawalsTest {
   @Test
   void aDeskWithdrawalIsNotExportedAndOnlyItsFirstPayoutIsRecorded() throws Exception {
     Path file = folder.resolve("gateway.books");
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> FUTURE_MILLIS)) {
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {
       for (long number = 3; number < 5; number++) {
         WithdrawalRecord cash =
             new WithdrawalRecord(
@@ -115,11 +116,70 @@ final class GatewayWithdrawalsTest {
     assertEquals(1, Files.readAllLines(folder.resolve("sheet.csv")).size());
 
     var _ = run(0, "--paid", "4");
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> FUTURE_MILLIS)) {
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {
       assertFalse(ledger.payouts().reserve(4, new Payout.Payer(Channel.DESK, "treasurer", "desk")));
       assertTrue(ledger.payouts().reserve(5, new Payout.Payer(Channel.DESK, "treasurer", "desk")));
     }
     assertEquals("NOT_PAYABLE", run(1, "--paid", "5").path("code").asString());
+  }
+
+  /** Fault L3. */
+  @Test
+  void cashIsHandedOutOnlyAfterAReservationAndBothKindsOfEntryAreLogged() throws Exception {
+    Path file = folder.resolve("gateway.books");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {
+      var _ = ledger.withdrawals().adopt(withdrawal(3).withRecipient("cash:00"));
+      ledger
+          .withdrawals()
+          .markAcknowledged(
+              ledger.withdrawals().recordOutcome(withdrawal(4).withRecipient("cash:00")).id());
+    }
+    JsonNode before = run(0);
+    assertEquals("NOT_PAYABLE", run(1, "--pay", "4").path("code").asString());
+    assertEquals("NOT_PAYABLE", run(1, "--paid", "4").path("code").asString());
+    assertEquals(before, run(0));
+
+    assertTrue(
+        run(0, "--paid", "4", "--reference", "anna")
+            .path("done")
+            .asString()
+            .startsWith("Recorded withdrawal 4"));
+    assertTrue(
+        run(0, "--pay", "5")
+            .path("done")
+            .asString()
+            .endsWith("Now pay 5.00 USD in cash to cash:00."));
+    assertEquals("NOT_PAYABLE", run(1, "--pay", "5").path("code").asString());
+
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {
+      assertEquals(
+          List.of("payout-recorded", "payout-reserved"),
+          ledger
+              .transactions()
+              .query("SELECT action FROM site_action ORDER BY id", row -> row.getString(1)));
+      assertEquals(-1_000, ledger.journal().balances("USD").get(Channel.SAFE.account()));
+    }
+  }
+
+  /** Fault L2. */
+  @Test
+  void anOrderPaysAStallsCurrentPayeeAndIsStoredForTheConsole() throws Exception {
+    Path file = folder.resolve("gateway.books");
+    String corrected = "DE02500105170137075030";
+    var _ = run(0, "--release", "2");
+    for (boolean isSuspended : List.of(true, false)) {
+      try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {
+        new Payees(ledger.transactions())
+            .set("mp1anna", new Payees.Payee("tea", Channel.BANK, "Tea " + corrected, isSuspended));
+      }
+      assertEquals(isSuspended, order(0, "order.xml").path("order").asString().isEmpty());
+    }
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {
+      BankOrderRepository orders = new BankOrderRepository(ledger);
+      String document = orders.document(orders.newest(9).getFirst());
+      assertEquals(document, Files.readString(folder.resolve("order.xml")));
+      assertTrue(document.contains(corrected) && !document.contains(IBAN), document);
+    }
   }
 
   @Test
@@ -167,7 +227,7 @@ final class GatewayWithdrawalsTest {
   }
 
   private PrimaryLedger openLedger() throws Exception {
-    return LedgerDatabase.openFile(folder.resolve("gateway.books"), () -> FUTURE_MILLIS);
+    return LedgerDatabase.openFile(folder.resolve("gateway.books"), () -> 1);
   }
 
   private static String lastRecipient(JsonNode listed) {

@@ -111,7 +111,7 @@ final class FileLedgerTest extends PrimaryLedgerContract {
     }
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) {
-      statement.executeUpdate("UPDATE posting SET amount = 900 WHERE credit = 'issued'");
+      statement.executeUpdate("UPDATE journal SET amount = 900 WHERE kind = 'ISSUE'");
     }
     PrimaryLedger changed = open();
     try {

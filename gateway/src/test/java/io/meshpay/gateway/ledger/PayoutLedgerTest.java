@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.gateway.ledger.CashFlow.Item;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,10 @@ final class PayoutLedgerTest {
   @Test
   void payoutsWorkInSqlite() throws Exception {
     Path file = folder.resolve("first.books");
+    createVersion12("jdbc:sqlite:" + folder.resolve("event.books"), "", "INTEGER PRIMARY KEY");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("event.books"), () -> 5)) {
+      assertAttempts(ledger);
+    }
     createVersion3("jdbc:sqlite:" + file, "", "INTEGER PRIMARY KEY");
     try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 5)) {
       assertPostings(ledger);
@@ -58,6 +64,11 @@ final class PayoutLedgerTest {
         assertPostings(ledger);
         ledger.withdrawals().claim();
       }
+      execute(admin, "postgres", "CREATE DATABASE event OWNER desk");
+      createVersion12(server + "event", "desk", "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY");
+      try (PrimaryLedger ledger = open(server + "event")) {
+        assertAttempts(ledger);
+      }
       execute(admin, "postgres", "CREATE DATABASE second TEMPLATE first OWNER desk");
       try (PrimaryLedger shared = open(server + "first");
           PrimaryLedger copied = open(server + "second")) {
@@ -79,15 +90,80 @@ final class PayoutLedgerTest {
     }
   }
 
-  /** A ledger in format 3 with one paid withdrawal of 700. */
-  private static void createVersion3(String url, String user, String identity) throws Exception {
+  private static void migrate(String url, String user, String identity, String version) {
     Flyway.configure()
         .dataSource(url, user, "")
         .locations("classpath:io/meshpay/gateway/ledger/migration")
         .placeholders(Map.of("identity", identity))
-        .target("3")
+        .target(version)
         .load()
         .migrate();
+  }
+
+  /** A ledger of 1.0.0, in which each amount is another power of two. */
+  private static void createVersion12(String url, String user, String identity) throws Exception {
+    migrate(url, user, identity, "12");
+    execute(
+        url,
+        user,
+        """
+        INSERT INTO credit (request_id, account, token, amount, name, booked_millis) VALUES
+          ('desk:1', 'a', 'USD', 1000, '', 1), ('bank: 1', 'a', 'USD', 2000, '', 1), ('Bank: 1', 'a', 'USD', 4000, '', 1),
+          ('voucher: 1', 'a', 'USD', 8000, '', 1), ('voucher:a', 'a', 'USD', 16000, '', 1)""",
+        """
+        INSERT INTO withdrawal (account, number, token, amount, recipient, outcome, gateway, certificate, receipt, ended_millis,
+          told_millis, paid_millis, reference) VALUES
+          ('a', 1, 'USD', 1, 'ordered after a return', 'settled', 'g', 'c', 'r', 1, 2, NULL, 'order 2'),
+          ('a', 2, 'USD', 2, 'paid twice', 'settled', 'g', 'c', 'r', 1, 2, 3, 'P1'),
+          ('a', 3, 'USD', 4, 'cash after a return', 'settled', 'g', 'c', 'r', 1, 2, 3, 'safe:restored by olga'),
+          ('a', 4, 'USD', 8, 'cash:000000000000ab', 'settled', 'g', 'c', 'r', 1, 2, 3, 'desk:1'),
+          ('a', 5, 'USD', 16, 'unpaid', 'settled', 'g', 'c', 'r', 1, 2, NULL, NULL)""",
+        """
+        INSERT INTO withdrawal_posting (withdrawal_id, debit, credit, token, amount, posted_millis)
+        SELECT id, 'issued', 'payable', token, amount, 1 FROM withdrawal""",
+        """
+        INSERT INTO withdrawal_bank_entry (withdrawal_id, kind, entry_key, reference, booking_day) VALUES
+          (1, 'payment', 'P1', 'P1', ''), (1, 'return', 'R1', 'R1', ''), (2, 'payment', 'P1', 'P1', ''),
+          (2, 'payment', 'P2', 'P2', ''), (3, 'return', 'R1', 'R1', '')""");
+  }
+
+  private static void assertAttempts(PrimaryLedger ledger) throws Exception {
+    CashFlow flow = CashFlow.read(ledger, "USD");
+    assertEquals(
+        List.of(992L, 2_000L, 12_000L, 16_000L, 2L, 2L, 4L, 17L),
+        Stream.of(
+                Item.CASH_IN,
+                Item.BANK_IN,
+                Item.OTHER_IN,
+                Item.VOUCHERS_IN,
+                Item.VISITORS_BANK_OUT,
+                Item.OVERPAID,
+                Item.FROM_SAFE,
+                Item.UNPAID)
+            .map(flow::units)
+            .toList());
+    Payouts payouts = ledger.payouts();
+    assertEquals("olga", payouts.live(3).payer().caller());
+
+    assertEquals(
+        BankEntryResult.KNOWN, payouts.book(1, new BankEntry(true, 1, "R1", List.of("R1"), DAY)));
+    assertEquals(
+        BankEntryResult.PAID, payouts.book(1, new BankEntry(false, 1, "P2", List.of("P2"), DAY)));
+    assertEquals(
+        BankEntryResult.RECORDED,
+        payouts.book(2, new BankEntry(true, 2, "R2", List.of("R2"), DAY)));
+    assertEquals(
+        BankEntryResult.RECORDED,
+        payouts.book(3, new BankEntry(false, 3, "P1", List.of("P1"), DAY)));
+
+    assertEquals(
+        List.of(5L), ledger.withdrawals().unpaid(9).stream().map(BookedWithdrawal::id).toList());
+    assertBalances(ledger, 16, -1_997, 0);
+  }
+
+  /** A ledger in format 3 with one paid withdrawal of 700. */
+  private static void createVersion3(String url, String user, String identity) throws Exception {
+    migrate(url, user, identity, "3");
     execute(
         url,
         user,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.bank.ManualPayouts.Recording;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
@@ -95,6 +96,7 @@ interface WithdrawalRepositoryContract {
     assertThrows(IllegalStateException.class, () -> order(pending.id(), "order 1"));
     assertFalse(ledger().payouts().record(pending.id(), cash("")));
     assertFalse(repository.release(pending.id()));
+    assertFalse(new BankOrders.Due(pending, null, null).isOrderable());
     assertEquals(List.of(pending), repository.unpaid(10));
   }
 

@@ -11,7 +11,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** The organiser's bank. It executes every payment order that it gets, even twice. */
-final class EventBank {
+public final class EventBank {
   static final String ORGANISER_IBAN = iban(1);
 
   final Map<String, Long> paidByIban = new TreeMap<>();
@@ -25,7 +25,7 @@ final class EventBank {
   }
 
   /** Executes a pain.001 document. */
-  void execute(String order) throws Exception {
+  public void execute(String order) throws Exception {
     NodeList transfers =
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
@@ -51,7 +51,7 @@ final class EventBank {
   }
 
   /** Returns a camt.053 statement of all payments. */
-  String statement() {
+  public String statement() {
     return """
         <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
         <GrpHdr><MsgId>1</MsgId></GrpHdr>

@@ -10,6 +10,7 @@ import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteRestore;
+import io.meshpay.system.event.EventBank;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.ReleasedData;
@@ -72,6 +73,7 @@ final class ReleasedEventIT {
 
       assertEquals("paid", call(event, "till/card-pay", TILL, sale("b")).path("status").asString());
       assertCard(event, "b", "active", "3400");
+      assertStatementIsBooked(event);
     }
     for (int i = 1; i <= 4; i++) {
       String home = file("m%d/authority-%d".formatted(i, i));
@@ -158,6 +160,32 @@ final class ReleasedEventIT {
   private static Response post(TestSite event, String operation, String login, Object body)
       throws Exception {
     return event.web().api().attempt("/" + operation, event.login(login, "code"), body);
+  }
+
+  /** The bank executes the file that the release has written. */
+  private void assertStatementIsBooked(TestSite event) throws Exception {
+    EventBank bank = new EventBank();
+    bank.execute(
+        call(
+                event,
+                "console/bank-file",
+                ORGANISER,
+                Map.of("order", recorded.required("bankOrder").asString()))
+            .at("/file/text")
+            .asString());
+    Path statement = Files.writeString(folder.resolve("statement.xml"), bank.statement());
+
+    event.gateway().json(0, "gateway credit", "--file", statement);
+
+    JsonNode tea = post(event, "console/statement", ORGANISER, Map.of("stall", "tea")).ok().json();
+    assertEquals("paid", tea.at("/periods/0/status").asString());
+    String journal =
+        post(event, "console/export", ORGANISER, Map.of("kind", "journal"))
+            .ok()
+            .json()
+            .path("text")
+            .asString();
+    assertTrue(journal.contains("\"liabilities:payouts-due\",\"assets:bank\",38.00"), journal);
   }
 
   private void assertRequestsAreRepeats(TestSite event) throws Exception {
