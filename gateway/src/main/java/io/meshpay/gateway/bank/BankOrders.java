@@ -82,14 +82,15 @@ public record BankOrders(
   }
 
   private Due due(BookedWithdrawal booked, @Nullable Payee payee) {
-    boolean isRedirected = payee != null && booked.isUnpaid() && booked.reference().isEmpty();
-    if (isRedirected && payee.isSuspended()) {
+    boolean isRedirected = booked.isUnpaid() && booked.reference().isEmpty();
+    if (payee != null && isRedirected && payee.isSuspended()) {
       return new Due(
           booked,
           payee,
           "its payee awaits confirmation in the console, or the gateway's first start");
     }
-    BookedWithdrawal current = isRedirected ? booked.withRecipient(payee.recipient()) : booked;
+    BookedWithdrawal current =
+        payee != null && isRedirected ? booked.withRecipient(payee.recipient()) : booked;
     return new Due(
         current, payee, Payment.obstacle(current, tokens.apply(current.withdrawal().token())));
   }

@@ -15,9 +15,7 @@ public final class BankOrderRepository {
     transactions = ledger.transactions();
   }
 
-  /**
-   * @param key the request's idempotency key
-   */
+  /** Stores an order under its request's idempotency key. */
   public void add(String key, BankOrder order, String document) throws LedgerException {
     transactions.update(
         """

@@ -20,6 +20,8 @@ public final class SiteOperations {
   @FunctionalInterface
   public interface Handler<Q, R> {
     /**
+     * Returns the reply.
+     *
      * @param caller a till's or cashier's login code, or an organiser's name; empty if none was
      *     given
      */

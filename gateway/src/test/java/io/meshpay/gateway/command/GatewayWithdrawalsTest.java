@@ -231,7 +231,7 @@ final class GatewayWithdrawalsTest {
   }
 
   private static String lastRecipient(JsonNode listed) {
-    return listed.path("notPayable").path(3).path("to").asString();
+    return listed.path("notPayable").path(2).path("to").asString();
   }
 
   @Test

@@ -143,7 +143,7 @@ final class PayoutLedgerTest {
             .map(flow::units)
             .toList());
     Payouts payouts = ledger.payouts();
-    assertEquals("olga", payouts.live(3).payer().caller());
+    assertEquals("olga", Objects.requireNonNull(payouts.live(3)).payer().caller());
 
     assertEquals(
         BankEntryResult.KNOWN, payouts.book(1, new BankEntry(true, 1, "R1", List.of("R1"), DAY)));

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -74,7 +75,9 @@ interface WithdrawalRepositoryContract {
 
   /** Returns the number of a new transfer. */
   private long order(long id, String order) throws Exception {
-    return ledger().payouts().order(withdrawals().find(id), order, "treasurer");
+    return ledger()
+        .payouts()
+        .order(Objects.requireNonNull(withdrawals().find(id)), order, "treasurer");
   }
 
   /** Asserts what has left the bank account, and how much of that must be reclaimed. */
@@ -131,12 +134,12 @@ interface WithdrawalRepositoryContract {
     for (String order : List.of("01", "10", "012", "021", "102", "120", "201", "210")) {
       long id = payable(withdrawals(), Long.parseLong("1" + order)).id();
       long first = order(id, "first " + order);
-      assertTrue(payouts.fail(payouts.live(id)));
+      assertTrue(payouts.fail(Objects.requireNonNull(payouts.live(id))));
       long second = order(id, "second " + order);
-      assertTrue(payouts.confirm(payouts.live(id), ""));
+      assertTrue(payouts.confirm(Objects.requireNonNull(payouts.live(id)), ""));
       List<BankEntry> entries =
           List.of(payment(first, "P1"), returned(first, "R1"), payment(second, "P2"));
-      for (char each : order.toCharArray()) {
+      for (int each : order.chars().toArray()) {
         var _ = payouts.book(id, entries.get(each - '0'));
         assertEquals(State.PAID, state(withdrawals(), id), order);
       }
@@ -150,14 +153,14 @@ interface WithdrawalRepositoryContract {
     Payouts payouts = ledger().payouts();
     long id = payable(withdrawals(), 0).id();
     long first = order(id, "order 1");
-    assertTrue(payouts.fail(payouts.live(id)));
+    assertTrue(payouts.fail(Objects.requireNonNull(payouts.live(id))));
     var _ = order(id, "order 2");
 
     assertEquals(BankEntryResult.RECORDED, payouts.book(id, payment(first, "P1")));
     assertBank(2_000, 2_000);
 
-    assertTrue(payouts.fail(payouts.live(id)));
-    assertEquals("P1", withdrawals().find(id).reference());
+    assertTrue(payouts.fail(Objects.requireNonNull(payouts.live(id))));
+    assertEquals("P1", Objects.requireNonNull(withdrawals().find(id)).reference());
     assertEquals(State.PAID, state(withdrawals(), id));
     assertBank(2_000, 0);
   }

@@ -194,8 +194,8 @@ final class GatewayTreasurer {
               .transactions()
               .atomically(
                   () ->
-                      primary.withdrawals().find(held.id()) instanceof BookedWithdrawal now
-                          && now.state() == BookedWithdrawal.State.HELD
+                      requireNonNull(primary.withdrawals().find(held.id())).state()
+                              == BookedWithdrawal.State.HELD
                           && primary
                               .payouts()
                               .record(held.id(), new Payout.Payer(Channel.SAFE, "treasurer", "")));

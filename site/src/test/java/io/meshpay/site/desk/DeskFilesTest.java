@@ -58,7 +58,7 @@ final class DeskFilesTest {
         entries.stream().map(DeskEntry::state).toList());
     assertTrue(
         assertThrows(IOException.class, () -> read("meshpay-desk-journal 1 00\n"))
-            .getMessage()
+            .toString()
             .contains("another committee"));
   }
 

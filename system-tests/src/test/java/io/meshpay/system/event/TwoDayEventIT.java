@@ -474,18 +474,18 @@ final class TwoDayEventIT {
     assertEquals(
         Map.of(
             "assets:cash",
-            report.get("cash")
-                - report.get("visitorsCash")
-                - report.get("stallsCash")
+            report.getOrDefault("cash", 0L)
+                - report.getOrDefault("visitorsCash", 0L)
+                - report.getOrDefault("stallsCash", 0L)
                 - MISSING_CENTS,
             "assets:bank",
-            -report.get("visitorsBank") - report.get("stallsBank"),
+            -report.getOrDefault("visitorsBank", 0L) - report.getOrDefault("stallsBank", 0L),
             "expenses:cash-differences",
             MISSING_CENTS,
             "income:fees",
-            -report.get("fees"),
+            -report.getOrDefault("fees", 0L),
             "liabilities:circulation",
-            -report.get("visitors")),
+            -report.getOrDefault("visitors", 0L)),
         balances);
     assertEquals(
         export.path("text").asString().lines().filter(each -> each.startsWith("20")).count() + 1,

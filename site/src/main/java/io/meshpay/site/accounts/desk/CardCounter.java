@@ -100,10 +100,10 @@ record CardCounter(SiteLedger site, @Nullable DeskCards cards) {
     }
     boolean hasEnded =
         site.await(
-            () ->
-                !(withdrawals.find(payout.address(), payout.sequenceNumber())
-                        instanceof BookedWithdrawal booked
-                    && booked.state() == BookedWithdrawal.State.PENDING),
+            () -> {
+              BookedWithdrawal booked = withdrawals.find(payout.address(), payout.sequenceNumber());
+              return booked == null || booked.state() != BookedWithdrawal.State.PENDING;
+            },
             WITHDRAWAL_WAIT_MILLIS);
     if (!hasEnded) {
       throw new IOException(

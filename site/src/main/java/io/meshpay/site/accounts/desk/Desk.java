@@ -146,9 +146,10 @@ final class Desk {
     try {
       return desk.site()
           .await(
-              () ->
-                  ledger.find(topUp.credit().requestId()) instanceof BookedCredit booked
-                      && booked.receipt() != null,
+              () -> {
+                BookedCredit booked = ledger.find(topUp.credit().requestId());
+                return booked != null && booked.receipt() != null;
+              },
               ARRIVAL_WAIT_MILLIS);
     } catch (LedgerException _) {
       return false;
@@ -221,7 +222,8 @@ final class Desk {
     if (key == null) {
       return;
     }
-    DeskEntry topUp = desk.tables().find(key) instanceof DeskRecord found ? found.entry() : null;
+    DeskRecord found = desk.tables().find(key);
+    DeskEntry topUp = found == null ? null : found.entry();
     if (topUp == null
         || topUp.kind() != EntryKind.TOP_UP
         || !topUp.cashier().equals(draft.cashier())

@@ -53,6 +53,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -132,8 +133,7 @@ final class DeskTest {
   }
 
   private JsonNode call(String caller, Request<?> request) throws Exception {
-    return operations
-        .at(new Operation(request.getClass()).path())
+    return Objects.requireNonNull(operations.at(new Operation(request.getClass()).path()))
         .call(caller, SiteJson.write(request));
   }
 
