@@ -154,6 +154,9 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await expect(button(till.page, 'View or refund')).toBeHidden();
     await till.expectTakings('7.50', 1);
     await expectAccount(site, phone.wallet, { balance: '92.50', orders: 2 });
+    await phone.killTab();
+    await phone.setOnline(true);
+    await expectBalance(phone.page, '92.50');
   });
 
   test('pays once although its tab is killed at each step', async ({
