@@ -57,8 +57,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -129,7 +127,8 @@ final class CardsIT {
       pay(site, sale(card, 5_000));
       pay(site, sale(card, 5_000));
       pay(site, sale(card, 4_001));
-      clockMillis.addAndGet(-TimeUnit.DAYS.toMillis(7)); // A clock that goes back starts no new day.
+      clockMillis.addAndGet(
+          -TimeUnit.DAYS.toMillis(7)); // A clock that goes back starts no new day.
       site.assertRefused("DAY_LIMIT", PAY, LOGIN, sale(card, 1_000));
       site.console("end-sales", Map.of());
       site.assertRefused("SALES_ENDED", PAY, LOGIN, sale(card, 1));
@@ -507,6 +506,41 @@ final class CardsIT {
         ClientOptions.ofThisMachine().microClock(),
         Waiting.ASLEEP,
         ClientCalls.ProgressDisplay.NONE);
+  }
+
+  @Test
+  void aSecondCardWithTheSameSerialIsRefusedEverywhere() throws Exception {
+    CardCode card = funded("10");
+    CardCode other = funded("1");
+    String twin =
+        card.withNonce(card.digits().startsWith("0", 12) ? "11111111" : "00000000").digits();
+    try (CustodySession site = open("site")) {
+      assertEquals(900, units(pay(site, sale(card, 100))));
+
+      site.assertRefused("UNKNOWN_CARD", PAY, LOGIN, with(sale(card, 100), "card", twin));
+      site.assertRefused("UNKNOWN_CARD", "/till/card-history", "", Map.of("card", twin));
+      site.assertRefused("UNKNOWN_CARD", "/desk/card", CASHIER, Map.of("card", twin));
+      site.assertRefused(
+          "UNKNOWN_CARD",
+          "/desk/card-replace",
+          CASHIER,
+          Map.of("key", newKey(), "serial", other.serial(), "newCard", twin));
+      site.assertRefused(
+          "UNKNOWN_CARD",
+          MOVE,
+          "",
+          Map.of(
+              "key",
+              newKey(),
+              "card",
+              twin,
+              "stubCode",
+              card.stubCode(),
+              "address",
+              visitor.address()));
+
+      assertEquals(800, units(pay(site, sale(card, 100))));
+    }
   }
 
   private CardCode funded(String amount) throws Exception {

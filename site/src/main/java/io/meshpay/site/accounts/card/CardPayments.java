@@ -1,16 +1,8 @@
 package io.meshpay.site.accounts.card;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.meshpay.site.contract.TillRequest;
-import io.meshpay.gateway.site.Requests;
-import java.util.stream.Stream;
-import java.util.List;
-
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.contract.TillRequest.CardOutcome;
-import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -20,25 +12,23 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteState.Till;
-import io.meshpay.site.accounts.sales.BusinessDays;
+import io.meshpay.site.contract.TillRequest;
+import io.meshpay.site.contract.TillRequest.CardOutcome;
 import java.io.IOException;
-import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The card operations of tills. A sale is <i>unpaid</i> until a card's order is <i>signed</i>, and
- * <i>paid</i> once that order has a certificate. A till's attempt is <i>open</i> until it
- * is refused or the till is told that the sale is unpaid, and <i>ended</i> afterwards.
- *
+ * <i>paid</i> once that order has a certificate. A till's attempt is <i>open</i> until it is
+ * refused or the till is told that the sale is unpaid, and <i>ended</i> afterwards.
  *
  * <ul>
  *   <li>A sale's id is the id of the order that pays it, so a repeat is recognized on the mesh even
@@ -50,16 +40,22 @@ import tools.jackson.databind.node.ObjectNode;
  * </ul>
  */
 record CardPayments(Custody site, CardFunds funds) {
-  CardOutcome pay(String login, TillRequest.CardPay request) throws SiteRefusal, LedgerException, IOException {
-    Requests.Key attempt = site.till(login).attempt(request.attempt(), "card-pay", request.orderId());
+  CardOutcome pay(String login, TillRequest.CardPay request)
+      throws SiteRefusal, LedgerException, IOException {
+    Requests.Key attempt =
+        site.till(login).attempt(request.attempt(), "card-pay", request.orderId());
     String serial = site.cards().verify(request.card()).serial();
     return site.accounts()
         .withSale(
             request.orderId(),
-            signers -> site.ledger().requests().unlessRefused(attempt, () -> pay(login, request, serial, signers)));
+            signers ->
+                site.ledger()
+                    .requests()
+                    .unlessRefused(attempt, () -> pay(login, request, serial, signers)));
   }
 
-  private CardOutcome pay(String login, TillRequest.CardPay request, String serial, List<String> signers)
+  private CardOutcome pay(
+      String login, TillRequest.CardPay request, String serial, List<String> signers)
       throws SiteRefusal, LedgerException, IOException {
     PublicKey stall = site.till(login).stall().account();
     UUID sale = request.orderId();
@@ -79,8 +75,19 @@ record CardPayments(Custody site, CardFunds funds) {
           }
           // The till may have been revoked while the request waited.
           Till till = site.till(login);
-          authorize(till, serial, Objects.requireNonNullElse(request.pin(), ""), account, request.units());
-          return paid(serial, account, account.transfer(sale, till.caller(), stall, request.units()), false);
+          authorize(
+              till,
+              serial,
+              Objects.requireNonNullElse(request.pin(), ""),
+              account,
+              request.units());
+          // A card that was funded by its address has had no top-up.
+          var _ = site.cards().register(request.card());
+          return paid(
+              serial,
+              account,
+              account.transfer(sale, till.caller(), stall, request.units()),
+              false);
         });
   }
 
@@ -103,7 +110,8 @@ record CardPayments(Custody site, CardFunds funds) {
           "SALE_LIMIT", "a card pays at most " + funds.amount(limits.saleUnits()) + " at once");
     }
     funds.requireBalance(account, units);
-    long dayStartMillis = site.plan().businessDays().startMillis(site.ledger().clock().steadyMillis());
+    long dayStartMillis =
+        site.plan().businessDays().startMillis(site.ledger().clock().steadyMillis());
     long remaining = Math.max(0, limits.dayUnits() - account.spentUnitsSince(dayStartMillis));
     if (units > remaining) {
       throw new SiteRefusal(
@@ -114,7 +122,8 @@ record CardPayments(Custody site, CardFunds funds) {
   }
 
   /** Reports whether a card has paid a sale. It finishes a signed order, but never signs one. */
-  CardOutcome sale(String login, TillRequest.CardSale request) throws SiteRefusal, LedgerException, IOException {
+  CardOutcome sale(String login, TillRequest.CardSale request)
+      throws SiteRefusal, LedgerException, IOException {
     Till till = site.till(login);
     UUID sale = request.orderId();
     Requests.Key attempt = till.attempt(request.attempt(), "card-pay", sale);
@@ -133,7 +142,9 @@ record CardPayments(Custody site, CardFunds funds) {
               }
               if (attempt != null) {
                 SiteRefusal ended =
-                    new SiteRefusal("ATTEMPT_ENDED", "this request came too late and was not paid; show the card again");
+                    new SiteRefusal(
+                        "ATTEMPT_ENDED",
+                        "this request came too late and was not paid; show the card again");
                 site.ledger().requests().refuse(attempt, ended);
               }
               return new CardOutcome(TillRequest.SaleStatus.NONE, null, null, null, null);
@@ -162,14 +173,17 @@ record CardPayments(Custody site, CardFunds funds) {
     return order instanceof TransferOrder transfer && transfer.recipient().equals(stall);
   }
 
-  private static CardOutcome paid(String serial, CustodialAccount account, Order order, boolean isRepeat)
+  private static CardOutcome paid(
+      String serial, CustodialAccount account, Order order, boolean isRepeat)
       throws LedgerException {
     String certificate = HexFormat.of().formatHex(account.certificate(order).toBytes());
-    return new CardOutcome(TillRequest.SaleStatus.PAID, certificate, serial, account.balanceUnits(), isRepeat);
+    return new CardOutcome(
+        TillRequest.SaleStatus.PAID, certificate, serial, account.balanceUnits(), isRepeat);
   }
 
   /** Describes a scanned card, with the addresses from which it may have paid. */
-  TillRequest.CardDetails card(String login, TillRequest.Card request) throws SiteRefusal, LedgerException, IOException {
+  TillRequest.CardDetails card(String login, TillRequest.Card request)
+      throws SiteRefusal, LedgerException, IOException {
     var _ = site.till(login);
     CustodialCard card = site.cards().scanned(request.card());
     CardLimits limits = site.plan().cardLimits();
