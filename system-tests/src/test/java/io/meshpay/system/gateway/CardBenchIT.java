@@ -30,7 +30,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Measures card payments through the HTTP API of a gateway process with a ledger file, against four
- * authority processes. It prints the rate, and asserts only that each sale is paid once.
+ * authority processes. It prints the rate and the latency of a much-used card, and asserts only
+ * that each sale is paid once.
  */
 @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
 final class CardBenchIT {
@@ -38,6 +39,8 @@ final class CardBenchIT {
   private static final int PAYMENTS = Integer.getInteger("meshpay.payments", 6_000);
   private static final int WARM_UP_PAYMENTS = PAYMENTS / 3;
   private static final int TILLS = 30;
+  private static final int HISTORY_PAYMENTS = 1_000;
+  private static final int COMPARED_PAYMENTS = 200;
 
   @TempDir private Path folder;
 
@@ -47,7 +50,8 @@ final class CardBenchIT {
     String secret = CustodialKeys.generateSecret();
     CustodialKeys keys = CustodialKeys.parse(secret);
 
-    List<CardCode> cards = Stream.generate(() -> CardCode.random(keys)).limit(CARDS).toList();
+    List<CardCode> cards =
+        Stream.generate(() -> CardCode.random(keys)).limit(CARDS + 1 + COMPARED_PAYMENTS).toList();
     try (TestSite site =
         TestSite.committee(folder)
             .gateways(1)
@@ -86,9 +90,43 @@ final class CardBenchIT {
           millisEach(cpuTime(site.authorities()).minus(authoritiesBefore)),
           ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
           Runtime.getRuntime().availableProcessors());
+      compare(api, codes.get(CARDS), codes.subList(CARDS + 1, codes.size()));
+
       String stall = Address.format(keys.stallAccount(CustodySession.STALL));
-      assertEquals(WARM_UP_PAYMENTS + PAYMENTS, balance(api, stall));
+      assertEquals(
+          WARM_UP_PAYMENTS + PAYMENTS + HISTORY_PAYMENTS + 2 * COMPARED_PAYMENTS,
+          balance(api, stall));
     }
+  }
+
+  /** The two kinds of payment alternate, so that the machine's load affects both alike. */
+  private static void compare(SiteApi api, String used, List<String> unused) throws Exception {
+    for (int n = 0; n < HISTORY_PAYMENTS; n++) {
+      var _ = pay(api, used);
+    }
+    List<Long> firstNanos = new ArrayList<>();
+    List<Long> laterNanos = new ArrayList<>();
+    for (String each : unused) {
+      firstNanos.add(pay(api, each));
+      laterNanos.add(pay(api, used));
+    }
+    Collections.sort(firstNanos);
+    Collections.sort(laterNanos);
+    System.out.printf(
+        "One till, p50: a card's first payment %.2f ms, one after its 1,000th %.2f ms.%n",
+        firstNanos.get(COMPARED_PAYMENTS / 2) / 1e6, laterNanos.get(COMPARED_PAYMENTS / 2) / 1e6);
+  }
+
+  /** Returns the latency in nanoseconds. */
+  private static long pay(SiteApi api, String code) throws Exception {
+    Map<String, ?> sale =
+        Map.of(
+            "card", code, "orderId", UUID.randomUUID(), "units", "1", "attempt", SiteApi.newKey());
+    long startNanos = System.nanoTime();
+    JsonNode paid = api.call("/till/card-pay", CustodySession.LOGIN, sale);
+    long nanos = System.nanoTime() - startNanos;
+    assertEquals("paid", paid.path("status").asString(""), paid.toString());
+    return nanos;
   }
 
   /** Lets the cards pay in turn, and returns the sorted latencies in nanoseconds. */
@@ -98,12 +136,7 @@ final class CardBenchIT {
         () -> {
           List<Long> nanos = new ArrayList<>();
           for (int n = next.getAndIncrement(); n < payments; n = next.getAndIncrement()) {
-            Map<String, ?> sale =
-                Map.of("card", codes.get(n % CARDS), "orderId", UUID.randomUUID(), "units", "1");
-            long startNanos = System.nanoTime();
-            JsonNode paid = api.call("/till/card-pay", CustodySession.LOGIN, sale);
-            nanos.add(System.nanoTime() - startNanos);
-            assertEquals("paid", paid.path("status").asString(""), paid.toString());
+            nanos.add(pay(api, codes.get(n % CARDS)));
           }
           return nanos;
         };
