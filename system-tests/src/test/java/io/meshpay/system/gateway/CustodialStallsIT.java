@@ -1,6 +1,5 @@
 package io.meshpay.system.gateway;
 
-
 import static io.meshpay.system.gateway.CustodySession.LOGIN;
 import static io.meshpay.system.gateway.CustodySession.PIN;
 import static io.meshpay.system.gateway.CustodySession.STALL;
@@ -21,7 +20,9 @@ import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
@@ -188,6 +189,9 @@ final class CustodialStallsIT {
       List<Order> sent = site.custody.accounts().withStall(STALL, CustodialAccount::sent);
       assertEquals(List.of(100L, 200L), sent.stream().map(Order::amount).toList());
       assertFalse(site.custody.state().isRestoreUnconfirmed());
+      assertEquals(
+          -300,
+          new Journal(site.custody.ledger().transactions()).balances("USD").get(Posting.FEES));
     }
     assertFalse(Files.exists(wallets));
   }

@@ -1,7 +1,5 @@
 package io.meshpay.site.accounts.card;
 
-import io.meshpay.site.contract.TillRequest;
-
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -15,12 +13,11 @@ import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads a card's money, and collects what has reached the cards that it replaced. */
 record CardFunds(Custody site) {
@@ -106,7 +103,8 @@ record CardFunds(Custody site) {
         : Candidate.IN_USE;
   }
 
-  private static boolean hasForwarded(CustodialAccount old, PublicKey successor) throws LedgerException {
+  private static boolean hasForwarded(CustodialAccount old, PublicKey successor)
+      throws LedgerException {
     return old.sent().stream()
         .filter(each -> each.orderId().equals(old.orderId(FORWARD + each.sequenceNumber())))
         .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
@@ -141,14 +139,5 @@ record CardFunds(Custody site) {
       return TillRequest.CardState.REPLACED;
     }
     return card.blocked() ? TillRequest.CardState.BLOCKED : TillRequest.CardState.ACTIVE;
-  }
-
-  /** Returns what everyone who has a card's code may know about it. */
-  static ObjectNode describe(CustodialCard card) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("serial", card.serial())
-        .put("state", card.isReplaced() ? "replaced" : card.blocked() ? "blocked" : "active")
-        .put("hasPin", card.hasPin());
   }
 }

@@ -91,7 +91,8 @@ public final class Custody implements AutoCloseable {
             new GroupCommit(ledger),
             actions,
             calls,
-            files.keys().feeAccount());
+            files.keys().feeAccount(),
+            token.symbol());
     new WalletImport(wallets, files.keys()).run(files.wallets());
     return new Custody(files, token, wallets, guard);
   }

@@ -1,45 +1,44 @@
 package io.meshpay.site.accounts.custody;
 
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.Map;
-import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.client.wallet.ThawedPayments;
-import io.meshpay.client.wallet.WalletException;
-import io.meshpay.client.session.ClientCalls;
-import java.util.Objects;
-import io.meshpay.protocol.order.ThawOrder;
-import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.client.request.RefundId;
-import java.util.function.Predicate;
-import java.util.UUID;
-import java.io.IOException;
-import java.util.HashSet;
-import java.util.List;
-import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.gateway.site.SiteLedger;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.WalletSession;
+import io.meshpay.client.wallet.History;
 import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.OpenWithdrawal;
-import io.meshpay.protocol.order.PayoutDetails;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import io.meshpay.client.session.WalletSession;
-import java.util.concurrent.TimeUnit;
-import java.util.LinkedHashMap;
+import io.meshpay.client.wallet.ThawedPayments;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
+import io.meshpay.client.wallet.Withdrawal;
+import io.meshpay.gateway.ledger.DepositReturnId;
+import io.meshpay.gateway.ledger.Journal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteLedger;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.Outbox.Entry;
 import io.meshpay.site.accounts.custody.Outbox.Kind;
 import io.meshpay.site.accounts.custody.Outbox.Origin;
-import io.meshpay.client.wallet.History;
-import io.meshpay.client.wallet.Withdrawal;
-import io.meshpay.client.wallet.Wallet;
-import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.address.Address;
-
-
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The wallet of a custodial account while it is in use. It exists only in memory, and is built from
@@ -57,12 +56,13 @@ final class OutboxWallet implements AutoCloseable {
       GroupCommit commits,
       ActionLog actions,
       ClientCalls calls,
-      PublicKey feeAccount) {}
+      PublicKey feeAccount,
+      String tokenSymbol) {}
 
   /** The order that is about to be signed, and who has asked for it. */
- record Intent(UUID orderId, String caller) {}
+  record Intent(UUID orderId, String caller) {}
 
-private final Site site;
+  private final Site site;
   private final String name;
   private final MemoryWalletStorage storage;
   private final Wallet wallet;
@@ -264,7 +264,8 @@ private final Site site;
     // In a gap, the outbox may have the only copy of an order.
     Order kept =
         stored.values().stream()
-            .filter(each -> !isCertified(each) && each.number() >= missing && each.number() < endNumber)
+            .filter(
+                each -> !isCertified(each) && each.number() >= missing && each.number() < endNumber)
             .map(Entry::order)
             .filter(each -> !(each instanceof ThawOrder))
             .findFirst()
@@ -318,7 +319,8 @@ private final Site site;
         Math.min(
             Objects.requireNonNullElse(source.unconfirmedFrom(), endNumber),
             open == null ? endNumber : open.certificate().order().sequenceNumber());
-    for (Order order : paid.keySet().stream().sorted(Comparator.comparingLong(Order::sequenceNumber)).toList()) {
+    for (Order order :
+        paid.keySet().stream().sorted(Comparator.comparingLong(Order::sequenceNumber)).toList()) {
       long number = order.sequenceNumber();
       Entry known = entries.get(order);
       if (number >= firstNumber && number < endNumber && (known == null || !known.isFinished())) {
@@ -328,7 +330,8 @@ private final Site site;
     return entries;
   }
 
-  private Entry entry(Wallet source, Order order, @Nullable Certificate certificate, boolean isFinished)
+  private Entry entry(
+      Wallet source, Order order, @Nullable Certificate certificate, boolean isFinished)
       throws IOException, WalletException {
     PayoutDetails details =
         order instanceof WithdrawalOrder ? source.view().references().payoutDetails(order) : null;
@@ -349,11 +352,15 @@ private final Site site;
       Entry known = stored.get(order);
       if (known == null) {
         Intent own = intent != null && intent.orderId().equals(order.orderId()) ? intent : null;
-        SiteAction logged = isRefund(order) ? site.actions().find(order.orderId().toString()) : null;
+        SiteAction logged =
+            isRefund(order) ? site.actions().find(order.orderId().toString()) : null;
         Origin origin = own != null && logged == null ? origin(order, own) : adopted(order, logged);
         outbox.insert(name, entry, origin, own != null && !isImport && !isCertified(entry));
         isUnexpected |=
-            own == null && (isImport ? isRefund(order) && logged == null : origin.kind() != Kind.UNBLOCKING);
+            own == null
+                && (isImport
+                    ? isRefund(order) && logged == null
+                    : origin.kind() != Kind.UNBLOCKING);
       } else if (!known.equals(entry)) {
         outbox.update(name, entry);
       }
@@ -367,7 +374,8 @@ private final Site site;
   private void recordOutcomes(List<Withdrawal> withdrawals, @Nullable OpenWithdrawal open)
       throws LedgerException {
     for (Withdrawal each : withdrawals) {
-      if (each.receipt() != null && (open == null || !open.certificate().order().equals(each.order()))) {
+      if (each.receipt() != null
+          && (open == null || !open.certificate().order().equals(each.order()))) {
         site.outbox().end(name, each.receipt());
       }
     }
@@ -387,12 +395,13 @@ private final Site site;
       Kind kind = kind(order, logged.action().equals(SiteAction.REFUND));
       return new Origin(logged.caller(), kind, Math.min(logged.atMillis(), nowMillis));
     }
-    long atMillis = isRefund(order) ? nowMillis : TimeUnit.MICROSECONDS.toMillis(order.timestampMicros());
+    long atMillis =
+        isRefund(order) ? nowMillis : TimeUnit.MICROSECONDS.toMillis(order.timestampMicros());
     return new Origin(SiteAction.GATEWAY, kind(order, true), Math.min(atMillis, nowMillis));
   }
 
   /** An automatic refund is not limited. It has its own action in the log, before it is signed. */
- private Kind kind(Order order, boolean isLimited) {
+  private Kind kind(Order order, boolean isLimited) {
     if (order instanceof WithdrawalOrder) {
       return Kind.WITHDRAWAL;
     }
@@ -419,13 +428,23 @@ private final Site site;
 
   /** Records what follows from an order, in the transaction that stores its certificate. */
   private void book(Order order) throws LedgerException {
+    if (kind(order, true) == Kind.FEE) {
+      long atMillis = TimeUnit.MICROSECONDS.toMillis(order.timestampMicros());
+      new Journal(site.ledger().transactions())
+          .postFee(order.digest(), site.tokenSymbol(), order.amount(), atMillis);
+    }
     if (isRefund(order)) {
       String caller = site.outbox().caller(name, order);
-      String details =
-          DepositReturnId.marks(order) ? "deposits" : "";
+      String details = DepositReturnId.marks(order) ? "deposits" : "";
       String stallId = name.substring(CustodialKeys.STALL_PREFIX.length());
       site.actions()
-          .record(order.orderId().toString(), caller, SiteAction.REFUND, stallId, order.amount(), details);
+          .record(
+              order.orderId().toString(),
+              caller,
+              SiteAction.REFUND,
+              stallId,
+              order.amount(),
+              details);
     }
   }
 
