@@ -214,6 +214,13 @@ test(
       await button(page, 'Repeat now').click();
       await press(page, 'Done');
       await expect(line(page, 'Expected')).toContainText('150.00');
+      await press(page, 'Move cash: cashier-1');
+      await page.getByLabel('Float').check();
+      await page.getByLabel('Amount').fill('50');
+      await press(page, 'Continue');
+      await expect(page.getByText('organiser recorded the same movement')).toBeVisible();
+      await expect(button(page, 'Record it again')).toBeVisible();
+      await inspect(page, 'same-movement');
       return link;
     });
 
@@ -244,6 +251,7 @@ test(
       await press(page, 'Back', 'Export');
       expect(await saved(page, 'Sales by product')).toContain(`"product","'=Chai",5.00,2,10.00`);
       expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
+      expect(await saved(page, 'Journal for hledger')).toContain('100.00');
       await inspect(page, 'export');
       await press(page, 'Back');
       await page.getByLabel('Business day').selectOption({ index: 0 });
@@ -273,6 +281,9 @@ test(
       expect(await saved(page, 'Save the file')).toBe(file);
       await press(page, 'Done');
       await page.getByRole('button', { name: 'Replace' }).click();
+      await expect(button(page, 'Confirm')).toBeDisabled();
+      await page.getByLabel('Bakery').check();
+      await inspect(page, 'replace');
       await press(page, 'Confirm');
       const replacement = await saved(page, 'Save the file');
       expect(replacement).toContain('>27.00<');
@@ -322,15 +333,7 @@ test(
       await expect(button(page, 'End sales')).toBeVisible();
     });
 
-    await test.step('without the gateway', async () => {
-      await openTab(page, 'Money');
-      await expect(line(page, 'You owe')).toContainText('55.00');
-      await site.gateway.kill();
-      await expect(page.getByText('Not up to date')).toBeVisible();
-      await openTab(page, 'Health');
-      await expect(page.getByRole('alert').first()).toContainText(/gateway/i);
-      await inspect(page, 'health');
-
+    await test.step('counting a drawer', async () => {
       await openTab(page, 'Cash desk');
       await press(page, 'Change the limit: cashier-1');
       await page.getByLabel('Limit').fill('300');
@@ -341,10 +344,27 @@ test(
       await press(page, 'Done');
       await expect(page.getByText('left of 300.00')).toBeVisible();
       await inspect(page, 'cashiers');
+      await press(page, 'Add a movement: cashier-1');
+      await page.getByLabel('To the safe').check();
+      await page.getByLabel('Amount').fill('1');
+      await press(page, 'Continue', 'Confirm', 'Done');
+      await expect(page.getByRole('row', { name: 'cashier-1' })).toContainText(
+        /149\.00.*149\.00.*0\.00/,
+      );
       await press(page, 'Revoke: cashier-1', 'Revoke', 'Done');
       expect(await callAs(page, desk, '/api/desk/login')).toBe(401);
       await press(page, 'New login: cashier-1', 'New login');
       expect(await callAs(page, await shownCode(page), '/api/desk/login')).toBe(200);
+    });
+
+    await test.step('without the gateway', async () => {
+      await openTab(page, 'Money');
+      await expect(line(page, 'You owe')).toContainText('55.00');
+      await site.gateway.kill();
+      await expect(page.getByText('Not up to date')).toBeVisible();
+      await openTab(page, 'Health');
+      await expect(page.getByRole('alert').first()).toContainText(/gateway/i);
+      await inspect(page, 'health');
     });
 
     await button(page, 'Log out').click();
@@ -372,3 +392,72 @@ test(
     await expect(page.getByText('The console is on the machine at the cash desk.')).toBeVisible();
   },
 );
+
+test('a new payee needs a second person, and a login can be read-only or revoked', async ({
+  page,
+  site,
+}) => {
+  test.setTimeout(200_000);
+  const link = (name: string): string => `/console#login=${site.login(`organiser/${name}`)}`;
+  async function switchTo(name: string): Promise<void> {
+    await page.goto(link(name));
+    await expect(page.getByRole('navigation')).toContainText(name);
+    await openTab(page, 'Stalls');
+  }
+  async function enterPayee(holder: string): Promise<void> {
+    await switchTo('treasurer');
+    await press(page, 'Bakery', 'Edit');
+    await page.getByLabel('IBAN').fill('DE02 1203 0000 0000 2020 51');
+    await page.getByLabel('Account holder').fill(holder);
+    await press(page, 'Continue', 'Confirm');
+    await expect(page.getByText('waits for a second person')).toBeVisible();
+    await press(page, 'Done');
+    await expect(button(page, 'Cancel the change')).toBeVisible();
+    await expect(button(page, 'Confirm the payee')).toHaveCount(0);
+  }
+
+  await switchTo('organiser');
+  await press(page, 'Add a stall');
+  await page.getByLabel('Name').fill('Bakery');
+  await press(page, 'Continue', 'Confirm');
+  const till = await shownCode(page);
+  const pin = await page.locator('.cut-out .mono').innerText();
+  await press(page, 'Done');
+
+  await enterPayee('Anna');
+  await page.goto(till);
+  await button(page, 'Stall').click();
+  await button(page, 'Payout account').click();
+  await page.getByLabel('PIN').fill(pin);
+  await inspect(page, 'till-payee');
+  await press(page, 'Confirm the new payee');
+  await expect(line(page, 'Your takings go to')).toContainText('Anna, DE02');
+
+  await enterPayee('Ben');
+  await switchTo('auditor');
+  await expect(button(page, 'Add a stall')).toHaveCount(0);
+  await button(page, 'Check').click();
+  await expect(
+    page.getByRole('main').getByRole('button', { name: /Edit|Confirm|Cancel|Revoke|Add/ }),
+  ).toHaveCount(0);
+  await inspect(page, 'read-only');
+  expect(await callAs(page, link('auditor'), '/api/console/end-sales')).toBe(409);
+
+  await switchTo('organiser');
+  await button(page, 'Check').click();
+  await inspect(page, 'pending-payee');
+  await press(page, 'Confirm the payee', 'Confirm', 'Done');
+  await expect(line(page, 'Payout')).toContainText('Ben, DE02');
+  await openTab(page, 'Log');
+  await expect(line(page, 'Confirm a payee').first()).toContainText(/Anna, .* → Ben, /);
+  await inspect(page, 'payee-log');
+  await press(page, 'Logins', 'Revoke: treasurer', 'Revoke', 'Done');
+  await expect(line(page, 'treasurer')).toContainText('Revoked');
+  await inspect(page, 'logins');
+  expect(await callAs(page, link('treasurer'), '/api/console/stalls')).toBe(401);
+  await press(page, 'Revoke: organiser', 'Revoke');
+  await expect(page.getByRole('alert')).toContainText('last login');
+  await site.restartWeb({}, '/health');
+  expect(await callAs(page, link('treasurer'), '/api/console/login')).toBe(401);
+  expect(await callAs(page, link('organiser'), '/api/console/stalls')).toBe(200);
+});

@@ -92,7 +92,8 @@ key = "${files.key}"
 [organiser]
 name = "Test Festival"
 iban = "DE89370400440532013000"
-logins = ["organiser"]
+logins = ["organiser", "treasurer"]
+readOnlyLogins = ["auditor"]
 [network]
 link = "loopback"
 firstPort = ${firstPort}

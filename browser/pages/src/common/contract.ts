@@ -4,34 +4,532 @@
 /** A whole number in decimal digits. */
 export type Decimal = string;
 
+export interface CashierOperations {
+  'card': { request: CashierRequest.Card; reply: CashierRequest.CardFacts; isQuery: false };
+  'cash-out': { request: CashierRequest.CashOut; reply: CashierRequest.Completed; isQuery: false };
+  'change-card': { request: CashierRequest.ChangeCard; reply: CashierRequest.Completed; isQuery: false };
+  'close-shift': { request: CashierRequest.CloseShift; reply: CashierRequest.Completed; isQuery: false };
+  'correct': { request: CashierRequest.Correct; reply: CashierRequest.Completed; isQuery: false };
+  'login': { request: CashierRequest.Login; reply: CashierRequest.CashierSession; isQuery: true };
+  'shift': { request: CashierRequest.Shift; reply: CashierRequest.Standing; isQuery: true };
+  'top-up': { request: CashierRequest.TopUp; reply: CashierRequest.Completed; isQuery: false };
+  'top-ups': { request: CashierRequest.TopUps; reply: CashierRequest.PastTopUps; isQuery: true };
+  'visitor': { request: CashierRequest.Visitor; reply: CashierRequest.VisitorFacts; isQuery: true };
+}
+
 export interface ConsoleOperations {
   'actions': { request: StallRequest.Actions; reply: StallRequest.ActionPage; isQuery: true };
+  'add-cashier': { request: DrawerRequest.AddCashier; reply: DrawerRequest.NewCashier; isQuery: false };
   'add-stall': { request: StallRequest.AddStall; reply: StallRequest.NewTerminal; isQuery: false };
   'add-terminal': { request: StallRequest.AddTerminal; reply: StallRequest.NewTerminal; isQuery: false };
   'balance': { request: SalesRequest.Balance; reply: SalesRequest.AccountBalance; isQuery: true };
+  'bank-file': { request: PayoutRequest.BankFile; reply: PayoutRequest.WrittenOrder; isQuery: false };
+  'bank-paid': { request: PayoutRequest.BankPaid; reply: PayoutRequest.BankOrderSummary; isQuery: false };
+  'bank-transfers': { request: PayoutRequest.BankTransfers; reply: PayoutRequest.OpenTransfers; isQuery: true };
+  'cashiers': { request: DrawerRequest.Cashiers; reply: DrawerRequest.CashierList; isQuery: true };
+  'confirm-payee': { request: StallRequest.ConfirmPayee; reply: StallRequest.Stall; isQuery: false };
   'confirm-restore': { request: StallRequest.ConfirmRestore; reply: StallRequest.RestoreState; isQuery: false };
+  'count-drawer': { request: DrawerRequest.CountDrawer; reply: CashierRequest.ShiftTotals; isQuery: false };
+  'drawers': { request: DrawerRequest.Drawers; reply: DrawerRequest.DrawerList; isQuery: true };
   'edit-product': { request: StallRequest.EditProduct; reply: StallRequest.Prices; isQuery: false };
   'edit-stall': { request: StallRequest.EditStall; reply: StallRequest.Stall; isQuery: false };
   'end-sales': { request: StallRequest.EndSales; reply: StallRequest.SalesState; isQuery: false };
   'export': { request: SalesRequest.Export; reply: SalesRequest.ExportPart; isQuery: true };
+  'final-report': { request: PayoutRequest.FinalReport; reply: PayoutRequest.EventReport; isQuery: true };
+  'hold-paid': { request: PayoutRequest.HoldPaid; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
+  'hold-release': { request: PayoutRequest.HoldRelease; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
+  'limit-cashier': { request: DrawerRequest.LimitCashier; reply: DrawerRequest.ChangedCashier; isQuery: false };
+  'login': { request: LoginRequest.Login; reply: LoginRequest.OwnLogin; isQuery: true };
+  'logins': { request: LoginRequest.Logins; reply: LoginRequest.LoginList; isQuery: true };
   'money': { request: SalesRequest.Money; reply: SalesRequest.MoneyReport; isQuery: true };
+  'move-cash': { request: DrawerRequest.MoveCash; reply: CashierRequest.ShiftTotals; isQuery: false };
+  'pay-cash': { request: PayoutRequest.PayCash; reply: PayoutRequest.CashPayout; isQuery: false };
+  'payouts': { request: PayoutRequest.Payouts; reply: PayoutRequest.PayoutOverview; isQuery: true };
   'price-list': { request: StallRequest.PriceList; reply: StallRequest.Prices; isQuery: true };
   'products': { request: SalesRequest.Products; reply: SalesRequest.ProductReport; isQuery: true };
+  'replay-desk': { request: DrawerRequest.ReplayDesk; reply: DrawerRequest.DeskReplay; isQuery: false };
+  'revoke-cashier': { request: DrawerRequest.RevokeCashier; reply: DrawerRequest.ChangedCashier; isQuery: false };
+  'revoke-login': { request: LoginRequest.RevokeLogin; reply: Request.Done; isQuery: false };
   'revoke-stall': { request: StallRequest.RevokeStall; reply: StallRequest.Stall; isQuery: false };
   'revoke-terminal': { request: StallRequest.RevokeTerminal; reply: StallRequest.Stall; isQuery: false };
   'sales': { request: SalesRequest.Sales; reply: SalesRequest.SalesReport; isQuery: true };
+  'settle': { request: PayoutRequest.Settle; reply: PayoutRequest.Settlements; isQuery: false };
   'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
+  'statement': { request: PayoutRequest.Statement; reply: PayoutRequest.PrintedStatement; isQuery: true };
 }
 
 export interface TillOperations {
   'basket': { request: TillRequest.Basket; reply: Request.Done; isQuery: false };
   'cancel-sale': { request: SaleRequest.CancelSale; reply: Request.Done; isQuery: false };
   'card': { request: TillRequest.Card; reply: TillRequest.CardDetails; isQuery: true };
+  'card-history': { request: TillRequest.CardHistory; reply: TillRequest.CardStatement; isQuery: true };
+  'card-move': { request: Holder.CardMove; reply: DeskCardRequest.MovedBalance; isQuery: false };
   'card-pay': { request: TillRequest.CardPay; reply: TillRequest.CardOutcome; isQuery: false };
   'card-sale': { request: TillRequest.CardSale; reply: TillRequest.CardOutcome; isQuery: false };
+  'confirm-payee': { request: PayeeRequest.ConfirmPayee; reply: PayeeRequest.StallPayee; isQuery: false };
   'login': { request: TillRequest.Login; reply: TillRequest.Session; isQuery: true };
+  'payee': { request: PayeeRequest.Payee; reply: PayeeRequest.StallPayee; isQuery: true };
   'refund': { request: TillRequest.Refund; reply: TillRequest.Refunded; isQuery: false };
   'return': { request: TillRequest.Return; reply: TillRequest.Returned; isQuery: false };
+  'stall-names': { request: TillRequest.StallNames; reply: TillRequest.StallDirectory; isQuery: true };
+}
+
+export declare namespace CashierRequest {
+  interface Card {
+    card?: string;
+    serial?: string;
+    recipient?: string;
+    pin?: string;
+    stubCode?: string;
+  }
+  interface CardFacts extends DeskCardRequest.DeskCard {
+    withdrawals: CashierRequest.CashWithdrawal[];
+  }
+  interface CashOut {
+    key: string;
+    address: string;
+    units: Decimal;
+    sequenceNumber: Decimal;
+    secret: string;
+    card?: string;
+    serial?: string;
+    recipient?: string;
+    pin?: string;
+    stubCode?: string;
+  }
+  interface CashWithdrawal {
+    sequenceNumber: Decimal;
+    units: Decimal;
+    status: string;
+    paidBy?: string;
+    paidAtMillis?: Decimal;
+  }
+  interface CashierSession {
+    cashier: string;
+    token: string;
+  }
+  interface ChangeCard {
+    key: string;
+    kind: CashierRequest.EntryKind;
+    card?: string;
+    serial: string;
+    recipient?: string;
+    pin?: string;
+    stubCode?: string;
+    newPin?: string;
+    newCard?: string;
+    address?: string;
+  }
+  interface CloseShift {
+    key: string;
+    countedUnits?: Decimal;
+  }
+  interface Completed extends CashierRequest.DeskEntry {
+    repeat: boolean;
+    arrived?: boolean;
+    totals?: CashierRequest.ShiftTotals;
+  }
+  interface Correct {
+    key: string;
+    topUp: string;
+    address: string;
+    units: Decimal;
+    sequenceNumber: Decimal;
+    card?: string;
+    serial?: string;
+    recipient?: string;
+    pin?: string;
+    stubCode?: string;
+  }
+  interface DeskEntry {
+    kind: CashierRequest.EntryKind;
+    key: string;
+    cashier: string;
+    address: string;
+    token: string;
+    units: Decimal;
+    sequenceNumber: Decimal;
+    state: CashierRequest.EntryState;
+    atMillis: Decimal;
+    topUp?: string;
+    organiser?: string;
+    serial?: string;
+    countedUnits?: Decimal;
+  }
+  type EntryKind = 'TOP_UP' | 'CASH_OUT' | 'CORRECTION' | 'FLOAT' | 'FROM_SAFE' | 'TO_SAFE' | 'CLOSE_SHIFT' | 'COUNT' | 'ADD_CASHIER' | 'LIMIT_CASHIER' | 'REVOKE_CASHIER' | 'IMPORT_CASHIER' | 'CARD_PIN' | 'CARD_BLOCK' | 'CARD_UNBLOCK' | 'CARD_REPLACE' | 'CARD_MOVE';
+  type EntryState = 'STARTED' | 'DONE' | 'REFUSED';
+  interface Login {}
+  interface PastTopUp extends CashierRequest.DeskEntry {
+    ageMillis: Decimal;
+    correctedUnits: Decimal;
+    correctionRecipient: string;
+    confirmed?: CashierRequest.CashWithdrawal;
+  }
+  interface PastTopUps {
+    topUps: CashierRequest.PastTopUp[];
+  }
+  interface Shift {}
+  interface ShiftTotals {
+    shift: Decimal;
+    floatUnits: Decimal;
+    fromSafeUnits: Decimal;
+    toSafeUnits: Decimal;
+    topUps: number;
+    topUpUnits: Decimal;
+    corrections: number;
+    correctionUnits: Decimal;
+    cashOuts: number;
+    cashOutUnits: Decimal;
+    expectedUnits: Decimal;
+    unresolved: number;
+    closedMillis?: Decimal;
+    countedUnits?: Decimal;
+    differenceUnits?: Decimal;
+    countedBy?: string;
+  }
+  interface Standing {
+    remainingUnits: Decimal;
+    unjournaledUnits: Decimal;
+    totals: CashierRequest.ShiftTotals;
+    unresolved: CashierRequest.DeskEntry[];
+    notArrived: CashierRequest.DeskEntry[];
+    recent: CashierRequest.DeskEntry[];
+  }
+  interface TopUp {
+    key: string;
+    address: string;
+    units: Decimal;
+    serial?: string;
+    card?: string;
+    policy?: CashierRequest.TopUpPolicy;
+  }
+  interface TopUpPolicy {
+    balanceCap?: string;
+    largeTopUp?: string;
+  }
+  interface TopUps {
+    address: string;
+    serial?: string;
+  }
+  interface Visitor {
+    address: string;
+    secret: string;
+    serial?: string;
+    policy?: CashierRequest.TopUpPolicy;
+  }
+  interface VisitorFacts {
+    remainingUnits: Decimal;
+    withdrawals: CashierRequest.CashWithdrawal[];
+    salesEnded?: boolean;
+    largeUnits?: Decimal;
+    roomUnits?: Decimal;
+    topUps?: CashierRequest.PastTopUp[];
+  }
+}
+
+export declare namespace DeskCardRequest {
+  interface DeskCard {
+    serial: string;
+    state: DeskCardRequest.DeskCardState;
+    hasPin: boolean;
+    address: string;
+    token: string;
+    replacedBy?: string;
+    recipientName?: string;
+    balanceUnits?: Decimal;
+    sequenceNumber?: Decimal;
+  }
+  type DeskCardState = 'active' | 'blocked' | 'replaced';
+  interface MovedBalance {
+    units: Decimal;
+    repeated: boolean;
+  }
+}
+
+export declare namespace DrawerRequest {
+  interface AddCashier {
+    key: string;
+    name: string;
+    limitUnits: Decimal;
+    code?: string;
+  }
+  type CashDirection = 'float' | 'fromSafe' | 'toSafe';
+  interface CashierLimit {
+    name: string;
+    limitUnits: Decimal;
+    remainingUnits: Decimal;
+    revoked: boolean;
+  }
+  interface CashierList {
+    cashiers: DrawerRequest.CashierLimit[];
+  }
+  interface Cashiers {}
+  interface ChangedCashier {
+    name: string;
+  }
+  interface CountDrawer {
+    key: string;
+    cashier: string;
+    shift: Decimal;
+    countedUnits: Decimal;
+  }
+  interface DeskReplay {
+    topUps: number;
+    cashOuts: number;
+    problems: string[];
+  }
+  interface Drawer {
+    cashier: string;
+    revoked: boolean;
+    differenceUnits: Decimal;
+    open: CashierRequest.ShiftTotals;
+    closed: CashierRequest.ShiftTotals[];
+  }
+  interface DrawerList {
+    drawers: DrawerRequest.Drawer[];
+    takenUnits: Decimal;
+    inDrawersUnits: Decimal;
+    inSafeUnits: Decimal;
+    differenceUnits: Decimal;
+  }
+  interface Drawers {}
+  interface LimitCashier {
+    key: string;
+    name: string;
+    limitUnits: Decimal;
+  }
+  interface MoveCash {
+    key: string;
+    cashier: string;
+    direction: DrawerRequest.CashDirection;
+    units: Decimal;
+    shift?: Decimal;
+  }
+  interface NewCashier {
+    name: string;
+    code: string;
+  }
+  interface ReplayDesk {}
+  interface RevokeCashier {
+    key: string;
+    name: string;
+  }
+}
+
+export declare namespace Holder {
+  interface CardMove {
+    key: string;
+    card: string;
+    stubCode: string;
+    pin?: string;
+    address: string;
+  }
+}
+
+export declare namespace LoginRequest {
+  interface ListedLogin {
+    id: string;
+    name: string;
+    readOnly: boolean;
+    revoked: boolean;
+  }
+  interface Login {}
+  interface LoginList {
+    logins: LoginRequest.ListedLogin[];
+  }
+  interface Logins {}
+  interface OwnLogin {
+    organiser: string;
+    readOnly: boolean;
+  }
+  interface RevokeLogin {
+    key?: string;
+    id: string;
+  }
+}
+
+export declare namespace PayeeRequest {
+  interface ConfirmPayee {
+    key: string;
+    payeeName: string;
+    iban: string;
+    pin: string;
+  }
+  interface Payee {}
+  interface StallPayee {
+    payeeName: string;
+    iban: string;
+    pendingPayee?: StallRequest.PendingPayee;
+  }
+}
+
+export declare namespace PayoutRequest {
+  interface BankFile {
+    key?: string;
+    order?: string;
+    again?: string;
+    withdrawals?: string[];
+  }
+  interface BankOrderSummary {
+    order: string;
+    createdMillis: number;
+    createdBy: string;
+    payments: number;
+    units: Decimal;
+    openPayments: number;
+  }
+  interface BankPaid {
+    order: string;
+  }
+  interface BankTotal {
+    payments: number;
+    units: Decimal;
+  }
+  interface BankTransfers {
+    order: string;
+  }
+  interface CashPayout extends PayoutRequest.Period {
+    repeat: boolean;
+  }
+  interface Currency {
+    symbol: string;
+    decimals: number;
+  }
+  interface EventReport extends PayoutRequest.Heading {
+    moneyStatus: SalesRequest.MoneyStatus;
+    sections: PayoutRequest.ReportSection[];
+    stalls: PayoutRequest.StallFigures[];
+    problems: string[];
+    notes: string[];
+    file: PayoutRequest.TextFile;
+  }
+  interface FinalReport {}
+  interface Heading {
+    event: string;
+    organiser: string;
+    atMillis: number;
+    token: PayoutRequest.Currency;
+  }
+  interface HeldWithdrawal {
+    withdrawal: string;
+    account: string;
+    number: number;
+    stallName: string;
+    to: string;
+    units: Decimal;
+    status: PayoutRequest.PayoutStatus;
+    method?: PayoutRequest.PayoutMethod;
+  }
+  interface HoldPaid {
+    key: string;
+    account: string;
+    number: number;
+  }
+  interface HoldRelease {
+    key: string;
+    account: string;
+    number: number;
+  }
+  interface ManualPayment {
+    withdrawal: string;
+    to: string;
+    units: Decimal;
+    status: string;
+    reason: string;
+  }
+  interface OpenTransfer {
+    withdrawal: string;
+    endToEndId: string;
+    to: string;
+    units: Decimal;
+  }
+  interface OpenTransfers {
+    transfers: PayoutRequest.OpenTransfer[];
+  }
+  interface PayCash {
+    key: string;
+    stall: string;
+    period: number;
+  }
+  type PayoutMethod = 'bank' | 'cash';
+  interface PayoutOverview extends PayoutRequest.Heading {
+    stalls: PayoutRequest.StallFigures[];
+    unreadable: PayoutRequest.StallResult[];
+    held: PayoutRequest.HeldWithdrawal[];
+    bankOrders: PayoutRequest.BankOrderSummary[];
+    forBank: PayoutRequest.BankTotal;
+    manual: PayoutRequest.ManualPayment[];
+  }
+  type PayoutStatus = 'open' | 'pending' | 'payable' | 'ordered' | 'paid' | 'held' | 'contradicted' | 'voided';
+  interface Payouts {}
+  interface Period {
+    period: number;
+    salesUnits: Decimal;
+    refundsUnits: Decimal;
+    feeUnits: Decimal;
+    payoutUnits: Decimal;
+    status: PayoutRequest.PayoutStatus;
+    method: PayoutRequest.PayoutMethod;
+    payee: string;
+    withdrawal?: string;
+    settledMillis?: number;
+    paidMillis?: number;
+    order?: string;
+    paidBy?: string;
+  }
+  interface PrintedStatement extends PayoutRequest.Heading, PayoutRequest.StallFigures {
+    items: SalesRequest.ItemTotals;
+  }
+  interface ReportRow {
+    id: string;
+    label: string;
+    units: Decimal;
+  }
+  interface ReportSection {
+    id: string;
+    label: string;
+    units: Decimal;
+    rows: PayoutRequest.ReportRow[];
+  }
+  interface Settle {
+    key: string;
+    stall?: string;
+  }
+  interface Settlements {
+    stalls: PayoutRequest.StallResult[];
+    complete: boolean;
+  }
+  interface StallFigures {
+    stall: string;
+    name: string;
+    feeBasisPoints: number;
+    salesUnits: Decimal;
+    refundsUnits: Decimal;
+    feeUnits: Decimal;
+    payoutUnits: Decimal;
+    balanceUnits: Decimal;
+    periods: PayoutRequest.Period[];
+    next: PayoutRequest.Period;
+  }
+  interface StallResult {
+    stall: string;
+    name: string;
+    settled?: PayoutRequest.Period;
+    problemCode?: string;
+    problem?: string;
+  }
+  interface Statement {
+    stall: string;
+  }
+  interface TextFile {
+    fileName: string;
+    mediaType: string;
+    text: string;
+  }
+  interface WrittenOrder {
+    order?: PayoutRequest.BankOrderSummary;
+    file?: PayoutRequest.TextFile;
+  }
 }
 
 export declare namespace Request {
@@ -63,7 +561,7 @@ export declare namespace SalesRequest {
     language?: string;
     after?: Decimal;
   }
-  type ExportKind = 'sales' | 'totals' | 'products' | 'top-ups' | 'withdrawals';
+  type ExportKind = 'sales' | 'totals' | 'products' | 'top-ups' | 'withdrawals' | 'journal' | 'hledger';
   interface ExportPart {
     fileName: string;
     mediaType: string;
@@ -206,6 +704,12 @@ export declare namespace StallRequest {
     stallId: string;
     name?: string;
   }
+  interface ConfirmPayee {
+    key?: string;
+    stallId: string;
+    payeeName: string;
+    iban: string;
+  }
   interface ConfirmRestore {
     key?: string;
   }
@@ -235,6 +739,11 @@ export declare namespace StallRequest {
     terminalName: string;
     login: string;
     pin: string;
+  }
+  interface PendingPayee {
+    payeeName: string;
+    iban: string;
+    requestedBy: string;
   }
   interface PriceList {
     stallId: string;
@@ -288,6 +797,7 @@ export declare namespace StallRequest {
     refundLimitUnits: Decimal;
     refundRemainingUnits: Decimal;
     terminals: StallRequest.Terminal[];
+    pendingPayee?: StallRequest.PendingPayee;
   }
   interface StallList {
     event: string;
@@ -326,6 +836,16 @@ export declare namespace TillRequest {
     dayLimitUnits: Decimal;
     addresses: string[];
   }
+  interface CardEntry {
+    units: Decimal;
+    atMillis: number;
+    kind: TillRequest.CardEntryKind;
+    stall?: string;
+  }
+  type CardEntryKind = 'top-up' | 'cash-out' | 'payment' | 'refund' | 'sent' | 'received';
+  interface CardHistory {
+    card: string;
+  }
   interface CardOutcome {
     status: TillRequest.SaleStatus;
     certificate?: string;
@@ -346,6 +866,14 @@ export declare namespace TillRequest {
     attempt?: string;
   }
   type CardState = 'active' | 'blocked' | 'replaced';
+  interface CardStatement {
+    serial: string;
+    state: TillRequest.CardState;
+    hasPin: boolean;
+    balanceUnits: Decimal;
+    token: string;
+    payments: TillRequest.CardEntry[];
+  }
   interface Line {
     name: string;
     priceUnits: Decimal;
@@ -406,12 +934,24 @@ export declare namespace TillRequest {
     refundRemainingUnits: Decimal;
     salesEnded: boolean;
   }
+  interface SignedName {
+    address: string;
+    name: string;
+    gateway: number;
+    signature: string;
+  }
   interface SignedPriceList {
     revision: number;
     products: StallRequest.Product[];
     gateway: number;
     signature: string;
   }
+  interface StallDirectory {
+    stalls: TillRequest.SignedName[];
+    withdrawn: string[];
+    salesEnded: boolean;
+  }
+  interface StallNames {}
   interface Terminal {
     id: string;
     name: string;

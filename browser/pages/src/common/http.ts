@@ -8,6 +8,17 @@ export type ApiReply<T, Failure> = Readonly<
   { kind: 'ok'; value: T } | Failure | { kind: 'unknown' }
 >;
 
+/** A type of `contract.ts` whose fields of these names are converted, as `Api.revive` does. */
+export type Revived<T, Name extends string, To> = T extends readonly (infer Element)[]
+  ? Revived<Element, Name, To>[]
+  : T extends object
+    ? {
+        [K in keyof T]: K extends Name
+          ? To | Extract<T[K], null | undefined>
+          : Revived<T[K], Name, To>;
+      }
+    : T;
+
 export interface Api<Failure> {
   readonly loginCode?: string;
   readonly timeoutMillis?: number;

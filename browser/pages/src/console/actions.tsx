@@ -1,55 +1,54 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { Button, Notice, Screen, useFormat } from '../common/index.js';
+import { Button, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
+import { LoginsScreen } from './logins.js';
+import { usePayee } from './payee.js';
 import { usePriceChanges } from './price-list.js';
+import type { Action, StallSettings } from './responses.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useText as useCashierText } from './text/cashiers.js';
 import { useActionName, useText } from './text/frame.js';
 import { useText as useStallText } from './text/stalls.js';
-import { Table } from './ui.js';
+import { Opens, Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
 
-const concernsCard = (action: string): boolean => /-(card|stub)\b/.test(action);
 /** Writes a card's serial as it is printed. */
 const grouped = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& ');
 
-/** Puts an entry's language-neutral details, such as "feeBasisPoints: 250 -> 300", into words. */
-function useDetails(): (action: string, details: string) => string {
+/** Puts what an entry has changed into words. */
+function useDetails(): (entry: Action) => string {
   const t = useText();
   const { float, toSafe, fromSafe } = useCashierText();
-  const { fee, refundLimit, name, payeeName, iban } = useStallText();
+  const labels = useStallText();
   const { money, percent } = useFigures();
   const describePrices = usePriceChanges();
+  const describePayee = usePayee();
+  const fields: [string, (settings: StallSettings) => string][] = [
+    [labels.name, ({ name }) => name],
+    [labels.fee, ({ feeBasisPoints }) => percent(feeBasisPoints)],
+    [labels.payeeName, ({ payeeName, iban }) => (iban ? '' : payeeName)],
+    [labels.payout, describePayee],
+    [labels.refundLimit, ({ refundLimitUnits }) => money(refundLimitUnits)],
+  ];
 
-  function describeChange(change: string): string {
-    const [, field = '', ...values] = /^(\w+): (.*) -> (.*)$/.exec(change) ?? [];
-    const words = (label: string, format: (value: string) => string): string =>
-      `${label}: ${values.map(format).join(' → ')}`;
-    const isNumeric = values.every((value) => /^\d+$/.test(value));
-    if (isNumeric && field === 'feeBasisPoints')
-      return words(fee, (value) => percent(Number(value)));
-    if (isNumeric && field === 'refundLimitUnits')
-      return words(refundLimit, (value) => money(BigInt(value)));
-    const label = lookUp({ name, payeeName, iban }, field);
-    return label ? words(label, (value) => value || '–') : change;
-  }
-
-  return (action, details) => {
+  return ({ action, details, settings, products }) => {
+    if (products) return describePrices(products);
+    if (settings) {
+      return fields
+        .map(([label, format]) => [label, format(settings.before), format(settings.after)])
+        .filter(([, before, after]) => before !== after)
+        .map(([label, before, after]) => `${label}: ${before || '–'} → ${after || '–'}`)
+        .join('; ');
+    }
     switch (action) {
-      case 'edit-stall':
-        return details.split('; ').map(describeChange).join('; ');
-      case 'edit-prices':
-        return describePrices(details);
       case 'move-cash':
         return lookUp({ float, toSafe, fromSafe }, details) ?? details;
       case 'refund':
         return details === 'deposits' ? t.deposits : details;
       case 'replace-card':
         return t.replacedBy(grouped(details));
-      case 'register-card':
-        return '';
       case 'issue-card':
         return t.replaces(grouped(details));
       default:
@@ -69,25 +68,27 @@ export function ActionsTab(): VNode {
   const page = useLive(useSession().api, 'actions', POLL_MILLIS, { before: cursors.at(-1) ?? '' });
   return (
     <Screen title={t.log}>
+      <div class="toolbar">
+        <Opens label={t.logins} screen={<LoginsScreen />} />
+      </div>
       <Loaded live={page}>
-        {({ actions, complete, next }) => (
+        {({ actions, next }) => (
           <>
-            {!complete && <Notice kind="warning">{t.logIncomplete}</Notice>}
             <div class="card">
               <Table
                 isText
                 columns={[t.what, t.concerning, t.who, t.when]}
-                rows={actions.map(({ action, subject, details, units, caller, atMillis }) => [
-                  lookUp(names, action) ?? action,
+                rows={actions.map((entry) => [
+                  lookUp(names, entry.action) ?? entry.action,
                   [
-                    concernsCard(action) ? t.card(grouped(subject)) : subject,
-                    describe(action, details),
-                    units !== 0n && money(units),
+                    entry.card ? t.card(grouped(entry.card)) : entry.subject,
+                    describe(entry),
+                    entry.units !== 0n && money(entry.units),
                   ]
                     .filter(Boolean)
                     .join(' · '),
-                  concernsCard(action) && caller === 'holder' ? t.holder : caller,
-                  dateTime(atMillis),
+                  entry.card && entry.caller === 'holder' ? t.holder : entry.caller,
+                  dateTime(entry.atMillis),
                 ])}
               />
             </div>

@@ -1,7 +1,7 @@
 // The client of the console API (docs/reference/site-api.md).
 import { post, type ApiReply } from '../common/http.js';
 import { Observable } from '../common/observable.js';
-import type { CommandName, Queries } from './responses.js';
+import type { Body, CommandName, Queries } from './responses.js';
 
 /** Longer than the node's longest timeout for the gateway. */
 const TIMEOUT_MILLIS = 60_000;
@@ -18,8 +18,6 @@ function revive(name: string, value: unknown): unknown {
   return name.endsWith('Millis') ? Number(value) : value;
 }
 
-export const fromJson = (text: string): unknown => JSON.parse(text, revive);
-
 export class ConsoleApi {
   /** Becomes true when the node rejects the login. */
   readonly isRevoked = new Observable(false);
@@ -28,8 +26,8 @@ export class ConsoleApi {
 
   constructor(private readonly loginCode: string) {}
 
-  query<K extends keyof Queries>(operation: K, body: object = {}): Promise<Reply<Queries[K]>> {
-    return this.call(operation, body);
+  query<K extends keyof Queries>(operation: K, body?: Body<K>): Promise<Reply<Queries[K]>> {
+    return this.call(operation, body ?? {});
   }
 
   async command<T>(operation: CommandName, body: object): Promise<Reply<T>> {

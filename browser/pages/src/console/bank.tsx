@@ -1,10 +1,16 @@
 import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import { Button, Facts, Notice, useFormat } from '../common/index.js';
 import { CommandForm } from './command.js';
-import type { BankOrder, CommandName, Payouts } from './responses.js';
+import { Loaded, useLive } from './live.js';
+import type { BankOrder, Payouts } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/payouts.js';
-import { Badge, Opens, Panel, Problems, Table } from './ui.js';
+import { Badge, Changes, OpensForm, Panel, Problems, Table } from './ui.js';
+
+const POLL_MILLIS = 10_000;
+/** So many withdrawal numbers fit into a request. */
+const CHOSEN_MAX = 300;
 
 /** The bank files, which pay stalls and visitors alike. */
 export function BankPanel({
@@ -37,9 +43,11 @@ export function BankPanel({
         )}
       />
       <div class="inline">
-        <Button disabled={forBank.payments === 0} onClick={() => open(create)}>
-          {t.createFile}
-        </Button>
+        <Changes>
+          <Button disabled={forBank.payments === 0} onClick={() => open(create)}>
+            {t.createFile}
+          </Button>
+        </Changes>
       </div>
       {bankOrders.length > 0 && (
         <Table
@@ -69,12 +77,12 @@ function OrderActions({
   const t = useText();
   const { money } = useFigures();
   const created = useFormat().dateTime(createdMillis);
-  const opens = (label: string, help: string, operation: CommandName, body: object): VNode => (
-    <Opens
+  const opens = (label: string, help: string, operation: 'bank-paid' | 'bank-file'): VNode => (
+    <OpensForm
       label={label}
       subject={created}
       screen={
-        <CommandForm title={label} isDangerous={'again' in body} command={{ operation, body }}>
+        <CommandForm title={label} command={{ operation, body: { order } }}>
           <Facts rows={[[created, money(units)]]} />
           <Notice kind="warning">{help}</Notice>
         </CommandForm>
@@ -83,9 +91,64 @@ function OrderActions({
   );
   return (
     <span class="inline">
-      {opens(t.executed, t.executedHelp, 'bank-paid', { order })}
-      {openPayments === payments && opens(t.saveAgain, t.saveAgainHelp, 'bank-file', { order })}
-      {opens(t.rejected, t.rejectedHelp, 'bank-file', { again: order })}
+      {opens(t.executed, t.executedHelp, 'bank-paid')}
+      {openPayments === payments && opens(t.saveAgain, t.saveAgainHelp, 'bank-file')}
+      <OpensForm label={t.rejected} subject={created} screen={<ReplaceTransfers order={order} />} />
     </span>
+  );
+}
+
+/** Replaces the transfers that the bank has rejected. None is chosen at first, because each is paid again. */
+function ReplaceTransfers({ order }: { order: string }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const open = useLive(useSession().api, 'bank-transfers', POLL_MILLIS, { order });
+  const [chosen, setChosen] = useState<readonly string[] | 'all'>([]);
+  const numbers = open.value?.transfers.map(({ withdrawal }) => withdrawal) ?? [];
+  const withdrawals = numbers.filter((each) => chosen === 'all' || chosen.includes(each));
+  const isAll = withdrawals.length === numbers.length;
+  const isValid = withdrawals.length > 0 && (isAll || withdrawals.length <= CHOSEN_MAX);
+  const toggle = (number: string): void =>
+    setChosen(
+      withdrawals.includes(number)
+        ? withdrawals.filter((each) => each !== number)
+        : [...withdrawals, number],
+    );
+  const body = { again: order, withdrawals: isAll ? undefined : withdrawals };
+  return (
+    <CommandForm
+      title={t.rejected}
+      isDangerous
+      command={isValid ? { operation: 'bank-file', body } : undefined}
+    >
+      <Notice kind="warning">{t.rejectedHelp}</Notice>
+      <Loaded live={open}>
+        {({ transfers }) => (
+          <div class="card choices">
+            <label>
+              <input
+                type="checkbox"
+                checked={isAll}
+                onChange={() => setChosen(isAll ? [] : 'all')}
+              />
+              <strong>{t.allTransfers}</strong>
+            </label>
+            {transfers.map(({ withdrawal, to, units, endToEndId }) => (
+              <label key={withdrawal}>
+                <input
+                  type="checkbox"
+                  checked={withdrawals.includes(withdrawal)}
+                  onChange={() => toggle(withdrawal)}
+                />
+                <span>
+                  {money(units)} · {to} <small class="muted mono">{endToEndId}</small>
+                </span>
+              </label>
+            ))}
+          </div>
+        )}
+      </Loaded>
+      {withdrawals.length > 0 && !isValid && <Notice>{t.chooseFewer(CHOSEN_MAX)}</Notice>}
+    </CommandForm>
   );
 }

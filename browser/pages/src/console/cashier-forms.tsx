@@ -1,15 +1,18 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatTypedAmount } from '../common/amounts.js';
-import { Facts, Notice, TextField, useLocale } from '../common/index.js';
+import { Facts, Notice, TextField, useFormat, useLocale } from '../common/index.js';
 import { CommandForm } from './command.js';
+import { useLive } from './live.js';
 import type { Command } from './outbox.js';
-import type { Cashier, CommandName, DrawerShift } from './responses.js';
+import type { Cashier, DrawerShift } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/cashiers.js';
 import { NumberField, parseNumber } from './ui.js';
 
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,31}$/u;
+const LOG_POLL_MILLIS = 2000;
+const LOG_ENTRIES = 200;
 const DIRECTIONS = ['toSafe', 'float', 'fromSafe'] as const;
 
 /** Returns the amount that is typed, if it is valid, and its field. */
@@ -25,7 +28,11 @@ function useAmount(label: string, initial?: bigint, hint?: string): [bigint | un
   ];
 }
 
-function limitCommand(operation: CommandName, name: string, units?: bigint): Command | undefined {
+function limitCommand(
+  operation: `${'add' | 'limit'}-cashier`,
+  name: string,
+  units?: bigint,
+): Command | undefined {
   if (!units || !NAME.test(name)) return undefined;
   return { operation, body: { name, limitUnits: units }, subject: name, units };
 }
@@ -73,27 +80,52 @@ export function RevokeCashier({ name }: { name: string }): VNode {
   );
 }
 
-export function MoveCash({ cashier }: { cashier: string }): VNode {
+/** Records cash that has moved in the open shift, or in a `closed` one. */
+export function MoveCash({ cashier, closed }: { cashier: string; closed?: DrawerShift }): VNode {
   const t = useText();
   const { money } = useFigures();
+  const { dateTime } = useFormat();
   const [direction, setDirection] = useState<(typeof DIRECTIONS)[number]>();
   const [units, amountField] = useAmount(t.amount);
-  const body = { cashier, direction, units };
+  // Two organisers at one drawer may both record what they have seen.
+  const log = useLive(useSession().api, 'actions', LOG_POLL_MILLIS, { limit: LOG_ENTRIES });
+  const last = log.value?.actions.find(
+    ({ action, subject, details }) =>
+      action === 'move-cash' && subject === cashier && details === direction,
+  );
+  const twin = last?.units === units ? last : undefined;
+  const late = closed && <Notice>{t.inClosedShift(dateTime(closed.closedMillis ?? NaN))}</Notice>;
   return (
     <CommandForm
       title={`${t.moveCash}: ${cashier}`}
+      label={twin && t.recordAgain}
+      isDangerous={twin !== undefined}
       command={
-        direction && units ? { operation: 'move-cash', body, subject: cashier, units } : undefined
+        direction && units
+          ? {
+              operation: 'move-cash',
+              body: { cashier, direction, units, shift: closed?.shift },
+              subject: cashier,
+              units,
+            }
+          : undefined
       }
       review={
-        <Facts
-          rows={[
-            [t.cashier, cashier],
-            [direction ? t[direction] : '', money(units ?? 0n)],
-          ]}
-        />
+        <>
+          <Facts
+            rows={[
+              [t.cashier, cashier],
+              [direction ? t[direction] : '', money(units ?? 0n)],
+            ]}
+          />
+          {late}
+          {twin && (
+            <Notice kind="warning">{t.resembles(twin.caller, dateTime(twin.atMillis))}</Notice>
+          )}
+        </>
       }
     >
+      {late}
       <div class="segments" role="radiogroup" aria-label={t.direction}>
         {DIRECTIONS.map((each) => (
           <label key={each}>
@@ -116,7 +148,7 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
   const t = useText();
   const { money } = useFigures();
   const [units, amountField] = useAmount(t.counted, undefined, t.countHint);
-  const body = { cashier, shift: shift.shift, countedUnits: units };
+
   const warning = shift.closedMillis === undefined && <Notice>{t.countCloses}</Notice>;
   return (
     <CommandForm
@@ -124,7 +156,12 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
       command={
         units === undefined
           ? undefined
-          : { operation: 'count-drawer', body, subject: cashier, units }
+          : {
+              operation: 'count-drawer',
+              body: { cashier, shift: shift.shift, countedUnits: units },
+              subject: cashier,
+              units,
+            }
       }
       review={
         <>

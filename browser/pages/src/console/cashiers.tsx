@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
+import { Button, Facts, Screen, useFormat } from '../common/index.js';
 import { AddCashier, CountDrawer, LimitCashier, MoveCash, RevokeCashier } from './cashier-forms.js';
 import { Loaded, useLive } from './live.js';
 import { useMoney } from './money.js';
 import type { Cashier, Drawer } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/cashiers.js';
-import { Badge, Opens, Panel, Table, Tiles } from './ui.js';
+import { Badge, Changes, OpensForm, Panel, Table, Tiles } from './ui.js';
 
 const POLL_MILLIS = 3000;
 
@@ -21,9 +21,11 @@ export function CashiersTab(): VNode {
   return (
     <Screen title={t.cashiers}>
       <div class="toolbar">
-        <Button icon="plus" onClick={() => open(<AddCashier />)}>
-          {t.addCashier}
-        </Button>
+        <Changes>
+          <Button icon="plus" onClick={() => open(<AddCashier />)}>
+            {t.addCashier}
+          </Button>
+        </Changes>
       </div>
       <Loaded live={drawers}>
         {(all) => (
@@ -67,7 +69,7 @@ function DrawerPanel({
   const t = useText();
   const { money, signed } = useFigures();
   const opens = (label: string, screen: VNode): VNode => (
-    <Opens label={label} subject={cashier} screen={screen} />
+    <OpensForm label={label} subject={cashier} screen={screen} />
   );
   const standing = login?.revoked ? (
     <Badge tone="info">{t.revoked}</Badge>
@@ -80,7 +82,6 @@ function DrawerPanel({
   );
   return (
     <Panel title={cashier} aside={standing}>
-      {shift.unresolved > 0 && <Notice kind="warning">{t.unresolved(shift.unresolved)}</Notice>}
       <Facts
         rows={[
           [t.float, money(shift.floatUnits)],
@@ -128,11 +129,18 @@ function ClosedShifts({ drawers }: { drawers: readonly Drawer[] }): VNode {
               {signed(shift.differenceUnits)}
             </Badge>
           ),
-          <Opens
-            label={t.recount}
-            subject={cashier}
-            screen={<CountDrawer cashier={cashier} shift={shift} />}
-          />,
+          <span class="inline">
+            <OpensForm
+              label={t.recount}
+              subject={cashier}
+              screen={<CountDrawer cashier={cashier} shift={shift} />}
+            />
+            <OpensForm
+              label={t.addMovement}
+              subject={cashier}
+              screen={<MoveCash cashier={cashier} closed={shift} />}
+            />
+          </span>,
         ])}
       />
     </Panel>

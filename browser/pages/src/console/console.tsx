@@ -14,10 +14,11 @@ import { Outbox, type StoredCommand } from './outbox.js';
 import { OverviewTab } from './overview.js';
 import { PayoutsTab } from './payouts.js';
 import { SessionContext, type Session } from './session.js';
-import { StallsTab } from './stalls.js';
+import { StallScreen, StallsTab } from './stalls.js';
 import { useActionName, useText } from './text/frame.js';
 
 const POLL_MILLIS = 5000;
+const LOGIN_POLL_MILLIS = 60_000;
 
 /** Each tab's screen and the path of its icon. */
 const TABS = {
@@ -37,6 +38,7 @@ const TAB_NAMES = Object.keys(TABS) as Tab[];
 export function Console(props: {
   code: string;
   organiser: string;
+  readOnly?: boolean;
   networkId: string;
   warning?: string;
   onLogOut: () => Promise<void>;
@@ -50,6 +52,9 @@ export function Console(props: {
   const outbox = new Outbox(keyValues, `${networkId}/${encodeURIComponent(organiser)}`);
   const stalls = useLive(api, 'stalls', POLL_MILLIS);
   const health = useLive(api, 'health', POLL_MILLIS);
+  // A new plan can change what a login may do.
+  const isReadOnly =
+    useLive(api, 'login', LOGIN_POLL_MILLIS).value?.readOnly ?? props.readOnly ?? false;
   const [tab, setTab] = useState(
     () => TAB_NAMES.find((name) => name === readPreference('console.tab')) ?? 'overview',
   );
@@ -63,7 +68,7 @@ export function Console(props: {
   const token = tokens.find(({ symbol }) => symbol === stalls.value?.token) ?? tokens[0];
   if (!token) throw new Error('the committee has no token');
   const session: Session = {
-    ...{ api, outbox, token, stalls, health },
+    ...{ api, outbox, organiser, isReadOnly, token, stalls, health },
     open: (screen) => {
       const keyed = <Fragment key={++opened.current}>{screen}</Fragment>;
       setStack((old) => [...old, keyed]);
@@ -79,11 +84,18 @@ export function Console(props: {
 
   const resume = (command: StoredCommand): void =>
     session.open(<CommandScreen command={command} isRepeat onClose={session.back} />);
+  const pending = stalls.value?.stalls.filter(({ pendingPayee }) => pendingPayee) ?? [];
   const banners = (
     <>
       {props.warning && <p class="banner">{props.warning}</p>}
       {stalls.value?.salesEnded && <p class="banner">{t.salesEnded}</p>}
-      {stalls.value?.restoreUnconfirmed && (
+      {pending.map(({ id, name }) => (
+        <Banner key={id} action={t.check} onClick={() => session.open(<StallScreen id={id} />)}>
+          {t.payeePending(name)}
+        </Banner>
+      ))}
+      {stalls.value?.restoreUnconfirmed && isReadOnly && <p class="banner">{t.restored}</p>}
+      {stalls.value?.restoreUnconfirmed && !isReadOnly && (
         <Banner action={t.confirm} onClick={() => session.open(<ConfirmRestore />)}>
           {t.restored}
         </Banner>
@@ -117,7 +129,7 @@ export function Console(props: {
               )}
             </button>
           ))}
-          <p class="organiser">{organiser}</p>
+          <p class="organiser">{isReadOnly ? `${organiser} (${t.readOnly})` : organiser}</p>
           <button type="button" onClick={() => void props.onLogOut()}>
             <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
               <path d="M10 4H4v16h6M10 12h11M17 8l4 4-4 4" />

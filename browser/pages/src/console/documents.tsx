@@ -19,6 +19,7 @@ const TONES = {
   paid: 'success',
   held: 'warning',
   contradicted: 'error',
+  voided: 'info',
 } as const;
 
 const hasTakings = (period: Period): boolean =>

@@ -4,7 +4,15 @@ import { Button, download, Notice, Screen, useLanguage } from '../common/index.j
 import { useSession } from './session.js';
 import { useText } from './text/sales.js';
 
-const KINDS = ['totals', 'products', 'sales', 'top-ups', 'withdrawals'] as const;
+const KINDS = [
+  'totals',
+  'products',
+  'sales',
+  'top-ups',
+  'withdrawals',
+  'journal',
+  'hledger',
+] as const;
 
 /** Offers the CSV files of one business day, or of the whole event. */
 export function ExportScreen({ day, label }: { day: string; label: string }): VNode {
@@ -14,7 +22,7 @@ export function ExportScreen({ day, label }: { day: string; label: string }): VN
   const [hasFailed, setFailed] = useState(false);
 
   /** A file comes in parts, and is saved only if all of them have arrived. */
-  async function save(kind: string): Promise<void> {
+  async function save(kind: (typeof KINDS)[number]): Promise<void> {
     const parts: string[] = [];
     for (let after: string | undefined; ;) {
       const reply = await api.query('export', { kind, day, language, after });

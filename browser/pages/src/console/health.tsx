@@ -5,7 +5,7 @@ import { Loaded } from './live.js';
 import type { Health, Problem } from './responses.js';
 import { lookUp, useSession } from './session.js';
 import { useProblemText, useRoleName, useText } from './text/health.js';
-import { Badge, Opens, Panel, Table, Tiles } from './ui.js';
+import { Badge, OpensForm, Panel, Table, Tiles } from './ui.js';
 
 const TONES = {
   ok: 'success',
@@ -128,7 +128,7 @@ function ProblemNotice({ problem }: { problem: Problem }): VNode {
     <Notice kind={problem.severity}>
       <p>{words ?? code}</p>
       {['DESK_NOT_IN_LEDGER', 'WITHDRAWALS_HELD'].includes(code) && (
-        <Opens label={t.replay} screen={replay} />
+        <OpensForm label={t.replay} screen={replay} />
       )}
       <details>
         <summary>{t.forTechnician}</summary>

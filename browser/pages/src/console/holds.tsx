@@ -4,7 +4,7 @@ import { CommandForm } from './command.js';
 import type { HeldWithdrawal } from './responses.js';
 import { useFigures } from './session.js';
 import { useText } from './text/holds.js';
-import { Opens, Panel, Table } from './ui.js';
+import { OpensForm, Panel, Table } from './ui.js';
 
 /** The withdrawals that a restore has put on hold, because they may have been paid. */
 export function HoldsPanel({ held }: { held: readonly HeldWithdrawal[] }): VNode {
@@ -21,10 +21,10 @@ export function HoldsPanel({ held }: { held: readonly HeldWithdrawal[] }): VNode
         rows={held.map((each) => [
           nameOf(each),
           money(each.units),
-          t[each.method],
+          each.method && t[each.method],
           <span class="inline">
             {(['hold-paid', 'hold-release'] as const).map((operation) => (
-              <Opens
+              <OpensForm
                 key={operation}
                 label={t[operation]}
                 subject={nameOf(each)}

@@ -4,7 +4,7 @@ import { Notice, Spinner, useFormat, useVisible } from '../common/index.js';
 import { toJson } from '../common/http.js';
 import { useObservable } from '../common/observable.js';
 import type { ConsoleApi } from './api.js';
-import type { Queries } from './responses.js';
+import type { Body, Queries } from './responses.js';
 import { useText } from './text/frame.js';
 
 /** A response that takes longer than this marks the figures on display as stale. */
@@ -23,7 +23,7 @@ export function useLive<K extends keyof Queries>(
   api: ConsoleApi,
   operation: K,
   intervalMillis: number,
-  body: object = {},
+  body?: Body<K>,
 ): Live<Queries[K]> {
   const [live, setLive] = useState<Live<Queries[K]>>({ loadedMillis: 0, isStale: false });
   const isVisible = useVisible();
@@ -51,7 +51,7 @@ export function useLive<K extends keyof Queries>(
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [api, operation, toJson(body), isVisible, commands]);
+  }, [api, operation, toJson(body ?? {}), isVisible, commands]);
   return live;
 }
 

@@ -18,6 +18,7 @@ import { useText } from './text/frame.js';
 interface Login {
   readonly code: string;
   readonly organiser: string;
+  readonly readOnly?: boolean;
 }
 
 type Failure = 'notALogin' | 'unauthorized' | 'unreachable' | 'storageFailed';
@@ -43,7 +44,7 @@ export function LoginGate(): VNode {
     const api = new ConsoleApi(code);
     const reply = await api.query('login');
     if (reply.kind !== 'ok') return api.isRevoked.value ? 'unauthorized' : 'unreachable';
-    await keyValues.put(storageKey, { code, organiser: reply.value.organiser });
+    await keyValues.put(storageKey, { code, ...reply.value });
     return undefined;
   }
 

@@ -1,16 +1,16 @@
 import { randomBytes, toHex } from '@meshpay/client';
 import type { KeyValues } from '../common/storage/key-values.js';
-import type { CommandName } from './responses.js';
+import type { Body, CommandName } from './responses.js';
 
 const KEY_BYTES = 16;
 
 /** A request that changes something. `subject` and `units` describe it to the organiser. */
-export interface Command {
-  readonly operation: CommandName;
-  readonly body: object;
-  readonly subject?: string;
-  readonly units?: bigint;
-}
+export type Command = Readonly<
+  { [K in CommandName]: { operation: K; body: Body<K> } }[CommandName] & {
+    subject?: string;
+    units?: bigint;
+  }
+>;
 
 export type StoredCommand = Command & { readonly key: string };
 

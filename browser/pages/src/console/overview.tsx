@@ -17,7 +17,13 @@ const HOUR_MILLIS = 3_600_000;
 /** Keeps the first hours of a day from filling the whole chart. */
 const HOURS_MIN = 6;
 const HOURS_MAX = 168;
-const NOTHING: SalesFigures = { sales: 0, refundUnits: 0n, netUnits: 0n };
+const NOTHING: SalesFigures = {
+  sales: 0,
+  saleUnits: 0n,
+  refunds: 0,
+  refundUnits: 0n,
+  netUnits: 0n,
+};
 
 /** Outlasts a visit to another screen. Undefined means today. */
 const chosenDay = new Observable<string | undefined>(undefined);

@@ -13,7 +13,7 @@ import { Loaded, useLive } from './live.js';
 import type { Period, Statement } from './responses.js';
 import { sum, useFigures, useSession } from './session.js';
 import { useText } from './text/payouts.js';
-import { Opens, Panel, StallProblems, Table } from './ui.js';
+import { Changes, Opens, OpensForm, Panel, StallProblems, Table } from './ui.js';
 
 const POLL_MILLIS = 10_000;
 
@@ -39,7 +39,7 @@ export function PayoutsTab(): VNode {
   return (
     <Screen title={t.payouts}>
       <div class="toolbar">
-        {!refundsOnly && <Opens label={label} screen={endSales} />}
+        {!refundsOnly && <OpensForm label={label} screen={endSales} />}
         <Opens label={t.finalReport} screen={<FinalReportScreen />} />
       </div>
       <Loaded live={useLive(api, 'payouts', POLL_MILLIS)}>
@@ -72,7 +72,7 @@ function Preview({ stalls }: { stalls: readonly Statement[] }): VNode {
           ...takings.cells(each.next),
           <span class="inline">
             {isDue(each) && (
-              <Opens
+              <OpensForm
                 label={t.settle}
                 subject={each.name}
                 screen={<Settle stalls={[each]} only={each} />}
@@ -88,9 +88,11 @@ function Preview({ stalls }: { stalls: readonly Statement[] }): VNode {
         total={[t.total, ...takings.cells(...stalls.map(({ next }) => next)), undefined]}
       />
       <div class="inline">
-        <Button disabled={due.length === 0} onClick={() => open(<Settle stalls={due} />)}>
-          {t.settleAll}
-        </Button>
+        <Changes>
+          <Button disabled={due.length === 0} onClick={() => open(<Settle stalls={due} />)}>
+            {t.settleAll}
+          </Button>
+        </Changes>
       </div>
     </Panel>
   );
@@ -141,7 +143,7 @@ function Unpaid({ stalls }: { stalls: readonly Statement[] }): VNode {
           money(period.payoutUnits),
           <PeriodStatus period={period} />,
           period.status === 'payable' && (
-            <Opens
+            <OpensForm
               label={t.payCash}
               subject={stall.name}
               screen={<PayCash stall={stall} period={period} />}

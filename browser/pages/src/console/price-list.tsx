@@ -4,14 +4,14 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatTypedAmount } from '../common/amounts.js';
 import { TextField, useLocale } from '../common/index.js';
-import { fromJson } from './api.js';
+
 import { CommandForm } from './command.js';
 import { Loaded, useLive } from './live.js';
 import type { Command } from './outbox.js';
-import type { Product, Stall } from './responses.js';
+import type { Action, Product, Stall } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/products.js';
-import { NumberField, Opens, Panel, parseNumber, Table } from './ui.js';
+import { NumberField, OpensForm, Panel, parseNumber, Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
 
@@ -44,7 +44,7 @@ export function PriceListPanel({ stall }: { stall: Stall }): VNode {
     </CommandForm>
   );
   return (
-    <Panel title={t.priceList} aside={add && <Opens label={t.add} screen={add} />}>
+    <Panel title={t.priceList} aside={add && <OpensForm label={t.add} screen={add} />}>
       <Loaded live={list}>
         {({ products }) =>
           products.length === 0 ? (
@@ -58,12 +58,12 @@ export function PriceListPanel({ stall }: { stall: Stall }): VNode {
                 amount(product.priceUnits),
                 product.depositUnits > 0n && amount(product.depositUnits),
                 <div class="inline">
-                  <Opens
+                  <OpensForm
                     label={t.edit}
                     subject={product.name}
                     screen={<ProductForm stall={stall} products={products} before={product} />}
                   />
-                  <Opens label={t.remove} subject={product.name} screen={remove(product)} />
+                  <OpensForm label={t.remove} subject={product.name} screen={remove(product)} />
                 </div>,
               ])}
             />
@@ -123,16 +123,15 @@ function ProductForm(props: { stall: Stall; products: Product[]; before?: Produc
   );
 }
 
-/** Puts the details of the log entry `edit-prices` into words. */
-export function usePriceChanges(): (details: string) => string {
+/** Puts the products of the log entry `edit-prices` into words. */
+export function usePriceChanges(): (changes: NonNullable<Action['products']>) => string {
   const t = useText();
   const { amount } = useFigures();
   const describe = ({ name, priceUnits, depositUnits }: Product): string => {
     const price = amount(priceUnits);
     return `${name} ${depositUnits > 0n ? t.withDeposit(price, amount(depositUnits)) : price}`;
   };
-  return (details) => {
-    const changes = fromJson(details) as Record<'removed' | 'added', Product[]>;
+  return (changes) => {
     return (['removed', 'added'] as const)
       .filter((side) => changes[side].length > 0)
       .map((side) => t[side](changes[side].map(describe).join('; ')))

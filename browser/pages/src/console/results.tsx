@@ -14,14 +14,17 @@ import {
 import type { Command } from './outbox.js';
 import type { CommandName, Results, TextFile } from './responses.js';
 import { useFigures } from './session.js';
+import { useText as useFrameText } from './text/frame.js';
 import { useText } from './text/results.js';
+import { useText as useStallText } from './text/stalls.js';
 import { Problems, PrintButton, StallProblems } from './ui.js';
 
 type Props<T> = { value: T; command: Command };
 
-const VIEWS: { [K in keyof Results]: (props: Props<Results[K]>) => VNode } = {
+const VIEWS: { [K in keyof Results]?: (props: Props<Results[K]>) => VNode } = {
   'add-stall': TillLogin,
   'add-terminal': TillLogin,
+  'edit-stall': StallEdited,
   'add-cashier': CashierLogin,
   'count-drawer': Counted,
   'replay-desk': Replayed,
@@ -82,6 +85,15 @@ function TillLogin({ value, command }: Props<Results['add-terminal']>): VNode {
         {t.pin} <strong class="mono">{value.pin}</strong>
       </p>
     </LoginCard>
+  );
+}
+
+function StallEdited({ value }: Props<Results['edit-stall']>): VNode {
+  const t = { ...useFrameText(), ...useStallText() };
+  return (
+    <Outcome kind="success" title={t.saved}>
+      {value.pendingPayee && <p>{t.payeeWaits}</p>}
+    </Outcome>
   );
 }
 

@@ -11,6 +11,8 @@ import type { Health, Queries } from './responses.js';
 export interface Session {
   readonly api: ConsoleApi;
   readonly outbox: Outbox;
+  readonly organiser: string;
+  readonly isReadOnly: boolean;
   readonly token: Denomination;
   readonly stalls: Live<Queries['stalls']>;
   readonly health: Live<Health>;

@@ -5,6 +5,7 @@ import { formatTypedAmount } from '../common/amounts.js';
 import { Facts, TextField, useLocale } from '../common/index.js';
 import { CommandForm } from './command.js';
 import type { Command } from './outbox.js';
+import { usePayee } from './payee.js';
 import type { Stall, StallSettings } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/stalls.js';
@@ -13,6 +14,7 @@ import { NumberField, parseNumber } from './ui.js';
 /** A percentage with two decimals is a number of basis points. */
 const FEE_DECIMALS = 2;
 const FEE_MAX = 10_000n;
+const PAYEE = ['payeeName', 'iban'];
 /** In whole units of the currency, as in site.toml. */
 const REFUND_LIMIT_DEFAULT = 50n;
 const newStall = (decimals: number): StallSettings => ({
@@ -36,8 +38,11 @@ function readIban(typed: string): string | undefined {
 /** An edit sends only what was changed, so that it does not undo another organiser's. */
 function toCommand(settings: StallSettings, stall?: Stall): Command {
   if (!stall) return { operation: 'add-stall', body: settings, subject: settings.name };
-  const changes = Object.entries(settings).filter(
-    ([name, value]) => value !== stall[name as keyof Stall],
+  const isChanged = (name: string): boolean =>
+    settings[name as keyof StallSettings] !== stall[name as keyof StallSettings];
+  // The account holder and the IBAN go together, so that they replace a pending payee as a whole.
+  const changes = Object.entries(settings).filter(([name]) =>
+    PAYEE.includes(name) ? PAYEE.some(isChanged) : isChanged(name),
   );
   return {
     operation: 'edit-stall',
@@ -57,6 +62,7 @@ export function StallForm({
   const t = useText();
   const locale = useLocale();
   const { money, percent } = useFigures();
+  const describePayee = usePayee();
   const { decimals } = useSession().token;
   const initial = stall ?? newStall(decimals);
   const [typed, setTyped] = useState({
@@ -92,7 +98,7 @@ export function StallForm({
       rows={[
         [t.name, name],
         [t.fee, percent(Number(fee ?? 0))],
-        [t.payout, iban ? `${payeeName}, ${formatIban(iban)}` : t.inCash],
+        [t.payout, describePayee({ payeeName, iban: iban ?? '' })],
         [t.refundLimit, money(refundLimitUnits ?? 0n)],
       ]}
     />

@@ -1,15 +1,15 @@
-import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { Button, Facts, Notice, pageUrl, QrCode, Screen, useSite } from '../common/index.js';
 import { CommandForm } from './command.js';
 import { StatementScreen } from './documents.js';
 import { Loaded } from './live.js';
+import { PendingPayeePanel, usePayee } from './payee.js';
 import { PriceListPanel } from './price-list.js';
 import type { NewTerminal, Stall } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { StallForm } from './stall-form.js';
 import { useText } from './text/stalls.js';
-import { Badge, Opens, Panel, PrintButton, Table } from './ui.js';
+import { Badge, Changes, Opens, OpensForm, Panel, PrintButton, Table } from './ui.js';
 
 const TONES = { open: 'success', removed: 'info', revoked: 'info', recovered: 'warning' } as const;
 
@@ -21,9 +21,11 @@ export function StallsTab(): VNode {
   return (
     <Screen title={t.stalls}>
       <div class="toolbar">
-        <Button icon="plus" onClick={() => open(add)}>
-          {t.addStall}
-        </Button>
+        <Changes>
+          <Button icon="plus" onClick={() => open(add)}>
+            {t.addStall}
+          </Button>
+        </Changes>
       </div>
       <Loaded live={stalls}>
         {({ stalls }) => (
@@ -47,7 +49,7 @@ export function StallsTab(): VNode {
   );
 }
 
-function StallScreen({ id }: { id: string }): VNode {
+export function StallScreen({ id }: { id: string }): VNode {
   const { stalls, back } = useSession();
   const stall = stalls.value?.stalls.find((each) => each.id === id);
   const t = useText();
@@ -56,6 +58,7 @@ function StallScreen({ id }: { id: string }): VNode {
       <Loaded live={{ ...stalls, value: stall }}>
         {(stall) => (
           <>
+            <PendingPayeePanel stall={stall} />
             <div class="columns">
               <Terms stall={stall} />
               <Tills stall={stall} />
@@ -71,6 +74,7 @@ function StallScreen({ id }: { id: string }): VNode {
 function Terms({ stall }: { stall: Stall }): VNode {
   const t = useText();
   const { money, percent } = useFigures();
+  const payee = usePayee();
   const { id: stallId, name, status } = stall;
   const revoke = (
     <CommandForm
@@ -88,16 +92,16 @@ function Terms({ stall }: { stall: Stall }): VNode {
       <Facts
         rows={[
           [t.fee, percent(stall.feeBasisPoints)],
-          [t.payout, stall.iban ? `${stall.payeeName}, ${formatIban(stall.iban)}` : t.inCash],
+          [t.payout, payee(stall)],
           [t.refundLimit, money(stall.refundLimitUnits)],
           [t.refundRemaining, money(stall.refundRemainingUnits)],
         ]}
       />
       <div class="inline">
-        <Opens label={t.edit} screen={<StallForm stall={stall} />} />
+        <OpensForm label={t.edit} screen={<StallForm stall={stall} />} />
         <Opens label={t.statement} screen={<StatementScreen stall={stallId} />} />
         {status === 'open' && <Opens label={t.sticker} screen={<Sticker stall={stall} />} />}
-        {status !== 'revoked' && <Opens label={t.revokeStall} screen={revoke} />}
+        {status !== 'revoked' && <OpensForm label={t.revokeStall} screen={revoke} />}
       </div>
     </Panel>
   );
@@ -126,7 +130,7 @@ function Tills({ stall }: { stall: Stall }): VNode {
     </CommandForm>
   );
   return (
-    <Panel title={t.tills} aside={isOpen && <Opens label={t.addTill} screen={add} />}>
+    <Panel title={t.tills} aside={isOpen && <OpensForm label={t.addTill} screen={add} />}>
       <Table
         columns={[t.till, '']}
         rowKeys={stall.terminals.map(({ id }) => id)}
@@ -135,7 +139,7 @@ function Tills({ stall }: { stall: Stall }): VNode {
           revoked ? (
             <Badge tone="info">{t.tillRevoked}</Badge>
           ) : (
-            <Opens
+            <OpensForm
               label={t.revokeTill}
               subject={name}
               screen={revoke(id, `${stall.name} · ${name}`)}

@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { formatTypedAmount, parseTypedAmount } from '../common/amounts.js';
 import { Button, Notice, TextField, useLocale } from '../common/index.js';
-import type { StallProblem } from './responses.js';
+import type { StallResult } from './responses.js';
 import { lookUp, useSession } from './session.js';
 import { useRefusalReason, useText } from './text/frame.js';
 
@@ -114,6 +114,20 @@ export function Opens(props: { label: string; subject?: string; screen: VNode })
   );
 }
 
+/** Hides its controls from a read-only login, whose commands the web node would refuse. */
+export function Changes({ children }: { children: ComponentChildren }): VNode {
+  return <>{!useSession().isReadOnly && children}</>;
+}
+
+/** Like `Opens`, for a screen that ends in a command. */
+export function OpensForm(props: Parameters<typeof Opens>[0]): VNode {
+  return (
+    <Changes>
+      <Opens {...props} />
+    </Changes>
+  );
+}
+
 export function PrintButton(): VNode {
   return (
     <Button kind="secondary" icon="print" onClick={() => print()}>
@@ -135,7 +149,7 @@ export function Problems({ messages }: { messages: readonly string[] }): VNode {
   );
 }
 
-export function StallProblems({ stalls }: { stalls: readonly Partial<StallProblem>[] }): VNode {
+export function StallProblems({ stalls }: { stalls: readonly StallResult[] }): VNode {
   const reasons = useRefusalReason();
   return (
     <>

@@ -1,6 +1,7 @@
 // The client of the desk API (docs/reference/site-api.md). Amounts are in the token's smallest unit.
 import { randomBytes, toHex } from '@meshpay/client';
-import { post, type ApiReply } from '../common/http.js';
+import type { CashierOperations, CashierRequest } from '../common/contract.js';
+import { post, type ApiReply, type Revived } from '../common/http.js';
 
 const KEY_BYTES = 16;
 
@@ -51,95 +52,24 @@ export type Operation =
 export const isCardChange = (operation: Operation): operation is CardChange =>
   operation.kind.startsWith('CARD_');
 
-export interface Totals {
-  readonly topUps: number;
-  readonly topUpUnits: bigint;
-  readonly cashOuts: number;
-  readonly cashOutUnits: bigint;
-  readonly corrections: number;
-  readonly correctionUnits: bigint;
-  readonly floatUnits: bigint;
-  readonly fromSafeUnits: bigint;
-  readonly toSafeUnits: bigint;
-  /** The cash that the drawer should hold. */
-  readonly expectedUnits: bigint;
-  readonly countedUnits?: bigint;
-}
+/** A response, with the fields that `BIGINT_FIELD` matches. */
+type Read<T> = Revived<
+  T,
+  'units' | `${string}Units` | 'sequenceNumber' | `${string}Millis`,
+  bigint
+>;
 
-export interface Completed {
-  readonly key: string;
-  readonly atMillis: bigint;
-  /** Whether an earlier request had already completed the operation. */
-  readonly repeat: boolean;
-  /** For a top-up: false while the credit is booked, but not yet in the wallet. */
-  readonly arrived?: boolean;
-  /** Only for a closed shift. */
-  readonly totals?: Totals;
-}
+type Lists = 'recent' | 'notArrived' | 'unresolved';
 
-export interface Shift {
-  readonly remainingUnits: bigint;
-  /** Top-ups of this cashier that the gateway has, but this node's journal lacks. */
-  readonly unjournaledUnits: bigint;
-  readonly totals: Totals;
-  readonly unresolved: readonly Transaction[];
-  /** Newest first. */
-  readonly recent: readonly Entry[];
-  /** Top-ups that are booked, but not yet in their wallets. */
-  readonly notArrived?: readonly Entry[];
-}
-
-export type Entry = Transaction & { readonly atMillis: bigint };
-
-/** An earlier top-up of a visitor, by any cashier. */
-export type PastTopUp = Entry &
-  Readonly<{
-    cashier: string;
-    state: 'STARTED' | 'DONE';
-    /** By the node's clock. */
-    ageMillis: bigint;
-    correctedUnits: bigint;
-    correctionRecipient: string;
-    /** The visitor's confirmation of a correction that the desk has yet to record. */
-    confirmed?: { sequenceNumber: bigint; units: bigint };
-  }>;
-
-export interface Withdrawal {
-  readonly sequenceNumber: bigint;
-  readonly units: bigint;
-  readonly status: string;
-  /** The cashier, if it was paid at a desk. */
-  readonly paidBy?: string;
-  readonly paidAtMillis?: bigint;
-}
-
-export interface Visitor {
-  readonly remainingUnits: bigint;
-  readonly withdrawals: readonly Withdrawal[];
-  // The other fields are absent for a pickup code.
-  readonly salesEnded?: boolean;
-  /** What the wallet can take below the balance cap, if there is one. */
-  readonly roomUnits?: bigint;
-  /** The smallest top-up that is unusually large. */
-  readonly largeUnits?: bigint;
-  /** Newest first. */
-  readonly topUps?: readonly PastTopUp[];
-}
-
-export interface CardFacts {
-  readonly serial: string;
-  readonly address: string;
-  readonly state: 'active' | 'blocked' | 'replaced';
-  readonly hasPin: boolean;
-  readonly replacedBy?: string;
-  /** Present if the card was found by its recipient; empty if the aid list has no name. */
-  readonly recipientName?: string;
-  /** Absent without a quorum, like the sequence number of the card's next order. */
-  readonly balanceUnits?: bigint;
-  readonly sequenceNumber?: bigint;
-  /** Interrupted cash-outs, which no cashier has paid. */
-  readonly withdrawals: readonly Withdrawal[];
-}
+export type Totals = Read<CashierRequest.ShiftTotals>;
+export type Completed = Read<CashierRequest.Completed>;
+/** A shift lists only the entries that moved a visitor's money. */
+export type Entry = Read<CashierRequest.DeskEntry> & Pick<Transaction, 'kind'>;
+export type Shift = Omit<Read<CashierRequest.Standing>, Lists> & Record<Lists, Entry[]>;
+export type PastTopUp = Read<CashierRequest.PastTopUp>;
+export type Withdrawal = Read<CashierRequest.CashWithdrawal>;
+export type Visitor = Read<CashierRequest.VisitorFacts>;
+export type CardFacts = Read<CashierRequest.CardFacts>;
 
 const REFUSALS = [
   'LIMIT_EXCEEDED',
@@ -194,7 +124,7 @@ const BIGINT_FIELD = /^(?:units|\w+Units|sequenceNumber|\w+Millis)$/;
 export class DeskApi {
   constructor(private readonly loginCode: string) {}
 
-  login(): Promise<Reply<{ cashier: string; token: string }>> {
+  login(): Promise<Reply<CashierRequest.CashierSession>> {
     return this.call('login', {});
   }
 
@@ -206,7 +136,7 @@ export class DeskApi {
     return this.call('visitor', { address, secret });
   }
 
-  topUps(address: string): Promise<Reply<{ topUps: readonly PastTopUp[] }>> {
+  topUps(address: string): Promise<Reply<Read<CashierRequest.PastTopUps>>> {
     return this.call('top-ups', { address });
   }
 
@@ -223,7 +153,7 @@ export class DeskApi {
     return reply.kind === 'ok' && reply.value.key !== operation.key ? { kind: 'unknown' } : reply;
   }
 
-  private call<T>(path: string, body: object): Promise<Reply<T>> {
+  private call<T>(path: keyof CashierOperations, body: object): Promise<Reply<T>> {
     return post<T, Failure>(`/api/desk/${path}`, body, {
       loginCode: this.loginCode,
       revive: (name, value) => (BIGINT_FIELD.test(name) ? BigInt(value as string) : value),

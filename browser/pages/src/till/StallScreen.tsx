@@ -12,6 +12,7 @@ import {
   Screen,
   useStallName,
 } from '../common/index.js';
+import { PayeeScreen, usePayeeText } from './PayeeScreen.js';
 import { LinkActions } from './SaleScreen.js';
 import { useLoginText } from './login-text.js';
 import type { Login } from './session.js';
@@ -29,10 +30,12 @@ export function StallScreen(props: {
   onBack: () => void;
 }): VNode {
   const { stall, readKey, login, onBackup, onStopWatching } = props;
-  const t = { ...useText(), ...useLoginText() };
+  const t = { ...useText(), ...useLoginText(), ...usePayeeText() };
   const leave = login ? t.logOut : t.stopWatching;
   const name = useStallName()(stall);
-  const [page, setPage] = useState<'sticker' | 'terminal' | 'stop' | undefined>(props.initialPage);
+  const [page, setPage] = useState<'sticker' | 'terminal' | 'payee' | 'stop' | undefined>(
+    props.initialPage,
+  );
   const back = (): void => setPage(undefined);
 
   switch (page) {
@@ -68,6 +71,8 @@ export function StallScreen(props: {
         </Screen>
       );
     }
+    case 'payee':
+      return <PayeeScreen code={login?.code ?? ''} onBack={back} />;
     case 'stop':
       return (
         <Screen
@@ -92,6 +97,7 @@ export function StallScreen(props: {
           </Card>
           <List>
             <Row icon="print" title={t.sticker} onClick={() => setPage('sticker')} />
+            {login && <Row icon="bank" title={t.payoutAccount} onClick={() => setPage('payee')} />}
             {/* The organiser could not revoke such a terminal. */}
             {!login && (
               <Row icon="plus" title={t.addTerminal} onClick={() => setPage('terminal')} />

@@ -1,57 +1,15 @@
 // The client of the till API, which the web node forwards to the gateway.
+import type { TillOperations, TillRequest } from '../common/contract.js';
 import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
 
-export interface LoginResponse {
-  readonly terminal: { readonly id: string; readonly name: string };
-  readonly stall: { readonly address: string; readonly name: string };
-  /** In hexadecimal. */
-  readonly readKey: string;
-  readonly token: string;
-  readonly refundRemainingUnits: string;
-  readonly salesEnded: boolean;
-  /** As the gateway has signed it; see `verifyPriceList`. */
-  readonly priceList?: unknown;
-}
-
-/** The payment and the refund's number are the idempotency key. */
-export interface RefundRequest {
-  readonly payer: string;
-  readonly sequenceNumber: string;
-  readonly orderId: string;
-  readonly number: number;
-  readonly units: string;
-  readonly pin: string;
-}
-
-export interface RefundResponse {
-  /** Whether an earlier request had paid it. */
-  readonly repeated: boolean;
-  readonly refundRemainingUnits: string;
-}
-
-export interface CardPaid {
-  readonly status: 'paid';
-  /** In hexadecimal. */
-  readonly certificate: string;
-  readonly balanceUnits: string;
-}
-
-export interface CardDetails {
-  readonly balanceUnits: string;
-  readonly saleLimitUnits: string;
-  /** The card's account, and those of the cards that it has replaced. */
-  readonly addresses: readonly string[];
-}
-
-/** The sale id is the idempotency key. */
-export interface BasketReport {
-  readonly orderId: string;
-  readonly lines: readonly object[];
-  readonly returns: readonly object[];
-  readonly keypadUnits: string;
-  readonly tipUnits: string;
-}
+/** The fields of a session that the till stores. An earlier page has stored no price list. */
+export type LoginResponse = Omit<TillRequest.Session, 'priceList'> & { priceList?: unknown };
+export type RefundResponse = TillRequest.Refunded;
+export type ReturnResponse = TillRequest.Returned;
+export type BasketReport = TillRequest.Basket;
+export type CardDetails = TillRequest.CardDetails;
+export type CardPaid = Required<TillRequest.CardOutcome> & { status: 'paid' };
 
 export function basketReport(orderId: string, basket: Basket): BasketReport {
   return {
@@ -74,10 +32,6 @@ export function basketReport(orderId: string, basket: Basket): BasketReport {
 /** A wallet's address, or a card's digits. */
 export type Recipient = { readonly address: string } | { readonly card: string };
 
-export interface ReturnResponse {
-  readonly refundRemainingUnits: string;
-}
-
 type Failure = Readonly<
   | { kind: 'refused'; code: string; message: string }
   /** This request was not processed, but an earlier one may have been. */
@@ -91,24 +45,18 @@ export const requestLogin = (code: string): Promise<Reply<LoginResponse>> =>
 
 export const requestRefund = (
   code: string,
-  refund: RefundRequest,
+  refund: TillRequest.Refund,
 ): Promise<Reply<RefundResponse>> => call('refund', code, refund);
 
 export const requestCardPayment = (
   code: string,
-  payment: {
-    card: string;
-    orderId: string;
-    units: string;
-    pin: string | undefined;
-    attempt: string;
-  },
+  payment: TillRequest.CardPay,
 ): Promise<Reply<CardPaid>> => call('card-pay', code, payment);
 
 /** Finds out whether a card has paid the sale. After `none`, the gateway refuses the attempt. */
 export const requestCardSale = (
   code: string,
-  sale: { orderId: string; serial: string | undefined; attempt: string },
+  sale: TillRequest.CardSale,
 ): Promise<Reply<CardPaid | { status: 'none' }>> => call('card-sale', code, sale);
 
 export const requestCard = (code: string, card: string): Promise<Reply<CardDetails>> =>
@@ -120,14 +68,21 @@ export const reportBasket = (code: string, basket: BasketReport): Promise<Reply<
 /** A refusal means that the gateway will not refund the sale's payments as cancelled. */
 export const reportCancellation = (
   code: string,
-  sale: { orderId: string; units: string },
+  sale: TillOperations['cancel-sale']['request'],
 ): Promise<Reply<unknown>> => call('cancel-sale', code, sale);
 
 /** With only an `orderId`, it finds out whether that return was paid, and never starts one. */
 export const requestReturn = (
   code: string,
-  request: { orderId: string } | (BasketReport & Recipient & { pin: string }),
+  request: TillRequest.Return,
 ): Promise<Reply<ReturnResponse>> => call('return', code, request);
+
+/** Calls a till operation with its generated types. */
+export const requestTill = <K extends keyof TillOperations>(
+  operation: K,
+  code: string,
+  request: TillOperations[K]['request'],
+): Promise<Reply<TillOperations[K]['reply']>> => call(operation, code, request);
 
 function call<T>(operation: string, loginCode: string, body: object): Promise<Reply<T>> {
   return post<T, Failure>(`/api/till/${operation}`, body, {

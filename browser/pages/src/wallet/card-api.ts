@@ -1,31 +1,11 @@
 // The client of the card holder's API, which the web node forwards to the gateway.
+import type { TillOperations, TillRequest } from '../common/contract.js';
 import { post, type ApiReply } from '../common/http.js';
 
-export interface CardPayment {
-  readonly kind: 'payment' | 'refund' | 'top-up' | 'cash-out' | 'sent' | 'received';
-  readonly units: string;
-  readonly atMillis: number;
-  readonly stall?: string;
-}
-
-export interface CardHistory {
-  readonly serial: string;
-  readonly state: 'active' | 'blocked' | 'replaced';
-  readonly hasPin: boolean;
-  readonly balanceUnits: string;
-  readonly token: string;
-  /** Newest first. */
-  readonly payments: readonly CardPayment[];
-}
-
+export type CardPayment = TillRequest.CardEntry;
+export type CardHistory = TillRequest.CardStatement;
 /** Moves the whole balance, once for each key. */
-export interface CardMove {
-  readonly key: string;
-  readonly card: string;
-  readonly stubCode: string;
-  readonly pin?: string;
-  readonly address: string;
-}
+export type CardMove = TillOperations['card-move']['request'];
 
 type Failure = Readonly<{ kind: 'refused'; code: string }>;
 
@@ -37,5 +17,5 @@ const failure = (status: number, code: string): Failure | undefined =>
 export const requestHistory = (card: string): Promise<Reply<CardHistory>> =>
   post('/api/card/history', { card }, { failure });
 
-export const requestMove = (move: CardMove): Promise<Reply<{ units: string }>> =>
+export const requestMove = (move: CardMove): Promise<Reply<TillOperations['card-move']['reply']>> =>
   post('/api/card/move', move, { failure });

@@ -21,8 +21,6 @@ export const useText = defineText(
     expected: 'Expected',
     counted: 'Counted',
     notCounted: 'Not counted',
-    unresolved: (count: number) =>
-      `Entries whose outcome is unknown, and which no total includes: ${count}.`,
     remaining: (left: string, limit: string) => `Limit: ${left} left of ${limit}`,
     closedShifts: 'Closed shifts',
     closed: 'Closed',
@@ -38,6 +36,12 @@ export const useText = defineText(
       `The login of “${name}” stops working at once. The drawer stays, and you can issue a new login.`,
     revoked: 'Revoked',
     moveCash: 'Move cash',
+    addMovement: 'Add a movement',
+    inClosedShift: (time: string) =>
+      `This records cash that moved in the shift that was closed on ${time}, and changes that shift’s difference.`,
+    resembles: (who: string, time: string) =>
+      `${who} recorded the same movement on ${time}. Record it again only if the cash has moved twice.`,
+    recordAgain: 'Record it again',
     direction: 'Kind of movement',
     amount: 'Amount',
     count: 'Count',
@@ -65,8 +69,6 @@ export const useText = defineText(
     expected: 'Soll',
     counted: 'Gezählt',
     notCounted: 'Nicht gezählt',
-    unresolved: (count) =>
-      `Buchungen mit unbekanntem Ergebnis, die in keiner Summe stehen: ${count}.`,
     remaining: (left, limit) => `Limit: noch ${left} von ${limit}`,
     closedShifts: 'Abgeschlossene Schichten',
     closed: 'Abgeschlossen',
@@ -83,6 +85,12 @@ export const useText = defineText(
       `Die Anmeldung von „${name}“ wird sofort ungültig. Die Lade bleibt, und Sie können eine neue Anmeldung ausstellen.`,
     revoked: 'Gesperrt',
     moveCash: 'Bargeld umbuchen',
+    addMovement: 'Umbuchung nachtragen',
+    inClosedShift: (time) =>
+      `Das bucht Bargeld in die Schicht, die am ${time} abgeschlossen wurde, und ändert deren Differenz.`,
+    resembles: (who, time) =>
+      `${who} hat dieselbe Umbuchung am ${time} gebucht. Buchen Sie sie nur dann erneut, wenn das Geld zweimal bewegt wurde.`,
+    recordAgain: 'Erneut buchen',
     direction: 'Art der Buchung',
     amount: 'Betrag',
     count: 'Zählen',

@@ -28,7 +28,7 @@ export const useText = defineText(
       'The gateway was restored from a backup. Cards, refunds and payouts are paused until you have checked it.',
     restoredTitle: 'Have you checked the stalls and cards?',
     restoredHelp:
-      'Changes since the backup may be missing. Under Stalls, revoke lost tills again, and check fees, limits, prices and bank accounts. At the cash desk, repeat every card block, replacement and PIN that the log lacks. Confirm only after that.',
+      'Changes since the backup may be missing. Revoke lost tills and logins again. Under Stalls, check fees, limits, prices and bank accounts. At the cash desk, repeat every card block, replacement and PIN that the log lacks. Confirm only after that.',
     unfinished: (action: string) => `A request is unfinished: ${action}.`,
     earlierRequest:
       'This is an earlier request that was still unfinished. Your new one has not been sent.',
@@ -63,10 +63,20 @@ export const useText = defineText(
     replacedBy: (serial: string) => `new card ${serial}`,
     replaces: (serial: string) => `replaces ${serial}`,
     holder: 'The card’s holder',
+    check: 'Check',
+    payeePending: (stall: string) => `The new payee of ${stall} waits for a second person.`,
+    logins: 'Logins',
+    access: 'Access',
+    fullAccess: 'full',
+    readOnly: 'read-only',
+    revoke: 'Revoke',
+    revoked: 'Revoked',
+    revokeLoginHelp: (name: string) =>
+      `The login of “${name}” stops working at once, on every device. You cannot undo this.`,
+    loginsHelp:
+      'To add or replace a login, edit site.toml or use “meshpay site build --new-login”, and install again.',
     newer: 'Newer',
     older: 'Older',
-    logIncomplete:
-      'The gateway does not answer, so the entries for stalls and payouts are missing here.',
   },
   {
     console: 'Konsole',
@@ -99,7 +109,7 @@ export const useText = defineText(
       'Das Gateway wurde aus einer Sicherung wiederhergestellt. Karten, Erstattungen und Auszahlungen ruhen, bis Sie es geprüft haben.',
     restoredTitle: 'Haben Sie die Stände und Karten geprüft?',
     restoredHelp:
-      'Änderungen seit der Sicherung fehlen womöglich. Sperren Sie unter Stände verlorene Kassen erneut, und prüfen Sie Gebühren, Limits, Preise und Bankkonten. Wiederholen Sie am Schalter jede Kartensperre, Ersatzkarte und PIN, die im Protokoll fehlt. Bestätigen Sie erst danach.',
+      'Änderungen seit der Sicherung fehlen womöglich. Sperren Sie verlorene Kassen und Anmeldungen erneut. Prüfen Sie unter Stände Gebühren, Limits, Preise und Bankkonten. Wiederholen Sie am Schalter jede Kartensperre, Ersatzkarte und PIN, die im Protokoll fehlt. Bestätigen Sie erst danach.',
     unfinished: (action) => `Ein Auftrag ist noch offen: ${action}.`,
     earlierRequest:
       'Das ist ein früherer Auftrag, der noch offen war. Ihr neuer wurde nicht gesendet.',
@@ -133,10 +143,20 @@ export const useText = defineText(
     replacedBy: (serial) => `neue Karte ${serial}`,
     replaces: (serial) => `ersetzt ${serial}`,
     holder: 'Wer die Karte besitzt',
+    check: 'Prüfen',
+    payeePending: (stall) => `Der neue Empfänger von ${stall} wartet auf eine zweite Person.`,
+    logins: 'Anmeldungen',
+    access: 'Zugriff',
+    fullAccess: 'voll',
+    readOnly: 'nur lesen',
+    revoke: 'Sperren',
+    revoked: 'Gesperrt',
+    revokeLoginHelp: (name) =>
+      `Die Anmeldung von „${name}“ wird sofort auf allen Geräten ungültig. Das lässt sich nicht rückgängig machen.`,
+    loginsHelp:
+      'Für eine neue Anmeldung ändern Sie site.toml oder nutzen „meshpay site build --new-login“, und installieren erneut.',
     newer: 'Neuere',
     older: 'Ältere',
-    logIncomplete:
-      'Das Gateway antwortet nicht. Deshalb fehlen hier die Einträge zu Ständen und Auszahlungen.',
   },
 );
 
@@ -145,6 +165,10 @@ export const useActionName = defineText(
   {
     'add-stall': 'Add a stall',
     'edit-stall': 'Edit a stall',
+    'request-payee': 'Enter a new payee',
+    'confirm-payee': 'Confirm a payee',
+    'cancel-payee': 'Cancel a new payee',
+    'revoke-login': 'Revoke a login',
     'revoke-stall': 'Close a stall',
     'remove-stall': 'Remove a stall',
     'recover-stall': 'Recover a stall',
@@ -184,12 +208,18 @@ export const useActionName = defineText(
     'hold-release': 'Release a held withdrawal',
     'hold-paid': 'Record a held withdrawal as paid',
     'bank-file': 'Bank file',
+    'payout-reserved': 'Reserve a payout',
+    'payout-recorded': 'Record a payout',
     'bank-paid': 'Bank file executed',
-    'bank-rejected': 'Bank file rejected',
+    'bank-rejected': 'Replace rejected transfers',
   },
   {
     'add-stall': 'Stand anlegen',
     'edit-stall': 'Stand ändern',
+    'request-payee': 'Neuen Empfänger eintragen',
+    'confirm-payee': 'Empfänger bestätigen',
+    'cancel-payee': 'Neuen Empfänger verwerfen',
+    'revoke-login': 'Anmeldung sperren',
     'revoke-stall': 'Stand schließen',
     'remove-stall': 'Stand entfernen',
     'recover-stall': 'Stand wiederherstellen',
@@ -229,8 +259,10 @@ export const useActionName = defineText(
     'hold-release': 'Gesperrte Auszahlung freigeben',
     'hold-paid': 'Gesperrte Auszahlung als gezahlt buchen',
     'bank-file': 'Bankdatei',
+    'payout-reserved': 'Auszahlung reservieren',
+    'payout-recorded': 'Auszahlung buchen',
     'bank-paid': 'Bankdatei ausgeführt',
-    'bank-rejected': 'Bankdatei abgelehnt',
+    'bank-rejected': 'Abgelehnte Überweisungen ersetzen',
   },
 );
 
@@ -242,11 +274,14 @@ export const useRefusalReason = defineText(
     PRODUCT_EXISTS: 'This stall has another product of that name.',
     PRODUCT_CHANGED:
       'Someone else has just changed this product. Go back to the price list and open it again.',
+    PAYEE_CHANGED: 'Someone has just changed or confirmed this payee. Open the stall again.',
+    SAME_PERSON: 'You have entered this payee yourself. A second person must confirm it.',
+    READ_ONLY: 'This login can only read.',
+    LAST_LOGIN: 'This is the last login that can change anything.',
     TOO_MANY: 'The site cannot have more of these.',
     SALES_ENDED: 'Sales have ended. Resume them under Payouts first.',
     STALL_CLOSED: 'This stall is closed.',
     EXCEEDS_DRAWER: 'The drawer should not hold this much. Is its float recorded?',
-    SHIFT_UNRESOLVED: 'The cashier must first check the entries whose outcome is unknown.',
     RESTORE_UNCONFIRMED: 'First check and confirm the restored gateway.',
     NOT_PAYABLE: 'This payout is already paid, or is on hold. Do not hand out cash.',
     NOT_HELD: 'This withdrawal is no longer on hold. The log shows whether somebody has decided.',
@@ -263,11 +298,16 @@ export const useRefusalReason = defineText(
     PRODUCT_EXISTS: 'Dieser Stand hat schon einen Artikel mit diesem Namen.',
     PRODUCT_CHANGED:
       'Jemand hat diesen Artikel gerade geändert. Gehen Sie zur Preisliste zurück und öffnen Sie ihn erneut.',
+    PAYEE_CHANGED:
+      'Jemand hat diesen Empfänger gerade geändert oder bestätigt. Öffnen Sie den Stand erneut.',
+    SAME_PERSON:
+      'Sie haben diesen Empfänger selbst eingetragen. Eine zweite Person muss ihn bestätigen.',
+    READ_ONLY: 'Diese Anmeldung darf nur lesen.',
+    LAST_LOGIN: 'Das ist die letzte Anmeldung, die etwas ändern darf.',
     TOO_MANY: 'Mehr davon sind nicht möglich.',
     SALES_ENDED: 'Der Verkauf ist beendet. Setzen Sie ihn zuerst unter Auszahlung fort.',
     STALL_CLOSED: 'Dieser Stand ist geschlossen.',
     EXCEEDS_DRAWER: 'So viel sollte nicht in der Lade sein. Ist das Wechselgeld gebucht?',
-    SHIFT_UNRESOLVED: 'Die Kassenkraft muss zuerst die Buchungen mit unbekanntem Ergebnis prüfen.',
     RESTORE_UNCONFIRMED: 'Prüfen und bestätigen Sie zuerst das wiederhergestellte Gateway.',
     NOT_PAYABLE: 'Diese Auszahlung ist bereits erfolgt oder gesperrt. Geben Sie kein Geld heraus.',
     NOT_HELD:

@@ -97,6 +97,8 @@ export const useReason = defineText(
       `Stalls, fees and vouchers hold ${amount} more than was topped up.`,
     RECOVERED_TOP_UPS: (amount: string) =>
       `Top-ups of ${amount} were recovered after a restore, and count as other top-ups for now.`,
+    PAID_TWICE: (amount: string) =>
+      `${amount} was paid twice or was not owed. Ask for it back; the journal lists it under overpayments.`,
     WITHDRAWALS_ON_HOLD: (amount: string) =>
       `Withdrawals of ${amount} are on hold, because they may have been paid already. See Payouts.`,
   },
@@ -112,6 +114,8 @@ export const useReason = defineText(
       `Stände, Gebühren und Gutscheine halten ${amount} mehr, als aufgeladen wurde.`,
     RECOVERED_TOP_UPS: (amount) =>
       `Aufladungen über ${amount} wurden wiederhergestellt und zählen vorerst als andere Aufladungen.`,
+    PAID_TWICE: (amount) =>
+      `${amount} wurde doppelt oder ohne Anspruch gezahlt. Fordern Sie das Geld zurück; das Buchungsjournal führt es unter „overpayments“.`,
     WITHDRAWALS_ON_HOLD: (amount) =>
       `Auszahlungen über ${amount} sind gesperrt, weil sie schon gezahlt sein könnten. Siehe Auszahlung.`,
   },

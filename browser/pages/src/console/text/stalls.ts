@@ -28,6 +28,16 @@ export const useText = defineText(
     invalidIban: 'This IBAN is incomplete or has a mistake.',
     payeeName: 'Account holder',
     payeeMissing: 'The bank needs the account holder’s name.',
+    pendingPayee: 'Change of the payee',
+    currentPayee: 'Until now',
+    newPayee: 'New',
+    enteredBy: 'Entered by',
+    payeeWaits:
+      'The new payee waits for a second person: another organiser under Stalls, or the stall’s till under Stall → Payout account. Until then, no bank file pays this stall.',
+    confirmPayee: 'Confirm the payee',
+    confirmPayeeHelp:
+      'Check this with the stall keeper yourself. All money that is not in a bank file yet goes to the new payee.',
+    cancelPayee: 'Cancel the change',
     refundLimit: 'Refund limit per day',
     refundLimitHint: 'With 0, the stall cannot make refunds or pay out deposits.',
     refundRemaining: 'Left today',
@@ -72,6 +82,16 @@ export const useText = defineText(
     invalidIban: 'Diese IBAN ist unvollständig oder fehlerhaft.',
     payeeName: 'Kontoinhaber',
     payeeMissing: 'Die Bank braucht den Namen des Kontoinhabers.',
+    pendingPayee: 'Änderung des Empfängers',
+    currentPayee: 'Bisher',
+    newPayee: 'Neu',
+    enteredBy: 'Eingetragen von',
+    payeeWaits:
+      'Der neue Empfänger wartet auf eine zweite Person: eine andere Anmeldung unter Stände oder die Kasse des Stands unter Stand → Auszahlungskonto. Bis dahin zahlt keine Bankdatei an diesen Stand.',
+    confirmPayee: 'Empfänger bestätigen',
+    confirmPayeeHelp:
+      'Prüfen Sie das selbst mit dem Stand. Alles Geld, das noch in keiner Bankdatei steht, geht an den neuen Empfänger.',
+    cancelPayee: 'Änderung verwerfen',
     refundLimit: 'Erstattungslimit pro Tag',
     refundLimitHint: 'Bei 0 kann der Stand nichts erstatten und kein Pfand auszahlen.',
     refundRemaining: 'Heute noch übrig',

@@ -10,6 +10,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.setup.close.MachineHandover;
 import io.meshpay.site.setup.install.LinuxHost;
@@ -48,30 +49,13 @@ final class GatewayConsole {
         + HexFormat.of().toHexDigits(random.getLeastSignificantBits());
   }
 
-  /** Returns the currency that a response names. */
-  static Token token(JsonNode response) {
-    JsonNode token = response.path("token");
-    return new Token(1, token.path("symbol").asString(), token.path("decimals").asInt());
+  static Token token(PayoutRequest.Heading heading) {
+    return new Token(1, heading.token().symbol(), heading.token().decimals());
   }
 
-  /** Formats a field that holds an amount in the smallest unit. */
-  static String amount(Token token, JsonNode object, String field) {
-    return token.format(Long.parseLong(object.path(field).asString()));
-  }
-
-  /** Calls a typed operation. */
   <R> R call(Request<R> request, Class<R> reply) throws CommandFailure {
     String path = new Operation(request.getClass()).path();
     return SiteJson.read(post(path, SiteJson.toTree(request)).toString(), reply);
-  }
-
-  ObjectNode call(String operation, ObjectNode request) throws CommandFailure {
-    return post("/console/" + operation, request);
-  }
-
-  /** The console's API token also allows the desk's operations. */
-  ObjectNode callDesk(String operation, ObjectNode request) throws CommandFailure {
-    return post("/desk/" + operation, request);
   }
 
   private ObjectNode post(String path, ObjectNode request) throws CommandFailure {

@@ -3,10 +3,23 @@ package io.meshpay.site.command;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.site.contract.DeskCardRequest;
+import io.meshpay.site.contract.DeskCardRequest.CardBlock;
+import io.meshpay.site.contract.DeskCardRequest.CardMove;
+import io.meshpay.site.contract.DeskCardRequest.CardPin;
+import io.meshpay.site.contract.DeskCardRequest.CardReplace;
+import io.meshpay.site.contract.DeskCardRequest.CardUnblock;
+import io.meshpay.site.contract.DeskCardRequest.DeskCard;
+import io.meshpay.site.contract.DeskCardRequest.MovedBalance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -69,77 +82,84 @@ final class SiteCardCommand extends JsonCommand {
       throw usageError("give either the card's number or --recipient");
     }
     Token token = AidRun.tokenOf(AidRun.history(gateway));
-    ObjectNode card =
-        find(
-            serial == null
-                ? Output.object().put("recipient", recipient)
-                : Output.object().put("serial", serial));
-    String number = card.path("serial").asString();
-    ObjectNode request = Output.object().put("serial", number).put("key", GatewayConsole.newKey());
+    DeskCard found = find();
+    ObjectNode card = SiteJson.toTree(found);
+    String number = found.serial();
+    String key = GatewayConsole.newKey();
     List<String> lines = new ArrayList<>();
     int exitCode = ExitCode.DONE;
     if (change.blocks || change.unblocks) {
-      card.setAll(gateway.callDesk(change.blocks ? "card-block" : "card-unblock", request));
+      card.setAll(
+          change(change.blocks ? new CardBlock(key, number) : new CardUnblock(key, number)));
     } else if (change.clearsPin) {
-      card.setAll(gateway.callDesk("card-pin", request.put("pin", "")));
+      card.setAll(change(new CardPin(key, number, "")));
     } else if (change.newCard != null) {
       String digits = change.newCard.strip().replaceFirst(".*#card=", "");
       // When the command is repeated, the recipient already has the new card.
       if (recipient == null || !digits.startsWith(number)) {
-        card = gateway.callDesk("card-replace", request.put("newCard", digits));
+        card = change(new CardReplace(number, digits));
       }
     } else if (change.wallet != null) {
-      String units = move(request.put("address", change.wallet));
-      card.put("balanceUnits", "0").put("movedUnits", units);
-      lines.add(
-          "Moved %s %s to %s."
-              .formatted(token.format(Long.parseLong(units)), token.symbol(), change.wallet));
-    } else if (!card.has("balanceUnits")) {
+      long units = move(key, number, change.wallet);
+      card.put("balanceUnits", "0").put("movedUnits", Long.toString(units));
+      lines.add("Moved %s %s to %s.".formatted(token.format(units), token.symbol(), change.wallet));
+    } else if (found.balanceUnits() == null) {
       exitCode = ExitCode.NO_QUORUM;
     }
     card.remove("sequenceNumber");
-    lines.add(describe(card, token));
-    if (!card.path("recipientName").asString("").isEmpty()) {
-      lines.add("Recipient: " + card.path("recipientName").asString());
+    DeskCard now = SiteJson.read(card.toString(), DeskCard.class);
+    lines.add(describe(now, token));
+    if (now.recipientName() != null && !now.recipientName().isEmpty()) {
+      lines.add("Recipient: " + now.recipientName());
     }
     output.printableResult(
         card.put("status", exitCode == ExitCode.DONE ? "ok" : "no_quorum"), lines);
     return exitCode;
   }
 
+  private ObjectNode change(Request<DeskCard> request) throws CommandFailure {
+    return SiteJson.toTree(gateway.call(request, DeskCard.class));
+  }
+
   /** Without a quorum, the card has no balance, so that it can still be blocked. */
-  private ObjectNode find(ObjectNode request) throws CommandFailure {
+  private DeskCard find() throws CommandFailure {
     try {
-      return gateway.callDesk("card", request);
+      return gateway.call(
+          new DeskCardRequest.Card(null, serial, recipient, null, null, false), DeskCard.class);
     } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.NO_QUORUM) {
         throw e;
       }
-      return gateway.callDesk("card", request.put("withoutBalance", true));
+      return gateway.call(
+          new DeskCardRequest.Card(null, serial, recipient, null, null, true), DeskCard.class);
     }
   }
 
   /** Returns the units moved. A repeat finds the card empty, which is what was asked for. */
-  private String move(ObjectNode request) throws CommandFailure {
+  private long move(String key, String number, String wallet) throws CommandFailure {
     try {
-      return gateway.callDesk("card-move", request).path("units").asString();
+      return gateway
+          .call(new CardMove(key, number, Address.parse(wallet)), MovedBalance.class)
+          .units();
+    } catch (InvalidAddressException e) {
+      throw CommandFailure.refused("INVALID_REQUEST", "invalid --move-to: " + e.getMessage());
     } catch (CommandFailure e) {
       if (!e.code().equals("CARD_EMPTY")) {
         throw e;
       }
-      return "0";
+      return 0;
     }
   }
 
-  private static String describe(ObjectNode card, Token token) {
+  private static String describe(DeskCard card, Token token) {
     return "Card %s is %s%s, and has %s PIN. Balance: %s."
         .formatted(
-            card.path("serial").asString(),
-            card.path("state").asString(),
-            card.has("replacedBy") ? " by card " + card.path("replacedBy").asString() : "",
-            card.path("hasPin").asBoolean() ? "a" : "no",
-            card.has("balanceUnits")
-                ? GatewayConsole.amount(token, card, "balanceUnits") + " " + token.symbol()
+            card.serial(),
+            card.state().name().toLowerCase(Locale.ROOT),
+            card.replacedBy() != null ? " by card " + card.replacedBy() : "",
+            card.hasPin() ? "a" : "no",
+            card.balanceUnits() != null
+                ? token.format(card.balanceUnits()) + " " + token.symbol()
                 : "unknown, because no quorum answers");
   }
 }

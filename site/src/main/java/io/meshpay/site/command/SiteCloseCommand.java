@@ -10,6 +10,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.close.HandoverDisk;
 import io.meshpay.site.setup.close.KeyRotation;
@@ -141,7 +142,9 @@ final class SiteCloseCommand extends JsonCommand {
     long deadlineNanos = System.nanoTime() + GATEWAY_TIMEOUT.toNanos();
     while (true) {
       try {
-        var _ = new GatewayConsole().call("end-sales", Output.object());
+        var _ =
+            new GatewayConsole()
+                .call(new StallRequest.EndSales(null, true), StallRequest.SalesState.class);
         return;
       } catch (CommandFailure e) {
         if (e.exitCode() != ExitCode.NO_QUORUM || System.nanoTime() - deadlineNanos > 0) {

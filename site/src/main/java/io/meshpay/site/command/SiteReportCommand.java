@@ -1,14 +1,18 @@
 package io.meshpay.site.command;
 
-import static io.meshpay.site.command.GatewayConsole.amount;
-
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.Table;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.EventReport;
+import io.meshpay.site.contract.PayoutRequest.ReportRow;
+import io.meshpay.site.contract.PayoutRequest.ReportSection;
+import io.meshpay.site.contract.PayoutRequest.StallFigures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay site report}: prints the final report. */
@@ -38,32 +41,28 @@ final class SiteReportCommand extends JsonCommand {
   @Override
   protected int run(Output output) throws CommandFailure, IOException {
     requireWritable("--csv", csv);
-    ObjectNode report = gateway.call("final-report", Output.object());
-    JsonNode file = report.remove("file");
+    EventReport report = gateway.call(new PayoutRequest.FinalReport(), EventReport.class);
     if (csv != null) {
-      DurableFiles.replace(csv, file.path("text").asString());
+      DurableFiles.replace(csv, report.file().text());
     }
-    boolean isClean = report.path("problems").isEmpty();
-    output.printableResult(report.put("status", isClean ? "ok" : "problems"), lines(report));
+    boolean isClean = report.problems().isEmpty();
+    ObjectNode json = SiteJson.toTree(report).without("file");
+    output.printableResult(json.put("status", isClean ? "ok" : "problems"), lines(report));
     return isClean ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
-  private static List<String> lines(JsonNode report) {
-    Token token = GatewayConsole.token(report);
-    Instant time = Instant.ofEpochMilli(report.path("atMillis").asLong());
+  private static List<String> lines(EventReport report) {
+    Token token = GatewayConsole.token(report.heading());
+    Instant time = Instant.ofEpochMilli(report.heading().atMillis());
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s: final report in %s, as of %s"
             .formatted(
-                report.path("event").asString(),
-                token.symbol(),
-                time.truncatedTo(ChronoUnit.SECONDS)));
-    for (JsonNode section : report.path("sections")) {
-      Table table =
-          new Table(
-              "%-32s %12s", section.path("label").asString(), amount(token, section, "units"));
-      for (JsonNode row : section.path("rows")) {
-        table.row("  " + row.path("label").asString(), amount(token, row, "units"));
+                report.heading().event(), token.symbol(), time.truncatedTo(ChronoUnit.SECONDS)));
+    for (ReportSection section : report.sections()) {
+      Table table = new Table("%-32s %12s", section.label(), token.format(section.units()));
+      for (ReportRow row : section.rows()) {
+        table.row("  " + row.label(), token.format(row.units()));
       }
       lines.add("");
       lines.addAll(table.lines());
@@ -72,21 +71,21 @@ final class SiteReportCommand extends JsonCommand {
         new Table(
             "%-32s %12s %10s %10s %12s %10s",
             "stall", "sales", "refunds", "fees", "payouts", "balance");
-    for (JsonNode each : report.path("stalls")) {
+    for (StallFigures each : report.stalls()) {
       stalls.row(
-          each.path("name").asString(),
-          amount(token, each, "salesUnits"),
-          amount(token, each, "refundsUnits"),
-          amount(token, each, "feeUnits"),
-          amount(token, each, "payoutUnits"),
-          amount(token, each, "balanceUnits"));
+          each.name(),
+          token.format(each.salesUnits()),
+          token.format(each.refundsUnits()),
+          token.format(each.feeUnits()),
+          token.format(each.payoutUnits()),
+          token.format(each.balanceUnits()));
     }
     lines.add("");
     lines.addAll(stalls.lines());
     lines.add("");
-    report.path("notes").forEach(each -> lines.add("Note: " + each.asString()));
-    report.path("problems").forEach(each -> lines.add("Problem: " + each.asString()));
-    if (report.path("problems").isEmpty()) {
+    report.notes().forEach(each -> lines.add("Note: " + each));
+    report.problems().forEach(each -> lines.add("Problem: " + each));
+    if (report.problems().isEmpty()) {
       lines.add("What came in less what went out equals the fees plus what is unclaimed.");
     }
     return lines;

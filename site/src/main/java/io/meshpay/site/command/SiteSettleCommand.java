@@ -1,15 +1,27 @@
 package io.meshpay.site.command;
 
-import static io.meshpay.site.command.GatewayConsole.amount;
-
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.Table;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.BankFile;
+import io.meshpay.site.contract.PayoutRequest.BankOrderSummary;
+import io.meshpay.site.contract.PayoutRequest.HeldWithdrawal;
+import io.meshpay.site.contract.PayoutRequest.ManualPayment;
+import io.meshpay.site.contract.PayoutRequest.PayoutMethod;
+import io.meshpay.site.contract.PayoutRequest.PayoutOverview;
+import io.meshpay.site.contract.PayoutRequest.PayoutStatus;
+import io.meshpay.site.contract.PayoutRequest.Period;
+import io.meshpay.site.contract.PayoutRequest.Settlements;
+import io.meshpay.site.contract.PayoutRequest.StallFigures;
+import io.meshpay.site.contract.PayoutRequest.StallResult;
+import io.meshpay.site.contract.PayoutRequest.WrittenOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -67,38 +78,53 @@ final class SiteSettleCommand extends JsonCommand {
       throw CommandFailure.input("EXISTS", out + " already exists; choose another file name");
     }
     requireWritable("--out", out);
-    ObjectNode before = gateway.call("payouts", Output.object());
-    Token token = GatewayConsole.token(before);
+    PayoutOverview before = payouts();
+    Token token = GatewayConsole.token(before.heading());
     if (order != null) {
-      writeBankFile(token, Output.object().put("order", order));
+      writeBankFile(token, new BankFile(null, order, null, null));
     } else if (isDryRun) {
       showStalls(token, preview(before));
       lines.add("This was a dry run, so nothing was paid.");
     } else {
-      ObjectNode request = Output.object().put("key", GatewayConsole.newKey());
-      showStalls(token, gateway.call("settle", request.put("stall", stall)).path("stalls"));
-      writeBankFile(token, Output.object().put("key", GatewayConsole.newKey()));
-      showWhatRemains(token, gateway.call("payouts", Output.object()));
+      showStalls(
+          token,
+          gateway
+              .call(new PayoutRequest.Settle(GatewayConsole.newKey(), stall), Settlements.class)
+              .stalls());
+      BankOrderSummary written =
+          writeBankFile(token, new BankFile(GatewayConsole.newKey(), null, null, null));
+      showWhatRemains(token, payouts(), written);
     }
     String status = isDryRun ? "dry_run" : order == null ? "settled" : "written";
-    json.put("status", isComplete ? status : "incomplete").set("token", before.path("token"));
+    json.put("status", isComplete ? status : "incomplete")
+        .set("token", SiteJson.toTree(before.heading().token()));
     output.printableResult(json, lines);
     return isComplete ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
+  private PayoutOverview payouts() throws CommandFailure {
+    return gateway.call(new PayoutRequest.Payouts(), PayoutOverview.class);
+  }
+
+  private void put(String field, List<? extends Record> records) {
+    json.putArray(field).addAll(records.stream().map(SiteJson::toTree).toList());
+  }
+
   /** Returns the open periods in the form that {@code settle} reports. */
-  private ArrayNode preview(JsonNode payouts) throws CommandFailure {
-    ArrayNode stalls = json.arrayNode();
-    for (JsonNode each : payouts.path("stalls")) {
-      ObjectNode entry = stalls.addObject();
-      entry.set("stall", each.path("stall")).set("name", each.path("name"));
-      if (!each.path("balanceUnits").asString().equals("0")) {
-        entry.set("settled", each.path("next"));
-      }
+  private List<StallResult> preview(PayoutOverview payouts) throws CommandFailure {
+    List<StallResult> stalls = new ArrayList<>();
+    for (StallFigures each : payouts.stalls()) {
+      stalls.add(
+          new StallResult(
+              each.stall(),
+              each.name(),
+              each.balanceUnits() == 0 ? null : each.next(),
+              null,
+              null));
     }
-    payouts.path("unreadable").forEach(stalls::add);
+    stalls.addAll(payouts.unreadable());
     if (stall != null) {
-      stalls.removeIf(each -> !each.path("stall").asString().equals(stall));
+      stalls.removeIf(each -> !each.stall().equals(stall));
       if (stalls.isEmpty()) {
         throw CommandFailure.refused("UNKNOWN_STALL", "this site has no stall with that id");
       }
@@ -106,29 +132,27 @@ final class SiteSettleCommand extends JsonCommand {
     return stalls;
   }
 
-  private void showStalls(Token token, JsonNode stalls) {
-    json.set("stalls", stalls);
+  private void showStalls(Token token, List<StallResult> stalls) {
+    put("stalls", stalls);
     Table table =
         new Table(
             "%-24s %6s %10s %10s %10s %10s  %s",
             "stall", "period", "sales", "refunds", "fee", "payout", "to");
     List<String> problems = new ArrayList<>();
-    for (JsonNode each : stalls) {
-      JsonNode period = each.path("settled");
-      if (each.has("problem")) {
+    for (StallResult each : stalls) {
+      Period period = each.settled();
+      if (each.problem() != null) {
         isComplete = false;
-        problems.add(
-            "%s is not settled: %s"
-                .formatted(each.path("name").asString(), each.path("problem").asString()));
-      } else if (period.isObject()) {
-        String payee = period.path("payee").asString();
+        problems.add("%s is not settled: %s".formatted(each.name(), each.problem()));
+      } else if (period != null) {
+        String payee = period.payee();
         table.row(
-            each.path("name").asString(),
-            period.path("period").asInt(),
-            amount(token, period, "salesUnits"),
-            amount(token, period, "refundsUnits"),
-            amount(token, period, "feeUnits"),
-            amount(token, period, "payoutUnits"),
+            each.name(),
+            period.period(),
+            token.format(period.salesUnits()),
+            token.format(period.refundsUnits()),
+            token.format(period.feeUnits()),
+            token.format(period.payoutUnits()),
             payee.isEmpty() ? "cash" : payee);
       }
     }
@@ -136,75 +160,71 @@ final class SiteSettleCommand extends JsonCommand {
     lines.addAll(problems);
   }
 
-  private void writeBankFile(Token token, ObjectNode request) throws CommandFailure {
-    ObjectNode response = gateway.call("bank-file", request);
-    if (!response.has("order")) {
+  /** Returns the order, or null if there was nothing to pay. */
+  private @Nullable BankOrderSummary writeBankFile(Token token, BankFile request)
+      throws CommandFailure {
+    WrittenOrder response = gateway.call(request, WrittenOrder.class);
+    BankOrderSummary written = response.order();
+    if (written == null || response.file() == null) {
       lines.add("No bank file was written, because there is nothing new to pay by bank.");
-      return;
+      return null;
     }
-    JsonNode written = response.path("order");
-    String id = written.path("order").asString();
+    String id = written.order();
     Path file = out == null ? Path.of(id + ".xml") : out;
     try {
-      DurableFiles.replace(file, response.path("file").path("text").asString());
+      DurableFiles.replace(file, response.file().text());
     } catch (IOException e) {
       throw CommandFailure.input(
           "IO",
           "%s; when a file can be written, repeat the command with --order %s"
               .formatted(FailureText.describe(e), id));
     }
-    json.put("bankFile", file.toString()).set("order", written);
+    json.put("bankFile", file.toString()).set("order", SiteJson.toTree(written));
     lines.add("Upload %s to your bank, once. It is %s.".formatted(file, describe(token, written)));
+    return written;
   }
 
-  private static String describe(Token token, JsonNode order) {
+  private static String describe(Token token, BankOrderSummary order) {
     return "order %s (payments: %d, total: %s %s)"
-        .formatted(
-            order.path("order").asString(),
-            order.path("payments").asInt(),
-            amount(token, order, "units"),
-            token.symbol());
+        .formatted(order.order(), order.payments(), token.format(order.units()), token.symbol());
   }
 
   /** An interrupted run may have made an order whose file nobody has. */
-  private void showWhatRemains(Token token, JsonNode payouts) {
+  private void showWhatRemains(
+      Token token, PayoutOverview payouts, @Nullable BankOrderSummary written) {
     ArrayNode openOrders = json.putArray("earlierOrders");
-    for (JsonNode each : payouts.path("bankOrders")) {
-      if (each.path("openPayments").asInt() > 0 && !each.equals(json.path("order"))) {
-        openOrders.add(each);
+    for (BankOrderSummary each : payouts.bankOrders()) {
+      if (each.openPayments() > 0 && !each.equals(written)) {
+        openOrders.add(SiteJson.toTree(each));
         lines.add(
             ("The earlier %s is not recorded as paid. If your bank never got it, write its file"
                     + " with --order.")
                 .formatted(describe(token, each)));
       }
     }
-    for (JsonNode each : payouts.path("stalls")) {
-      for (JsonNode period : each.path("periods")) {
-        if (period.path("status").asString().equals("payable")
-            && period.path("method").asString().equals("cash")) {
+    for (StallFigures each : payouts.stalls()) {
+      for (Period period : each.periods()) {
+        if (period.status() == PayoutStatus.PAYABLE && period.method() == PayoutMethod.CASH) {
           lines.add(
               "%s gets %s in cash. Record that in the console before you hand it out."
-                  .formatted(each.path("name").asString(), amount(token, period, "payoutUnits")));
+                  .formatted(each.name(), token.format(period.payoutUnits())));
         }
       }
     }
-    json.set("held", payouts.path("held"));
-    for (JsonNode each : payouts.path("held")) {
+    put("held", payouts.held());
+    for (HeldWithdrawal each : payouts.held()) {
       lines.add(
           ("Withdrawal %s of %s is on hold, because it may have been paid before a restore."
                   + " Resolve it under Payouts in the console.")
-              .formatted(each.path("withdrawal").asString(), amount(token, each, "units")));
+              .formatted(each.withdrawal(), token.format(each.units())));
     }
-    json.set("manual", payouts.path("manual"));
-    for (JsonNode each : payouts.path("manual")) {
+    put("manual", payouts.manual());
+    for (ManualPayment each : payouts.manual()) {
       lines.add(
           "Withdrawal %s of %s is left out: %s. See Payouts in the console."
-              .formatted(
-                  each.path("withdrawal").asString(),
-                  amount(token, each, "units"),
-                  each.path("reason").asString()));
+              .formatted(each.withdrawal(), token.format(each.units()), each.reason()));
     }
-    if (payouts.path("forBank").path("payments").asInt() > 0) {
+    if (payouts.forBank().payments() > 0) {
       lines.add("More withdrawals are waiting; repeat the command for another bank file.");
     }
   }

@@ -1,11 +1,12 @@
 package io.meshpay.site.console;
 
-import io.meshpay.command.Output;
 import io.meshpay.gateway.site.Operation;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.api.ApiServer;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.contract.DrawerRequest;
+import io.meshpay.site.contract.LoginRequest;
 import io.meshpay.site.contract.Operations;
 import io.meshpay.site.desk.DeskFiles;
 import io.meshpay.site.desk.GatewayException;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,7 +28,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The API of the console, {@code /api/console/*}. It authenticates organisers, answers {@code
- * login} and {@code health}, and forwards everything else to the gateway. See {@code
+ * health} and what concerns their logins, and forwards everything else to the gateway. See {@code
  * docs/reference/site-api.md}.
  */
 public final class ConsoleApi implements AutoCloseable {
@@ -40,6 +40,7 @@ public final class ConsoleApi implements AutoCloseable {
 
   private final Map<String, Operation> operations = Operations.forwarded("console");
   private final Forwarder gateway;
+  private final OrganiserLogins logins;
   private final DeskFiles desk;
   private final Path tokenFile;
   private final Callable<JsonNode> health;
@@ -58,19 +59,14 @@ public final class ConsoleApi implements AutoCloseable {
       Callable<JsonNode> health,
       MeterRegistry registry) {
     this.gateway = new Forwarder(gateway, "console");
+    logins = new OrganiserLogins(directory, this.gateway);
     this.tokenFile = tokenFile;
     this.desk = desk;
     this.health = health;
     Set<String> names = new HashSet<>(operations.keySet());
-    names.addAll(List.of("login", "health"));
+    names.add("health");
     server =
-        new ApiServer(
-            "console",
-            names,
-            BODY_BYTES_MAX,
-            OrganiserFile.logins(directory)::nameOf,
-            this::dispatch,
-            registry);
+        new ApiServer("console", names, BODY_BYTES_MAX, logins::nameOf, this::dispatch, registry);
   }
 
   /** Serves a request. Call it on the event loop, before the body is read. */
@@ -79,8 +75,14 @@ public final class ConsoleApi implements AutoCloseable {
   }
 
   private JsonNode dispatch(ApiServer.Call call) throws Exception {
+    Operation operation = operations.get(call.operation());
+    boolean isLocal = operation == null || operation.request() == LoginRequest.Login.class;
+    Organiser login =
+        logins.authorize(call.loginCode(), operation == null || operation.isQuery(), !isLocal);
     return switch (call.operation()) {
-      case "login" -> Output.object().put("organiser", call.caller());
+      case "login" -> SiteJson.toTree(new LoginRequest.OwnLogin(login.name(), login.isReadOnly()));
+      case "logins" -> SiteJson.toTree(logins.list(login));
+      case "revoke-login" -> SiteJson.toTree(logins.revoke(login, call.body()));
       case "health" -> health.call();
       case "add-cashier" -> forward(call, withLoginCode(call.body()));
       default -> forward(call, call.body());

@@ -23,6 +23,8 @@ public final class Operations {
           // Stalls, sales, aid and logins
           AidRequest.class,
           StallRequest.class,
+          PayeeRequest.class,
+          LoginRequest.class,
           SalesRequest.class);
 
   private Operations() {}

@@ -35,7 +35,10 @@ public sealed interface StallRequest {
     }
   }
 
-  /** Changes the settings that are given. An empty {@code iban} means cash. */
+  /**
+   * Changes the settings that are given. An empty {@code iban} means cash. Another payee is only
+   * pending until {@link ConfirmPayee}, and naming the current one cancels that.
+   */
   record EditStall(
       @Nullable String key,
       String stallId,
@@ -48,6 +51,14 @@ public sealed interface StallRequest {
     public EditStall {
       SiteJson.requireKey("key", key);
       SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
+    }
+  }
+
+  /** Confirms the payee that another login has entered, provided that it still is this one. */
+  record ConfirmPayee(@Nullable String key, String stallId, String payeeName, String iban)
+      implements Request<Stall>, StallRequest {
+    public ConfirmPayee {
+      SiteJson.requireKey("key", key);
     }
   }
 
@@ -169,7 +180,11 @@ public sealed interface StallRequest {
       String iban,
       @Decimal long refundLimitUnits,
       @Decimal long refundRemainingUnits,
-      List<Terminal> terminals) {}
+      List<Terminal> terminals,
+      @Nullable PendingPayee pendingPayee) {}
+
+  /** A payee that waits for a second person. An empty {@code iban} means cash. */
+  record PendingPayee(String payeeName, String iban, String requestedBy) {}
 
   record Terminal(String id, String name, boolean revoked) {}
 

@@ -16,7 +16,13 @@ final class TypeScriptTypesTest {
   void thePagesHaveTheTypesOfTheOperations() throws IOException {
     GeneratedPage.checkFile(
         "browser/pages/src/common/contract.ts",
-        TypeScriptTypes.of(Operations.all().stream().filter(each -> !each.isInternal()).toList()));
+        TypeScriptTypes.of(
+            Operations.all().stream().filter(TypeScriptTypesTest::reachesPages).toList()));
+  }
+
+  /** The web node serves a card holder's operations under paths of their own. */
+  private static boolean reachesPages(Operation operation) {
+    return !operation.isInternal() || operation.api().equals("till");
   }
 
   @Test

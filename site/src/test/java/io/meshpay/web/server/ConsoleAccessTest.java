@@ -3,10 +3,12 @@ package io.meshpay.web.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.site.Operation;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.console.Organiser;
 import io.meshpay.site.console.OrganiserFile;
+import io.meshpay.site.contract.Operations;
 import io.meshpay.testing.Seed;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsoleAccessTest {
   private static final String CODE = LoginCodes.newCode();
   private static final String LOGINS =
-      OrganiserFile.toJson(List.of(new Organiser("Kassenwärtin 1", LoginCodes.hash(CODE))));
+      OrganiserFile.toJson(List.of(new Organiser("Kassenwärtin 1", LoginCodes.hash(CODE), false)));
 
   @TempDir private Path folder;
 
@@ -51,6 +53,20 @@ final class ConsoleAccessTest {
       assertEquals(503, post(site, "settle", CODE, site.origin()));
       assertEquals(503, logInWith(site, LOGINS.replace(": 1,", ": 2,")));
       assertEquals(401, logInWith(site, OrganiserFile.toJson(List.of())));
+    }
+  }
+
+  @Test
+  void aReadOnlyLoginIsAdmittedAsOneEvenWithoutTheGateway() throws Exception {
+    try (TestWebNode site = TestWebNode.start(folder, TestWebNode.desk(folder))) {
+      String file =
+          OrganiserFile.toJson(List.of(new Organiser("Auditor", LoginCodes.hash(CODE), true)));
+      assertEquals(200, logInWith(site, file));
+      for (Operation each : Operations.forwarded("console").values()) {
+        assertEquals(
+            !each.isQuery(), post(site, each.name(), CODE, site.origin()) == 409, each.name());
+      }
+      assertEquals(404, post(site, "record-revocation", CODE, site.origin()));
     }
   }
 

@@ -1,22 +1,23 @@
 package io.meshpay.system.gateway;
 
-import io.meshpay.protocol.message.ExecutedPayment;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.meshpay.client.MeshPay;
 import io.meshpay.client.flow.FlowSettings;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.certificate.WithdrawalCertificate;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.flow.HistoryOutcome;
-import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.session.ClientCalls;
-import io.meshpay.protocol.message.Settlement;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.meshpay.client.MeshPay;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
@@ -30,8 +31,6 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import io.meshpay.protocol.sbe.Outcome;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -42,8 +41,8 @@ final class PayoutOrganiser {
   final GatewayOperator operator;
   final MeshPay visitor;
   private final Path directory;
- private final String secret = CustodialKeys.generateSecret();
- private final CustodialKeys keys;
+  private final String secret = CustodialKeys.generateSecret();
+  private final CustodialKeys keys;
   private final TestSite site;
   private final SiteApi api;
 
@@ -57,7 +56,7 @@ final class PayoutOrganiser {
             .gateways(1)
             .start(TestSite::authorities);
     this.directory = directory;
- keys = CustodialKeys.parse(secret);
+    keys = CustodialKeys.parse(secret);
     SitePlan plan =
         new SitePlan(
             "Market",
@@ -120,7 +119,9 @@ final class PayoutOrganiser {
   /** Voids a stall's oldest withdrawal at the authorities, as a faulty gateway would. */
   void voidFirstPayout(String stall) throws Exception {
     ClientCalls calls = CustodySession.calls(site.client(), FlowSettings.DEFAULT.deadlineMicros());
-    HistoryQuestion sent = new HistoryQuestion(keys.stallAccount(stall), HistoryRoles.SENT, HistoryQuestion.ANY, 0, 10);
+    HistoryQuestion sent =
+        new HistoryQuestion(
+            keys.stallAccount(stall), HistoryRoles.SENT, HistoryQuestion.ANY, 0, 10);
     WithdrawalCertificate payout =
         (WithdrawalCertificate)
             ((HistoryOutcome.Answered) calls.history(sent))
@@ -132,7 +133,9 @@ final class PayoutOrganiser {
     SigningKey gateway = TestSite.key(site.files().gatewayWallet(1));
     assertInstanceOf(
         SettlementOutcome.Ended.class,
-        calls.deliver(Settlement.sign(gateway, calls.committee().signingContext(), 0, Outcome.VOIDED, payout, 1)));
+        calls.deliver(
+            Settlement.sign(
+                gateway, calls.committee().signingContext(), 0, Outcome.VOIDED, payout, 1)));
   }
 
   /** Sends a console operation once, and returns its result or error. */
@@ -180,5 +183,15 @@ final class PayoutOrganiser {
     visitor.close();
     site.close();
     operator.close();
+  }
+
+  /** Changes a stall's IBAN, and confirms it with a second login. */
+  void changeIban(String stall, String iban) {
+    JsonNode pending =
+        call("edit-stall", Map.of("stallId", stall, "iban", iban)).path("pendingPayee");
+    api.call(
+        "/console/confirm-payee",
+        "organiser-2",
+        Map.of("stallId", stall, "payeeName", pending.path("payeeName"), "iban", iban));
   }
 }

@@ -120,7 +120,7 @@ final class StallPayoutIT {
       assertThrows(NotPaidException.class, () -> wallet.withdraw("bank:" + newKey(), "39.00"));
     }
     assertEquals("4000 100 3900", figures(statement(stall).path("next")));
- organiser.call("confirm-restore", Map.of()); // The ledger lacked those orders.
+    organiser.call("confirm-restore", Map.of()); // The ledger lacked those orders.
     organiser.sell(stall, 2_000);
     assertEquals("6000 150 5850", figures(settle(organiser, stall).path("settled")));
     assertEquals(150, organiser.feeAccountCents() - feesBefore);
@@ -183,13 +183,27 @@ final class StallPayoutIT {
   }
 
   @Test
+  void noBankFilePaysAStallWhoseNewPayeeIsPending() throws Exception {
+    String stall = organiser.addStall("Moved", WRONG_IBAN);
+    organiser.sell(stall, 1_000);
+    settle(organiser, stall);
+    awaitPayable(organiser, stall);
+    organiser.call("edit-stall", Map.of("stallId", stall, "iban", RIGHT_IBAN));
+    assertFalse(organiser.call("bank-file", Map.of("key", newKey())).has("file"));
+    organiser.changeIban(stall, RIGHT_IBAN);
+    JsonNode order = organiser.call("bank-file", Map.of("key", newKey()));
+    assertTrue(order.at("/file/text").asString().contains(RIGHT_IBAN));
+    organiser.call("bank-paid", Map.of("order", id(order)));
+  }
+
+  @Test
   void aPayoutOfARejectedOrderCanBePaidInCash() throws Exception {
     String stall = organiser.addStall("Rejected", WRONG_IBAN);
     organiser.sell(stall, 1_000);
     settle(organiser, stall);
     awaitPayable(organiser, stall);
     String order = id(organiser.call("bank-file", Map.of("key", newKey())));
-    organiser.call("edit-stall", Map.of("stallId", stall, "iban", ""));
+    organiser.changeIban(stall, "");
     organiser.assertRefused("NOT_PAYABLE", "pay-cash", cashRequest(stall));
     assertFalse(organiser.call("bank-file", Map.of("key", newKey(), "again", order)).has("file"));
     assertEquals("paid", organiser.call("pay-cash", cashRequest(stall)).path("status").asString());
@@ -310,7 +324,7 @@ final class StallPayoutIT {
     bank.returnPayout();
     importStatement(at, bank);
 
-    at.call("edit-stall", Map.of("stallId", stall, "iban", RIGHT_IBAN));
+    at.changeIban(stall, RIGHT_IBAN);
     assertFalse(settle(at, stall).has("settled"));
     at.visitor.withdraw("Visitor " + WRONG_IBAN, "3.00");
     at.visitor.withdraw("no account", "1.00");

@@ -63,7 +63,11 @@ record ActionListing(ActionLog actions) {
     if (before == null || after == null) {
       return null;
     }
-    return change(before.settings(), after.settings());
+    return switch (action.action()) {
+      case SiteAction.REQUEST_PAYEE -> change(after.settings(), after.requestedSettings());
+      case SiteAction.CANCEL_PAYEE -> change(before.requestedSettings(), after.settings());
+      default -> change(before.settings(), after.settings());
+    };
   }
 
   private static @Nullable SettingsChange change(StallSettings before, StallSettings after) {

@@ -28,20 +28,26 @@ record ConsoleChanges(ActionLog actions, Requests requests) {
    * One request.
    *
    * @param key null if the caller has sent none
-   * @param arguments what a repeat has in common with it
+   * @param name with the arguments, what a repeat has in common with it
    * @param isOwn whether it can have logged an action. The action log has the keys of 1.0.0, and
    *     those that a restored ledger has lost
    */
-  record Call(String caller, @Nullable String key, Object arguments, Predicate<SiteAction> isOwn) {
+  record Call(
+      String caller,
+      @Nullable String key,
+      String name,
+      Object arguments,
+      Predicate<SiteAction> isOwn) {
     Call {
       if (caller.isBlank()) {
         throw new IllegalArgumentException("the header X-Caller must name the organiser");
       }
     }
 
-    /** Describes a request that logs actions with these names. */
+    /** Describes a request that logs an action with the first name, or with one of the others. */
     static Call of(String caller, @Nullable String key, Object arguments, String... names) {
-      return new Call(caller, key, arguments, logged -> List.of(names).contains(logged.action()));
+      return new Call(
+          caller, key, names[0], arguments, logged -> List.of(names).contains(logged.action()));
     }
   }
 
@@ -64,12 +70,9 @@ record ConsoleChanges(ActionLog actions, Requests requests) {
     if (logged != null && !call.isOwn().test(logged)) {
       throw SiteRefusal.keyReused();
     }
-    Object arguments = call.arguments();
+
     return requests
-        .decide(
-            Requests.Key.of(key, call.caller(), arguments.getClass().getSimpleName(), arguments),
-            type,
-            decision)
+        .decide(Requests.Key.of(key, call.caller(), call.name(), call.arguments()), type, decision)
         .reply();
   }
 }

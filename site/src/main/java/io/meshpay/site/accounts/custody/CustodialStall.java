@@ -1,13 +1,16 @@
 package io.meshpay.site.accounts.custody;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.contract.StallRequest.PendingPayee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stall with a custodial account: the gateway keeps its key. A stall is never deleted, because
@@ -24,6 +27,7 @@ import java.util.regex.Pattern;
  * @param planned its settings in the plan that was imported last, which tell an edit of the plan
  *     from an edit in the console; for a stall outside the plan, its first settings
  * @param terminals including the revoked ones
+ * @param pendingPayee see {@link PayeeChanges}
  */
 public record CustodialStall(
     String id,
@@ -31,7 +35,8 @@ public record CustodialStall(
     Status status,
     StallSettings settings,
     StallSettings planned,
-    List<Terminal> terminals) {
+    List<Terminal> terminals,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PendingPayee pendingPayee) {
   /** The maximum number of a stall's tills that are not revoked. */
   public static final int TERMINALS_MAX = 50;
 
@@ -74,7 +79,7 @@ public record CustodialStall(
   static CustodialStall create(
       CustodialKeys keys, String id, Status status, StallSettings settings) {
     return new CustodialStall(
-        id, Address.format(keys.stallAccount(id)), status, settings, settings, List.of());
+        id, Address.format(keys.stallAccount(id)), status, settings, settings, List.of(), null);
   }
 
   /** Stalls from the console are numbered, so that a restore can search for their accounts. */
@@ -102,16 +107,18 @@ public record CustodialStall(
    */
   public Payees.Payee payee() {
     return settings.paysCash()
-        ? new Payees.Payee(id, Channel.SAFE, "cash from the safe for stall " + id, false)
-        : new Payees.Payee(id, Channel.BANK, settings.payeeName() + " " + settings.iban(), false);
+        ? new Payees.Payee(
+            id, Channel.SAFE, "cash from the safe for stall " + id, pendingPayee != null)
+        : new Payees.Payee(
+            id, Channel.BANK, settings.payeeName() + " " + settings.iban(), pendingPayee != null);
   }
 
   CustodialStall with(Status other) {
-    return new CustodialStall(id, address, other, settings, planned, terminals);
+    return new CustodialStall(id, address, other, settings, planned, terminals, pendingPayee);
   }
 
   CustodialStall with(StallSettings other) {
-    return new CustodialStall(id, address, status, other, planned, terminals);
+    return new CustodialStall(id, address, status, other, planned, terminals, pendingPayee);
   }
 
   /** Replaces the terminal that has the same login, or adds it. */
@@ -121,10 +128,29 @@ public record CustodialStall(
     if (!all.contains(terminal)) {
       all.add(terminal);
     }
-    return new CustodialStall(id, address, status, settings, planned, all);
+    return new CustodialStall(id, address, status, settings, planned, all, pendingPayee);
   }
 
+  CustodialStall withPending(@Nullable PendingPayee other) {
+    return new CustodialStall(id, address, status, settings, planned, terminals, other);
+  }
+
+  /** Returns the settings that a confirmation of the pending payee would give. */
+  StallSettings requestedSettings() {
+    return pendingPayee == null
+        ? settings
+        : settings.withPayee(pendingPayee.payeeName(), pendingPayee.iban());
+  }
+
+  /** A new payee in the plan needs no confirmation, and replaces a pending one. */
   CustodialStall withPlan(StallSettings next) {
-    return new CustodialStall(id, address, status, settings.merge(planned, next), next, terminals);
+    return new CustodialStall(
+        id,
+        address,
+        status,
+        settings.merge(planned, next),
+        next,
+        terminals,
+        planned.hasPayeeOf(next) ? pendingPayee : null);
   }
 }

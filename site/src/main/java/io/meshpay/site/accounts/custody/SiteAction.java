@@ -1,6 +1,8 @@
 package io.meshpay.site.accounts.custody;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * An entry of the action log.
@@ -26,9 +28,20 @@ public record SiteAction(
   /** The caller of what the gateway does by itself. */
   static final String GATEWAY = "gateway";
 
+  /** Only a stall with a pending payee has that field. */
+  private static final ObjectReader STALLS =
+      CustodyJson.MAPPER
+          .readerFor(CustodialStall.class)
+          .withoutFeatures(
+              DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+              DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
   static final String OPEN_SITE = "open-site";
   static final String ADD_STALL = "add-stall";
   static final String EDIT_STALL = "edit-stall";
+  static final String REQUEST_PAYEE = "request-payee";
+  static final String CANCEL_PAYEE = "cancel-payee";
+  static final String CONFIRM_PAYEE = "confirm-payee";
   static final String REMOVE_STALL = "remove-stall";
   static final String REVOKE_STALL = "revoke-stall";
   static final String RECOVER_STALL = "recover-stall";
@@ -64,8 +77,6 @@ public record SiteAction(
 
   /** Returns the stall afterwards; null if it changed none. */
   @Nullable CustodialStall stall() {
-    return stallJson.isEmpty() || card() != null
-        ? null
-        : CustodyJson.MAPPER.readValue(stallJson, CustodialStall.class);
+    return stallJson.isEmpty() || card() != null ? null : STALLS.readValue(stallJson);
   }
 }

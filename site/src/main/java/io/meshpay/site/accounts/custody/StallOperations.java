@@ -16,6 +16,7 @@ import io.meshpay.site.accounts.custody.SiteState.Till;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.StallRequest.AddStall;
 import io.meshpay.site.contract.StallRequest.AddTerminal;
+import io.meshpay.site.contract.StallRequest.ConfirmPayee;
 import io.meshpay.site.contract.StallRequest.ConfirmRestore;
 import io.meshpay.site.contract.StallRequest.EditProduct;
 import io.meshpay.site.contract.StallRequest.EditStall;
@@ -44,12 +45,14 @@ final class StallOperations {
   private final ActionLog actions;
   private final PriceLists prices;
   private final ConsoleChanges changes;
+  private final PayeeChanges payees;
 
   StallOperations(Custody site) {
     this.site = site;
     actions = site.actions();
     prices = new PriceLists(actions);
     changes = new ConsoleChanges(actions, site.ledger().requests());
+    payees = new PayeeChanges(site, changes);
   }
 
   void register(SiteOperations operations) {
@@ -58,6 +61,7 @@ final class StallOperations {
         .serve(StallRequest.Actions.class, (_, request) -> new ActionListing(actions).page(request))
         .serve(AddStall.class, this::addStall)
         .serve(EditStall.class, this::editStall)
+        .serve(ConfirmPayee.class, this::confirmPayee)
         .serve(RevokeStall.class, this::revokeStall)
         .serve(
             StallRequest.PriceList.class, (_, request) -> prices(site.state(), request.stallId()))
@@ -66,6 +70,8 @@ final class StallOperations {
         .serve(RevokeTerminal.class, this::revokeTerminal)
         .serve(EndSales.class, this::endSales)
         .serve(ConfirmRestore.class, this::confirmRestore);
+    payees.register(operations);
+    new LoginRevocations(actions, changes).register(operations);
   }
 
   private StallList stalls() throws LedgerException {
@@ -99,7 +105,7 @@ final class StallOperations {
                 && logged.stall() instanceof CustodialStall added
                 && added.planned().equals(settings);
     return addLogin(
-        new Call(caller, request.key(), settings, isOwn),
+        new Call(caller, request.key(), SiteAction.ADD_STALL, settings, isOwn),
         (state, key) -> {
           if (state.hasSalesEnded()) {
             throw new SiteRefusal("SALES_ENDED", "sales have ended, so no stall can be added");
@@ -119,7 +125,13 @@ final class StallOperations {
   private Stall editStall(String caller, EditStall request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, request.key(), request, SiteAction.EDIT_STALL),
+        Call.of(
+            caller,
+            request.key(),
+            request,
+            SiteAction.EDIT_STALL,
+            SiteAction.REQUEST_PAYEE,
+            SiteAction.CANCEL_PAYEE),
         Stall.class,
         (state, key) -> {
           CustodialStall known = state.stall(request.stallId());
@@ -128,7 +140,8 @@ final class StallOperations {
             stall = stall.with(Status.OPEN);
           }
           requireOwnName(stall, state);
-          if (!stall.equals(known)) {
+          boolean isEdited = !stall.equals(known);
+          if (isEdited) {
             actions.change(
                 key,
                 caller,
@@ -136,6 +149,12 @@ final class StallOperations {
                 stall,
                 known.settings().changesTo(stall.settings()));
           }
+          payees.enter(
+              isEdited ? ActionLog.randomKey() : key,
+              caller,
+              stall,
+              request.payeeName(),
+              request.iban());
         },
         state -> describe(state.stall(request.stallId())));
   }
@@ -144,9 +163,19 @@ final class StallOperations {
     return new StallSettings(
         requireNonNullElse(request.name(), known.name()),
         requireNonNullElse(request.feeBasisPoints(), known.feeBasisPoints()),
-        requireNonNullElse(request.payeeName(), known.payeeName()),
-        requireNonNullElse(request.iban(), known.iban()),
+        known.payeeName(),
+        known.iban(),
         requireNonNullElse(request.refundLimitUnits(), known.refundLimitUnits()));
+  }
+
+  private Stall confirmPayee(String caller, ConfirmPayee request)
+      throws SiteRefusal, LedgerException, IOException {
+    return changes.once(
+        Call.of(caller, request.key(), request, SiteAction.CONFIRM_PAYEE),
+        Stall.class,
+        (state, key) ->
+            payees.confirmInConsole(key, caller, state.stall(request.stallId()), request),
+        state -> describe(state.stall(request.stallId())));
   }
 
   private Stall revokeStall(String caller, RevokeStall request)
@@ -179,7 +208,7 @@ final class StallOperations {
     SitePlan.Product before = product(request.before());
     SitePlan.Product after = product(request.after());
     return changes.once(
-        Call.of(caller, request.key(), request),
+        Call.of(caller, request.key(), request, PriceLists.ACTION),
         Prices.class,
         (state, _) ->
             prices.edit(
@@ -203,7 +232,7 @@ final class StallOperations {
             logged.action().equals(SiteAction.ADD_TERMINAL)
                 && logged.stallId().equals(request.stallId());
     return addLogin(
-        new Call(caller, request.key(), request, isOwn),
+        new Call(caller, request.key(), SiteAction.ADD_TERMINAL, request, isOwn),
         (state, key) -> {
           CustodialStall stall = state.stall(request.stallId());
           requireRoomForTill(stall);
@@ -332,6 +361,7 @@ final class StallOperations {
         site.refundLimit().remainingUnits(stall),
         stall.terminals().stream()
             .map(each -> new StallRequest.Terminal(each.id(), each.name(), each.revoked()))
-            .toList());
+            .toList(),
+        stall.pendingPayee());
   }
 }

@@ -64,6 +64,14 @@ public record StallSettings(
     return iban.isEmpty();
   }
 
+  StallSettings withPayee(String otherName, String otherIban) {
+    return new StallSettings(name, feeBasisPoints, otherName, otherIban, refundLimitUnits);
+  }
+
+  boolean hasPayeeOf(StallSettings other) {
+    return payeeName.equals(other.payeeName) && iban.equals(other.iban);
+  }
+
   StallSettings withName(String other) {
     return new StallSettings(other, feeBasisPoints, payeeName, iban, refundLimitUnits);
   }
@@ -73,8 +81,7 @@ public record StallSettings(
    * together, so that no payout mixes those of two accounts.
    */
   StallSettings merge(StallSettings before, StallSettings after) {
-    StallSettings payee =
-        before.payeeName.equals(after.payeeName) && before.iban.equals(after.iban) ? this : after;
+    StallSettings payee = before.hasPayeeOf(after) ? this : after;
     return new StallSettings(
         before.name.equals(after.name) ? name : after.name,
         before.feeBasisPoints == after.feeBasisPoints ? feeBasisPoints : after.feeBasisPoints,

@@ -209,8 +209,13 @@ final class BundleAssembler {
                         each.name(), each.limitUnits(), logins.cashier(each.name()).code()))
             .toList();
     List<Organiser> organisers =
-        site.organiser().logins().stream()
-            .map(name -> new Organiser(name, LoginCodes.hash(logins.organiser(name).code())))
+        site.organiser().allLogins().stream()
+            .map(
+                name ->
+                    new Organiser(
+                        name,
+                        LoginCodes.hash(logins.organiser(name).code()),
+                        site.organiser().readOnlyLogins().contains(name)))
             .toList();
     add(directory, SiteCashiers.FILE, REPLACE, SiteCashiers.json(site.event().token(), cashiers));
     add(directory, OrganiserFile.NAME, REPLACE, OrganiserFile.toJson(organisers));

@@ -66,7 +66,7 @@ public record Logins(List<Credential> logins) {
   /** Returns the logins that a site needs, with new codes only for new and replaced names. */
   Logins updatedFor(SiteFile site, Collection<String> replaced) throws CommandFailure {
     List<String> names = new ArrayList<>();
-    site.organiser().logins().forEach(name -> names.add("organiser/" + name));
+    site.organiser().allLogins().forEach(name -> names.add("organiser/" + name));
     site.cashiers().forEach(cashier -> names.add("cashier/" + cashier.name()));
     for (SiteFile.StallEntry stall : site.stalls()) {
       for (int number = 1; number <= stall.tills(); number++) {

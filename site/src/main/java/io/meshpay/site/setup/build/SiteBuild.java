@@ -144,6 +144,9 @@ public final class SiteBuild {
     for (String name : site.organiser().logins()) {
       cards.add(card(LoginCard.Page.CONSOLE, name, logins.organiser(name)));
     }
+    for (String name : site.organiser().readOnlyLogins()) {
+      cards.add(card(LoginCard.Page.READ_ONLY_CONSOLE, name, logins.organiser(name)));
+    }
     for (SiteFile.CashierEntry cashier : site.cashiers()) {
       cards.add(card(LoginCard.Page.DESK, cashier.name(), logins.cashier(cashier.name())));
     }

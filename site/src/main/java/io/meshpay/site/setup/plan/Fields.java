@@ -91,6 +91,14 @@ final class Fields {
     return values;
   }
 
+  /** Like {@link #list}, for a list that may be absent or empty. */
+  <T> List<T> optionalList(String key, Function<String, T> parser) {
+    JsonNode value = take(key);
+    return value.isMissingNode() || (value.isArray() && value.isEmpty())
+        ? List.of()
+        : list(key, parser);
+  }
+
   Fields table(String key) {
     JsonNode value = take(key);
     if (!value.isObject() && !value.isMissingNode()) {

@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,13 @@ public record SiteFile(
   public record Web(String domain, WebConfig.@Nullable Tls tls, String wifiName) {}
 
   /** The table {@code [organiser]}; {@code iban} is empty without a bank account. */
-  public record Organisation(String name, String iban, List<String> logins) {}
+  public record Organisation(
+      String name, String iban, List<String> logins, List<String> readOnlyLogins) {
+    /** Returns the names of the full logins, and then those of the read-only ones. */
+    public List<String> allLogins() {
+      return Stream.concat(logins.stream(), readOnlyLogins.stream()).toList();
+    }
+  }
 
   /** The table {@code [network]}. */
   public record Connection(Link link, int meshChannel, int firstPort) {}

@@ -156,11 +156,19 @@ final class SiteFileReader {
     if (logins.size() > LOGINS_MAX) {
       fields.reject("logins", "list at most " + LOGINS_MAX + " logins");
     }
+    List<String> readOnly = fields.optionalList("readOnlyLogins", Values.name(NAME_BYTES_MAX));
+    if (readOnly.size() > LOGINS_MAX) {
+      fields.reject("readOnlyLogins", "list at most " + LOGINS_MAX + " logins");
+    }
+    readOnly.stream()
+        .filter(logins::contains)
+        .forEach(name -> fields.reject("readOnlyLogins", name + " is also in logins; delete one"));
     return new Organisation(
         fields.required("name", Values.name(NAME_BYTES_MAX), ""),
         // The stand-in keeps a mistyped IBAN from being reported again for every stall.
         fields.optional("iban", Values::iban, fields.has("iban") ? "?" : ""),
-        logins);
+        logins,
+        readOnly);
   }
 
   private Web web(Fields fields, boolean servesPhones) {

@@ -88,7 +88,8 @@ public enum SiteTemplate {
     [organiser]
     name = "Your Association"
     iban = "DE00 0000 0000 0000 0000 00"   # the account that pays the stalls, or "cash"
-    logins = ["organiser-1"]               # a console login for each name
+    logins = ["organiser-1"]               # a console login for each name; a second one can confirm a new IBAN
+    # readOnlyLogins = ["auditor-1"]       # console logins that can change nothing
 
     # Printed cards, for visitors without a phone: meshpay site cards --count 100
     [cards]

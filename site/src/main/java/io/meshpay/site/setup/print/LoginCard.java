@@ -2,7 +2,6 @@ package io.meshpay.site.setup.print;
 
 import io.meshpay.client.request.QrCode;
 import io.meshpay.protocol.text.Html;
-import java.util.Locale;
 
 /**
  * A login to cut out and hand to its holder.
@@ -26,21 +25,24 @@ public record LoginCard(Page page, String holder, String name, String code, Stri
 
   /** The page that a login opens. */
   public enum Page {
-    CONSOLE("Console", "Konsole"),
-    DESK("Cash desk", "Schalter"),
-    TILL("Till", "Kasse");
+    CONSOLE("console", "Console", "Konsole"),
+    READ_ONLY_CONSOLE("console", "Console, read-only", "Konsole, nur lesen"),
+    DESK("desk", "Cash desk", "Schalter"),
+    TILL("till", "Till", "Kasse");
 
+    private final String path;
     private final String english;
     private final String german;
 
-    Page(String english, String german) {
+    Page(String path, String english, String german) {
+      this.path = path;
       this.english = english;
       this.german = german;
     }
   }
 
   String html(String url) {
-    String link = url + "/" + page.name().toLowerCase(Locale.ROOT) + "#login=" + code;
+    String link = url + "/" + page.path + "#login=" + code;
     return """
     <section>
     <p><b>%s · <span lang="de">%s</span></b></p>

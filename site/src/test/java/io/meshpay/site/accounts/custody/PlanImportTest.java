@@ -17,6 +17,7 @@ import io.meshpay.mesh.FreePorts;
 import io.meshpay.site.accounts.custody.CustodialStall.Status;
 import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
+import io.meshpay.site.contract.StallRequest.PendingPayee;
 import io.meshpay.testing.PostgresProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +81,19 @@ final class PlanImportTest {
     assertEquals(
         new StallSettings("Coffee", 400, "", "", 100),
         coffee(start(stall("coffee", edited))).settings());
+  }
+
+  @Test
+  void onlyANewPayeeInThePlanReplacesAPendingOne() throws Exception {
+    ActionLog log = start(stall("coffee", COFFEE));
+    PendingPayee pending = new PendingPayee("", "", "organiser-1");
+    log.change("organiser-1", SiteAction.REQUEST_PAYEE, coffee(log).withPending(pending), "");
+    assertEquals(pending, coffee(start(stall("coffee", COFFEE.withName("Tea")))).pendingPayee());
+
+    StallSettings planned = COFFEE.withPayee("Anna", "DE02120300000000202051");
+    CustodialStall imported = coffee(start(stall("coffee", planned)));
+    assertEquals(planned, imported.settings());
+    assertEquals(imported.withPending(null), imported);
   }
 
   @Test

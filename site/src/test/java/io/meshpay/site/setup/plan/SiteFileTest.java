@@ -271,4 +271,12 @@ final class SiteFileTest {
     }
     assertTrue(refused > 0);
   }
+
+  @Test
+  void aLoginIsEitherFullOrReadOnly() throws Exception {
+    site.replace("# readOnlyLogins", "readOnlyLogins");
+    assertEquals(List.of("auditor-1"), read().organiser().readOnlyLogins());
+    site.replace("auditor-1", "organiser-1");
+    assertOnly(site.lineOf("readOnlyLogins"), "organiser-1 is also in logins");
+  }
 }
