@@ -60,6 +60,10 @@
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
+      <artifactId>site</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
       <artifactId>command-kit</artifactId>
     </dependency>
     <dependency>

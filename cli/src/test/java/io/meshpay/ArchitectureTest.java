@@ -153,6 +153,7 @@ final class ArchitectureTest {
               "cluster",
               "client",
               "gateway",
+              "site",
               "command-kit")
           .whereLayer("committee")
           .mayOnlyAccessLayers(

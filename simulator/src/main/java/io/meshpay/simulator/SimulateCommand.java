@@ -70,7 +70,7 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "NAME|FILE",
       defaultValue = "all",
       description =
-          "Set of faults to inject: all, attacks, calm, cluster, crashes, disks, epochs, gateways,"
+          "Set of faults to inject: all, attacks, calm, cluster, crashes, disks, epochs, event, gateways,"
               + " network, offline or overload. Alternatively, a TOML file with the keys authorities,"
               + " wallets, payments, real_signatures and troubles (the faults, such as"
               + " \"loss, kill\").")
@@ -101,7 +101,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + " coordinator-kill, two-openings, change-crash, disk-loss, new-member-loss,"
               + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links, duplicate-orders, withdrawal-conflict and two-devices. A cluster also"
               + " has failover, deposed-leader, failed-proposal, late-commit, handover,"
-              + " abandoned-votes and replica-copy. See docs/reference/simulator.md.")
+              + " abandoned-votes and replica-copy. An event has mistakes, bank-failure and late-statements. See docs/reference/simulator.md.")
   private @Nullable String faults;
 
   @Option(

@@ -5,6 +5,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.simulator.cluster.ClusterSimulation;
 import io.meshpay.simulator.engine.EventScheduler;
+import io.meshpay.simulator.event.EventSimulation;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.ChangeCounts;
@@ -73,6 +74,19 @@ final class Simulation {
         ChangeCounts.NONE);
   }
 
+  private Outcome runEvent() throws IOException {
+    EventSimulation event = new EventSimulation(scenario, seed, trace);
+    Digest money = event.run();
+    EventScheduler scheduler = event.scheduler();
+    return new Outcome(
+        scheduler.digest(),
+        scheduler.eventCount(),
+        event.payments(),
+        scheduler.nowMicros(),
+        money,
+        ChangeCounts.NONE);
+  }
+
   private static int payments(SimulatedWorld world) {
     return (int)
         world.checker().certificates().stream()
@@ -94,6 +108,9 @@ final class Simulation {
     try {
       if (scenario.kind() == Scenario.Kind.CLUSTER) {
         return runCluster();
+      }
+      if (scenario.kind() == Scenario.Kind.EVENT) {
+        return runEvent();
       }
       SimulatedWorld world = new SimulatedWorld(scenario, genesis, seed, trace);
       try {

@@ -4,14 +4,18 @@ import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.core.lifecycle.LedgerHost;
 import io.meshpay.core.lifecycle.Lifecycle;
+import io.meshpay.gateway.ledger.BankEntry;
+import io.meshpay.gateway.ledger.BankEntryResult;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.InMemoryLedger;
+import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Payouts;
+import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
@@ -308,5 +312,29 @@ public final class BuggyReplacements {
       ByteBuffer bytes,
       int index) {
     return bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN).getInt(index + RECORD_CRC);
+  }
+
+  public static BankEntryResult bookForLatestAttempt(
+      Payouts payouts, long withdrawal, BankEntry entry) throws LedgerException {
+    long number =
+        payouts.of(withdrawal).stream().mapToLong(Payout::number).max().orElse(entry.number());
+    return payouts.book(
+        withdrawal,
+        new BankEntry(
+            entry.isReturn(), number, entry.key(), entry.references(), entry.bookingDay()));
+  }
+
+  public static boolean recordUnlessOrdered(Payouts payouts, long withdrawal, Payout.Payer payer)
+      throws LedgerException {
+    return payouts.live(withdrawal) == null && payouts.record(withdrawal, payer);
+  }
+
+  public static long wallMillis(LedgerClock clock) {
+    return clock.wallMillis();
+  }
+
+  public static boolean forgetCancellation(
+      RefundQueue queue, String stall, String terminal, UUID sale) throws LedgerException {
+    return queue.transactions().preview(() -> queue.cancel(stall, terminal, sale));
   }
 }

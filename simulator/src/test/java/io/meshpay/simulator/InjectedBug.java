@@ -15,10 +15,13 @@ import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.core.lifecycle.LedgerHost;
 import io.meshpay.core.lifecycle.Lifecycle;
+import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.Payouts;
+import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -273,6 +276,15 @@ enum InjectedBug {
   AN_OFFLINE_PAYER_SPENDS_ITS_BALANCE_AGAIN(
       InjectedBugSearch.OFFLINE,
       new Patch("", "io.meshpay.simulator.world.OfflinePayer", "outstandingAmount", "zero")),
+  AN_OLD_RETURN_ERASES_A_LATER_PAYOUT(
+      InjectedBugSearch.EVENT, new Patch("", Payouts.class, "book", "bookForLatestAttempt")),
+  RESERVING_A_PAYOUT_IGNORES_ITS_HOLD(
+      InjectedBugSearch.EVENT,
+      new Patch(ManualPayouts.class.getName(), Payouts.class, "reserve", "recordUnlessOrdered")),
+  LIMITS_FOLLOW_THE_WALL_CLOCK(
+      InjectedBugSearch.EVENT, new Patch("", LedgerClock.class, "steadyMillis", "wallMillis")),
+  A_CANCELLED_SALE_IS_COLLECTED(
+      InjectedBugSearch.EVENT, new Patch("", RefundQueue.class, "cancel", "forgetCancellation")),
   A_LEADER_SIGNS_BEFORE_THE_COMMIT(
       InjectedBugSearch.CLUSTER,
       new Patch("", "io.meshpay.cluster.log.Leadership", "isSettled", "yes"),

@@ -19,6 +19,9 @@ public final class InjectedBugSearch {
   /** Stands for all faults of the offline scenario. */
   static final String OFFLINE = "offline";
 
+  /** Stands for all faults of the event scenario. */
+  static final String EVENT = "event";
+
   private static final int NO_BUG = -1;
 
   /** The ordinal of the {@link InjectedBug} whose patches are in effect. */
@@ -40,6 +43,7 @@ public final class InjectedBugSearch {
         switch (faultNames) {
           case "" -> withoutChanges();
           case CLUSTER -> Scenario.CLUSTER;
+          case EVENT -> Scenario.EVENT;
           case OFFLINE -> Scenario.OFFLINE;
           default -> Scenario.ALL.with(Scenario.troubles(faultNames));
         };

@@ -89,6 +89,19 @@ final class SimulationTest {
   }
 
   @Test
+  void invariantsHoldAtEvents() throws Exception {
+    holds(Scenario.EVENT, RUNS / 2);
+  }
+
+  @Test
+  @Tag("system")
+  void invariantsHoldAtManyEvents() throws Exception {
+    holds(Scenario.EVENT, Seed.rounds(400, 2000));
+    holds(Scenario.EVENT.with(4, 8, 5), Seed.rounds(10, 100));
+    holds(Scenario.EVENT.with(SignatureMode.REAL), Seed.rounds(5, 50));
+  }
+
+  @Test
   void invariantsHoldInClusters() throws Exception {
     holds(Scenario.CLUSTER, RUNS / 8);
     holds(Scenario.CLUSTER.with(4, 12, 6), RUNS / 200);
@@ -146,6 +159,7 @@ final class SimulationTest {
     assertNotEquals(first.digest(), run(Scenario.ALL, seed + 1).digest());
     assertEquals(run(Scenario.EPOCHS, seed), run(Scenario.EPOCHS, seed));
     assertEquals(run(Scenario.CLUSTER, seed), run(Scenario.CLUSTER, seed));
+    assertEquals(run(Scenario.EVENT, seed), run(Scenario.EVENT, seed));
   }
 
   @Test

@@ -39,6 +39,34 @@ public enum SignatureMode {
     public SignatureVerifier verifier() {
       return new QuickVerifier();
     }
+  },
+
+  /**
+   * Accepts every signature, for runs in which nobody forges and some components sign with real
+   * keys.
+   */
+  UNCHECKED {
+    @Override
+    public Signer signer(SigningKey key) {
+      return new QuickSigner(key.publicKey());
+    }
+
+    @Override
+    public SignatureVerifier verifier() {
+      return new SignatureVerifier() {
+        @Override
+        public void verify(SignatureBatch batch) {
+          for (int i = 0; i < batch.size(); i++) {
+            batch.setValid(i, true);
+          }
+        }
+
+        @Override
+        public String name() {
+          return "unchecked";
+        }
+      };
+    }
   };
 
   public abstract Signer signer(SigningKey key);

@@ -42,6 +42,12 @@ public enum Invariant {
   SAME_JOURNAL("the replicas of a shard have identical journals and ledgers"),
   CREDIT_BEFORE_ACKNOWLEDGEMENT("a cluster acknowledges a payment only after it has credited it"),
   FRESH_READ("a read shows everything that the cluster signed before the request arrived"),
+  NO_OVERPAYMENT("no visitor or stall receives more than it is owed"),
+  PAID_IN_FULL("after the faults stop, every visitor and stall gets all that it is owed"),
+  BOOKS_BALANCE(
+      "the postings and reports equal the cash, the bank balance and the signed balances"),
+  REPLY_STAYS_TRUE("every reply that a cashier, a till or the console has seen stays true"),
+  LIMITS("the limits of cashiers and cards hold, and end, whatever the wall clock does"),
   NO_EXCEPTION("no external input causes an unexpected exception");
 
   private final String text;

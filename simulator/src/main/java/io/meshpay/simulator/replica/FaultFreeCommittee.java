@@ -34,10 +34,12 @@ public final class FaultFreeCommittee {
   private static final int BATCH_SLOTS_MAX = 4;
 
   private final SimulatedGenesis genesis;
+  private final SignatureMode signatures;
   private final List<Authority> authorities = new ArrayList<>();
 
-  private FaultFreeCommittee(SimulatedGenesis genesis) {
+  private FaultFreeCommittee(SimulatedGenesis genesis, SignatureMode signatures) {
     this.genesis = genesis;
+    this.signatures = signatures;
   }
 
   /**
@@ -50,9 +52,22 @@ public final class FaultFreeCommittee {
       int authorities, int accounts, SeededRandom seededRandom, LongSupplier epochMicros)
       throws IOException {
     // The first account belongs to a gateway.
-    FaultFreeCommittee committee =
-        new FaultFreeCommittee(SimulatedGenesis.of(authorities, accounts + 1));
-    for (int i = 0; i < authorities; i++) {
+    return open(
+        SimulatedGenesis.of(authorities, accounts + 1),
+        SignatureMode.QUICK,
+        seededRandom,
+        epochMicros);
+  }
+
+  /** Creates the committee of a genesis. */
+  public static FaultFreeCommittee open(
+      SimulatedGenesis genesis,
+      SignatureMode signatures,
+      SeededRandom seededRandom,
+      LongSupplier epochMicros)
+      throws IOException {
+    FaultFreeCommittee committee = new FaultFreeCommittee(genesis, signatures);
+    for (int i = 0; i < genesis.members().size(); i++) {
       committee.authorities.add(committee.new Authority(i, seededRandom, epochMicros));
     }
     return committee;
@@ -64,24 +79,31 @@ public final class FaultFreeCommittee {
 
   /** Returns the signer of an account, by zero-based index. */
   public Signer signer(int account) {
-    return SignatureMode.QUICK.signer(genesis.wallets().get(account + 1));
+    return signatures.signer(genesis.wallets().get(account + 1));
   }
 
   /** Returns a new verifier for the simulated signatures. */
   public SignatureVerifier verifier() {
-    return SignatureMode.QUICK.verifier();
+    return signatures.verifier();
   }
 
   /** Sends a request to an authority and returns its responses synchronously. */
   public List<Message.Response> call(int authority, Message.Request request) {
-    return authorities.get(authority).call(SimulatorMessages.encode(request));
+    return call(authority, SimulatorMessages.encode(request)).stream()
+        .map(SimulatorMessages::response)
+        .toList();
+  }
+
+  /** Like {@link #call(int, Message.Request)}, with encoded messages. */
+  public List<byte[]> call(int authority, byte[] request) {
+    return authorities.get(authority).call(request);
   }
 
   private final class Authority implements Link {
     private final SteppedPipeline opened;
     private final FrameReceiver receiver;
     private final int messageBytesMax;
-    private final List<Message.Response> responses = new ArrayList<>();
+    private final List<byte[]> responses = new ArrayList<>();
 
     Authority(int index, SeededRandom seededRandom, LongSupplier epochMicros) throws IOException {
       messageBytesMax = MessageLimits.of(committee(), 1).messageBytesMax();
@@ -95,7 +117,7 @@ public final class FaultFreeCommittee {
               messageBytesMax,
               random);
       Lifecycle lifecycle = storage.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.WITNESSED);
-      Signer signer = SignatureMode.QUICK.signer(genesis.members().get(index));
+      Signer signer = signatures.signer(genesis.members().get(index));
       opened =
           SteppedPipeline.open(
               storage.recover(lifecycle),
@@ -112,6 +134,7 @@ public final class FaultFreeCommittee {
               LocalCommit::new);
       lifecycle.attach(opened);
       var _ = lifecycle.beginVoting();
+      opened.pipeline().setWithdrawing(true);
       receiver =
           opened
               .pipeline()
@@ -121,10 +144,10 @@ public final class FaultFreeCommittee {
                       new SimulatedHistoryService(storage, opened.pipeline(), List.of())));
     }
 
-    List<Message.Response> call(byte[] request) {
+    List<byte[]> call(byte[] request) {
       receiver.onFrame(this, new UnsafeBuffer(request), 0, request.length);
       opened.driver().run();
-      List<Message.Response> given = List.copyOf(responses);
+      List<byte[]> given = List.copyOf(responses);
       responses.clear();
       return given;
     }
@@ -138,7 +161,7 @@ public final class FaultFreeCommittee {
     public void send(DirectBuffer buffer, int offset, int length) {
       byte[] message = new byte[length];
       buffer.getBytes(offset, message);
-      responses.add(SimulatorMessages.response(message));
+      responses.add(message);
     }
 
     @Override

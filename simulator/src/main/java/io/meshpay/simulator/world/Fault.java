@@ -433,7 +433,7 @@ public enum Fault {
     }
   },
 
-  // The remaining faults exist only in a cluster.
+  // The following faults exist only in a cluster.
 
   /** A shard holds an election, which its leader may win again. */
   FAILOVER,
@@ -448,7 +448,16 @@ public enum Fault {
   /** Many payers get a vote for a payment to a new account, and most never confirm it. */
   ABANDONED_VOTES(Fault.COSTLY),
   /** A replica's data is replaced with a copy of another's. */
-  REPLICA_COPY;
+  REPLICA_COPY,
+
+  // The remaining faults exist only at an event.
+
+  /** People mistype top-ups and PINs, cancel sales, pay twice, forget a float and miscount. */
+  MISTAKES,
+  /** The bank rejects and returns transfers. */
+  BANK_FAILURE,
+  /** Bank statements arrive late, twice and in any order. */
+  LATE_STATEMENTS;
 
   /** The rarity of faults that make a run somewhat longer, or hide the effect of other faults. */
   private static final int OCCASIONAL = 3;

@@ -40,10 +40,25 @@ public record Scenario(
     /** A committee with phones that pay without a connection, and tills that submit for them. */
     OFFLINE,
     /** One authority with shards and replicas. */
-    CLUSTER;
+    CLUSTER,
+    /** A site with its desk, stalls and bank. */
+    EVENT;
 
     /** Returns the faults that such a run can inject. */
     Set<Fault> faults() {
+      if (this == EVENT) {
+        return EnumSet.of(
+            Fault.LOSS,
+            Fault.REPETITION,
+            Fault.DELAY,
+            Fault.PARTITION,
+            Fault.CLOCK,
+            Fault.GATEWAY_KILL,
+            Fault.LEDGER_RESTORE,
+            Fault.MISTAKES,
+            Fault.BANK_FAILURE,
+            Fault.LATE_STATEMENTS);
+      }
       if (this != CLUSTER) {
         Set<Fault> faults = EnumSet.range(Fault.LOSS, Fault.TWO_DEVICES);
         if (this == OFFLINE) {
@@ -87,6 +102,10 @@ public record Scenario(
   /** The scenario of one authority that runs as a cluster, with all of its faults. */
   public static final Scenario CLUSTER =
       new Scenario(4, 4, 2, Kind.CLUSTER.faults(), SignatureMode.QUICK, Kind.CLUSTER);
+
+  /** The scenario of an event, with all of its faults. */
+  public static final Scenario EVENT =
+      new Scenario(4, 3, 2, Kind.EVENT.faults(), SignatureMode.QUICK, Kind.EVENT);
 
   /** The scenario of offline payers, with the faults that can meet their orders. */
   public static final Scenario OFFLINE =
@@ -154,6 +173,7 @@ public record Scenario(
               CALM.with(EnumSet.of(Fault.FAULTY_AUTHORITIES, Fault.THIEF, Fault.LOSS))));
 
   static {
+    NAMED.put("event", EVENT);
     NAMED.put("offline", OFFLINE); // Map.of takes at most ten entries.
   }
 
@@ -168,12 +188,15 @@ public record Scenario(
         throw new IllegalArgumentException(
             "the fault "
                 + fault.option()
-                + (kind == Kind.CLUSTER || kind == Kind.OFFLINE
+                + (kind != Kind.COMMITTEE && kind != Kind.EPOCHS
                     ? " does not apply to "
-                        + (kind == Kind.CLUSTER ? "a cluster" : "offline payers")
+                        + (kind == Kind.CLUSTER
+                            ? "a cluster"
+                            : kind == Kind.EVENT ? "an event" : "offline payers")
                         + "; expected one of "
                         + possible.stream().map(Fault::option).collect(Collectors.joining(", "))
-                    : " requires --scenario cluster"));
+                    : " requires --scenario "
+                        + (Kind.CLUSTER.faults().contains(fault) ? "cluster" : "event")));
       }
     }
   }

@@ -1,0 +1,193 @@
+package io.meshpay.simulator.event;
+
+import static io.meshpay.simulator.event.SiteClient.units;
+
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.event.SiteClient.Call;
+import io.meshpay.simulator.event.SiteClient.Reply;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.world.Fault;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A cashier with a drawer of real cash, who may serve several visitors at once. */
+final class Cashier {
+  private static final String ORGANISER = "organiser";
+
+  final String name;
+  private final EventWorld world;
+  private final SplittableRandom random;
+  private String login = "";
+  private long limitUnits;
+  private long shift = 1;
+  private long drawerUnits;
+
+  /** A float that the organiser has forgotten to record. */
+  private long unrecordedUnits;
+
+  private int visitors;
+  private CompletableFuture<?> pause = CompletableFuture.completedFuture(null);
+
+  Cashier(EventWorld world, String name) {
+    this.world = world;
+    this.name = name;
+    random = world.random(name);
+    limitUnits = random.nextBoolean() ? 90_00 : 1000_00;
+  }
+
+  String drawer() {
+    return Posting.drawer(name, shift);
+  }
+
+  /** Returns the cash that the journal can know of. */
+  long recordedUnits() {
+    return drawerUnits - unrecordedUnits;
+  }
+
+  void begin() {
+    addLogin();
+    if (world.strikes(Fault.MISTAKES, 4, random)) {
+      unrecordedUnits = 50_00;
+      drawerUnits += unrecordedUnits;
+    } else if (SeededRandom.oneIn(3, random)) {
+      moveCash("float", 50_00);
+    }
+  }
+
+  private void addLogin() {
+    login =
+        console("add-cashier", "name", name, "limitUnits", limitUnits, "code", world.site.key())
+            .required("code")
+            .asString();
+  }
+
+  private JsonNode console(String operation, Object... fields) {
+    Call call = Call.console(ORGANISER, operation, fields);
+    call.body().put("key", world.site.key());
+    return world.site.change(call).required();
+  }
+
+  private void moveCash(String direction, long units) {
+    var _ = console("move-cash", "cashier", name, "direction", direction, "units", units);
+    long signedUnits = direction.equals("toSafe") ? -units : units;
+    drawerUnits += signedUnits;
+    world.count.add(Channel.SAFE.account(), -signedUnits);
+  }
+
+  /** Lets a visitor use the desk once no count is under way. */
+  void serve(Runnable visit) {
+    while (!pause.isDone()) {
+      world.threads.await(pause);
+    }
+    visitors++;
+    visit.run();
+    visitors--;
+  }
+
+  Call call(String operation, @Nullable Object... fields) {
+    return Call.of(name, login, "/cashier/" + operation, fields);
+  }
+
+  /** Takes cash for a top-up, and returns what the limit counts; null if it is refused. */
+  LimitChecker.@Nullable Use topUp(Party visitor, Call request) {
+    long units = units(request.body(), "units");
+    LimitChecker.Use use = world.limits.begin(name, units);
+    Reply reply = world.site.change(request);
+    world.limits.endTopUp(name, use, reply, limitUnits);
+    if (!reply.isDone()) {
+      return null;
+    }
+    drawerUnits += units;
+    visitor.creditUnits += units;
+    world.count.report("in/cash", units);
+    return use;
+  }
+
+  /** Hands out cash if the gateway grants a cash-out or a correction. */
+  void payOut(Party visitor, Call request) {
+    long units = units(request.body(), "units");
+    if (world.site.change(request).isDone()) {
+      drawerUnits -= units;
+      visitor.receiveCash(units, request.body().has("topUp"));
+    }
+  }
+
+  /** Does something that needs the drawer or the login to itself, unless a visitor is waiting. */
+  void takeBreak() {
+    if (visitors > 0) {
+      return;
+    }
+    pause = new CompletableFuture<>();
+    switch (random.nextInt(5)) {
+      case 0 -> {
+        var _ = console("revoke-cashier", "name", name);
+        if (world.site.query(call("login")).isDone()) {
+          throw Invariant.REPLY_STAYS_TRUE.violation(
+              "the revoked login of " + name + " still works");
+        }
+        addLogin();
+      }
+      case 1 -> {
+        limitUnits += 10_00;
+        var _ = console("limit-cashier", "name", name, "limitUnits", limitUnits);
+      }
+      case 2 -> {
+        long expectedUnits =
+            units(world.site.query(call("shift")).required().required("totals"), "expectedUnits");
+        EventAudit.requireEqual("the drawer of " + name, expectedUnits, recordedUnits());
+        if (recordedUnits() > 0) {
+          moveCash("toSafe", 1 + random.nextLong(recordedUnits()));
+        }
+      }
+      default -> closeShift();
+    }
+    pause.complete(null);
+  }
+
+  /** Hands the drawer in. Cash may be missing, and the count may be wrong at first. */
+  void closeShift() {
+    if (drawerUnits < 0) {
+      moveCash("fromSafe", -drawerUnits); // The cashier has borrowed it meanwhile.
+    }
+    long lostUnits = world.strikes(Fault.MISTAKES, 3, random) ? Math.min(drawerUnits, 2_00) : 0;
+    drawerUnits -= lostUnits;
+    boolean isMiscounted = world.strikes(Fault.MISTAKES, 4, random);
+    long countedUnits = drawerUnits + (isMiscounted ? 10_00 : 0);
+    JsonNode totals =
+        SeededRandom.oneIn(4, random)
+            ? console("count-drawer", "cashier", name, "shift", shift, "countedUnits", countedUnits)
+            : world
+                .site
+                .change(call("close-shift", "key", world.site.key(), "countedUnits", countedUnits))
+                .required()
+                .required("totals");
+    if (isMiscounted) {
+      totals =
+          console("count-drawer", "cashier", name, "shift", shift, "countedUnits", drawerUnits);
+    }
+    if (unrecordedUnits > 0) {
+      totals =
+          console(
+              "move-cash",
+              "cashier",
+              name,
+              "direction",
+              "float",
+              "units",
+              unrecordedUnits,
+              "shift",
+              shift);
+    }
+    EventAudit.requireEqual(
+        "the difference of " + drawer(), units(totals, "differenceUnits"), -lostUnits);
+    world.count.add(Channel.SAFE.account(), recordedUnits());
+    world.count.add(Posting.CASH_DIFFERENCES, lostUnits);
+    drawerUnits = 0;
+    unrecordedUnits = 0;
+    shift++;
+  }
+}

@@ -1,0 +1,131 @@
+package io.meshpay.simulator.event;
+
+import static io.meshpay.simulator.event.SiteClient.units;
+
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.event.SiteClient.Call;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.site.accounts.custody.StallSettings;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Compares the journal and the reports with the physical money and the signed balances. */
+record EventAudit(EventWorld world) {
+  static void requireEqual(String what, long booked, long counted) {
+    if (booked != counted) {
+      throw Invariant.BOOKS_BALANCE.violation(
+          "%s is booked as %d, but is %d".formatted(what, booked, counted));
+    }
+  }
+
+  /** Checks every account. All statements are imported, and the gateway has no work left. */
+  void checkJournal() {
+    Map<String, Long> counted = new TreeMap<>(world.count.held);
+    world.cashiers.forEach(each -> counted.put(each.drawer(), each.recordedUnits()));
+    ClientCalls calls = world.phones.calls(FlowSettings.DEFAULT);
+    long feeUnits = Phone.signedUnits(calls, world.keys.feeAccount());
+    counted.put(Posting.FEES, -feeUnits);
+    counted.put(
+        Posting.CIRCULATION,
+        Phone.signedUnits(calls, world.mesh.committee().issuers().getFirst()) + feeUnits);
+    counted.put(Posting.PAYOUTS_DUE, -world.parties().stream().mapToLong(Party::dueUnits).sum());
+    Map<String, Long> booked =
+        world.gateway.command(ledger -> ledger.journal().balances(EventWorld.EURO.symbol()));
+    requireEqual(
+        "the sum of all accounts", booked.values().stream().mapToLong(Long::longValue).sum(), 0);
+    requireSame(booked, counted);
+  }
+
+  private static void requireSame(Map<String, Long> booked, Map<String, Long> counted) {
+    Stream.concat(booked.keySet().stream(), counted.keySet().stream())
+        .forEach(
+            each ->
+                requireEqual(each, booked.getOrDefault(each, 0L), counted.getOrDefault(each, 0L)));
+  }
+
+  /** Checks that everybody has got exactly what the replies have promised. */
+  void checkParties() {
+    for (Party each : world.parties()) {
+      long units = each.owedUnits();
+      if (units < 0) {
+        throw Invariant.NO_OVERPAYMENT.violation(
+            "%s has received %d too much".formatted(each.name, -units));
+      }
+    }
+    for (Party each : world.parties()) {
+      if (each.owedUnits() > 0) {
+        throw Invariant.PAID_IN_FULL.violation(
+            "%s is still owed %d".formatted(each.name, each.owedUnits()));
+      }
+    }
+    world.stalls.forEach(this::checkFee);
+  }
+
+  /** Each period rounds down. A refund between a fee and its payout does not reduce that fee. */
+  private void checkFee(Stall stall) {
+    long periods =
+        world.mesh.orders().stream()
+            .filter(each -> each instanceof WithdrawalOrder && each.payer().equals(stall.account))
+            .count();
+    long units = stall.party.feeUnits();
+    if (units
+            < stall.party.creditUnits * stall.feeBasisPoints / StallSettings.FEE_BASIS_POINTS_MAX
+                - periods
+        || units > stall.grossUnits * stall.feeBasisPoints / StallSettings.FEE_BASIS_POINTS_MAX) {
+      throw Invariant.BOOKS_BALANCE.violation(
+          "%s has paid a fee of %d on %d, at %d basis points"
+              .formatted(stall.id, units, stall.party.creditUnits, stall.feeBasisPoints));
+    }
+  }
+
+  /** Checks the reports of an event in which everybody has been paid. */
+  void checkReports() {
+    JsonNode report = world.site.query(Call.console("organiser", "final-report")).required();
+    if (!report.required("problems").isEmpty() || !report.required("notes").isEmpty()) {
+      throw Invariant.BOOKS_BALANCE.violation(
+          "the final report says " + report.get("problems") + report.get("notes"));
+    }
+    Map<String, Long> reported = new TreeMap<>();
+    for (JsonNode section : report.required("sections")) {
+      for (JsonNode row : section.required("rows")) {
+        reported.put(
+            section.required("id").asString() + "/" + row.required("id").asString(),
+            units(row, "units"));
+      }
+    }
+    Map<String, Long> counted = new TreeMap<>(world.count.rows);
+    counted.put("fees/fees", world.stalls.stream().mapToLong(each -> each.party.feeUnits()).sum());
+    requireSame(reported, counted);
+    for (int i = 0; i < world.stalls.size(); i++) {
+      JsonNode figures = report.required("stalls").required(i);
+      Party stall = world.stalls.get(i).party;
+      requireEqual(
+          "the takings of " + stall.name,
+          units(figures, "salesUnits") - units(figures, "refundsUnits"),
+          stall.creditUnits);
+    }
+    if (SeededRandom.oneIn(4, world.random("audit"))) {
+      checkConsole();
+    }
+  }
+
+  private void checkConsole() {
+    JsonNode drawers = world.site.query(Call.console("organiser", "drawers")).required();
+    requireEqual(
+        "the drawers' difference",
+        units(drawers, "differenceUnits"),
+        -world.count.held.getOrDefault(Posting.CASH_DIFFERENCES, 0L));
+    JsonNode payouts = world.site.query(Call.console("organiser", "payouts")).required();
+    requireEqual("the next bank file", units(payouts.required("forBank"), "units"), 0);
+    requireEqual(
+        "the number of unpaid withdrawals",
+        payouts.required("manual").size() + payouts.required("held").size(),
+        0);
+  }
+}

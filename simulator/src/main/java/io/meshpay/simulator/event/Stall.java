@@ -1,0 +1,264 @@
+package io.meshpay.simulator.event;
+
+import static io.meshpay.simulator.event.SiteClient.units;
+
+import io.meshpay.gateway.ledger.SaleId;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.event.SiteClient.Call;
+import io.meshpay.simulator.event.SiteClient.Reply;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.world.Fault;
+import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.custody.StallSettings;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A stall and its till, which may serve several visitors at once. */
+final class Stall {
+  private static final String PIN = "4711";
+  private static final long DEPOSIT_UNITS = 2_00;
+
+  /** A sale that the till has shown as paid. */
+  static final class Sale {
+    final Stall stall;
+    private final TransferOrder payment;
+    private long unrefundedUnits;
+    private int refunds;
+
+    private Sale(Stall stall, TransferOrder payment) {
+      this.stall = stall;
+      this.payment = payment;
+      unrefundedUnits = payment.amount();
+    }
+  }
+
+  final Party party;
+  final String id;
+  final PublicKey account;
+  final int feeBasisPoints;
+
+  /** All payments that it has received, including those that it has refunded. */
+  long grossUnits;
+
+  /** The payments that the gateway must refund by itself. */
+  long surplusUnits;
+
+  private final EventWorld world;
+  private final SplittableRandom random;
+  private final String login;
+  private String terminal = "";
+
+  Stall(EventWorld world, String id) {
+    this.world = world;
+    this.id = id;
+    random = world.random(id);
+    login = world.site.key();
+    account = world.keys.stallAccount(id);
+    feeBasisPoints = random.nextInt(3) * 250;
+    party = new Party(world, id, true);
+    party.accounts.add(account);
+    party.iban = SeededRandom.oneIn(3, random) ? "" : world.bank.newIban();
+  }
+
+  SitePlan.PlannedStall planned() {
+    return new SitePlan.PlannedStall(
+        id,
+        new StallSettings(id, feeBasisPoints, id, party.iban, random.nextBoolean() ? 5_00 : 100_00),
+        List.of(new SitePlan.Product("Tea", 3_00, DEPOSIT_UNITS)),
+        List.of(new SitePlan.PlannedTerminal("Till", CustodialKeys.loginHash(login), PIN)));
+  }
+
+  /** Learns the till's id from the console, because a login costs three real signatures. */
+  void begin(JsonNode stalls) {
+    for (JsonNode each : stalls) {
+      if (each.required("id").asString().equals(id)) {
+        terminal = each.requiredAt("/terminals/0/id").asString();
+      }
+    }
+  }
+
+  private Call call(String operation, @Nullable Object... fields) {
+    return Call.of(id, login, "/till/" + operation, fields);
+  }
+
+  UUID open(long units) {
+    return SaleId.of(
+        terminal,
+        units,
+        random.nextInt(),
+        (int) TimeUnit.MILLISECONDS.toSeconds(world.trueMillis()));
+  }
+
+  /** Charges a card, and returns its payment; null if it has not paid. */
+  @Nullable TransferOrder charge(UUID sale, long units, CardCode card, String pin) {
+    String attempt = world.site.key();
+    LimitChecker.Use use = world.limits.begin(card.serial(), units);
+    Reply reply =
+        world.site.change(
+            call(
+                "card-pay",
+                "card",
+                card.digits(),
+                "orderId",
+                sale,
+                "units",
+                units,
+                "pin",
+                pin.isEmpty() ? null : pin,
+                "attempt",
+                attempt),
+            call("card-sale", "orderId", sale, "attempt", attempt));
+    world.limits.endCardPayment(card.serial(), use, reply);
+    if (!reply.isDone()) {
+      return null;
+    }
+    Order order =
+        SimulatorMessages.certificate(
+                HexFormat.of().parseHex(reply.body().required("certificate").asString()))
+            .order();
+    if (order instanceof TransferOrder paid
+        && paid.recipient().equals(account)
+        && paid.amount() == units
+        && paid.orderId().equals(sale)) {
+      return paid;
+    }
+    throw Invariant.REPLY_STAYS_TRUE.violation(
+        id + " gets the certificate of another payment: " + order);
+  }
+
+  Sale showPaid(Party visitor, TransferOrder payment) {
+    long units = payment.amount();
+    world.log(id, "shows %d as paid by %s", units, visitor.name);
+    grossUnits += units;
+    take(visitor, units);
+    if (SeededRandom.oneIn(4, random)) {
+      var _ =
+          world
+              .site
+              .change(
+                  call(
+                      "basket",
+                      "orderId",
+                      payment.orderId(),
+                      "lines",
+                      List.of(),
+                      "returns",
+                      List.of(),
+                      "keypadUnits",
+                      units - 1,
+                      "tipUnits",
+                      1L))
+              .required();
+    }
+    return new Sale(this, payment);
+  }
+
+  private void take(Party visitor, long units) {
+    party.creditUnits += units;
+    visitor.creditUnits -= units;
+  }
+
+  /** Returns false if the gateway says that the sale was paid first. */
+  boolean cancel(UUID sale, long units) {
+    return world.site.change(call("cancel-sale", "orderId", sale, "units", units)).isDone();
+  }
+
+  /** Refunds a part of a sale, or all of it. The seller may type too much. */
+  void refund(Party visitor, Sale sale) {
+    TransferOrder payment = sale.payment;
+    long units = random.nextBoolean() ? payment.amount() : 1 + random.nextLong(payment.amount());
+    Reply reply =
+        world.site.change(
+            call(
+                "refund",
+                "payer",
+                payment.payer(),
+                "sequenceNumber",
+                payment.sequenceNumber(),
+                "orderId",
+                payment.orderId(),
+                "units",
+                units,
+                "pin", pin(), "attempt", world.site.key(),
+                "number",
+                ++sale.refunds));
+    if (reply.isDone()) {
+      take(visitor, -units);
+      sale.unrefundedUnits -= units;
+    }
+    if (sale.unrefundedUnits < 0) {
+      throw Invariant.NO_OVERPAYMENT.violation(
+          id + " has refunded more than " + visitor.name + " has paid");
+    }
+  }
+
+  /** Pays out the deposit of a cup, to the {@code card} or {@code address} that the field names. */
+  void returnDeposit(Party visitor, String field, Object recipient) {
+    UUID sale = new UUID(random.nextLong(), random.nextLong());
+    Call request =
+        call(
+            "return",
+            "orderId",
+            sale,
+            "lines",
+            List.of(),
+            "returns",
+            List.of(SiteClient.object("depositUnits", DEPOSIT_UNITS, "quantity", 1)),
+            "keypadUnits",
+            0L,
+            "tipUnits",
+            0L,
+            "pin", pin(), "attempt", world.site.key(),
+            field,
+            recipient);
+    if (world.site.change(request, call("return", "orderId", sale)).isDone()) {
+      take(visitor, -DEPOSIT_UNITS);
+    }
+  }
+
+  private String pin() {
+    return world.strikes(Fault.MISTAKES, 8, random) ? "0000" : PIN;
+  }
+
+  /** Gives the stall another bank account, which a second person confirms. */
+  void changeIban(String treasurer) {
+    String iban = world.bank.newIban();
+    JsonNode edited =
+        world
+            .site
+            .change(
+                Call.console(
+                    treasurer, "edit-stall", "key", world.site.key(), "stallId", id, "iban", iban))
+            .required();
+    Call confirmation =
+        random.nextBoolean()
+            ? call(
+                "confirm-payee", "key", world.site.key(), "payeeName", id, "iban", iban, "pin", PIN)
+            : Call.console(
+                "organiser",
+                "confirm-payee",
+                "key",
+                world.site.key(),
+                "stallId",
+                id,
+                "payeeName",
+                id,
+                "iban",
+                iban);
+    if (edited.has("pendingPayee")) {
+      var _ = world.site.change(confirmation).required();
+    }
+    party.iban = iban;
+  }
+}

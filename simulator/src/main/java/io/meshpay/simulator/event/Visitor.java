@@ -1,0 +1,423 @@
+package io.meshpay.simulator.event;
+
+import static io.meshpay.simulator.event.SiteClient.units;
+
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.event.SiteClient.Call;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.world.Fault;
+import io.meshpay.site.accounts.aid.AidCard;
+import io.meshpay.site.accounts.custody.CardCode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A visitor with a phone and a card, who does one thing at a time. */
+final class Visitor {
+  private static final String CASH = "cash:";
+
+  /** Starts the recipient of a withdrawal that confirms a correction. */
+  static final String CORRECTION = CASH + "0".repeat(12);
+
+  final Party party;
+  private final EventWorld world;
+  private final SplittableRandom random;
+  private final Phone phone;
+  private final boolean getsAid;
+  private final List<Stall.Sale> purchases = new ArrayList<>();
+  private CardCode card;
+  private String pin = "";
+  private boolean hasUsedCard;
+  private boolean hasUsedPhone;
+
+  /** Whether it pays by card at the moment. */
+  private boolean usesCard;
+
+  private int aidPeriods;
+
+  Visitor(EventWorld world, int number) {
+    this.world = world;
+    party = new Party(world, "visitor-" + number, false);
+    random = world.random(party.name);
+    phone = new Phone(world, world.genesis.wallets().get(number));
+    getsAid = SeededRandom.oneIn(8, random);
+    usesCard = getsAid || random.nextBoolean();
+    card = getsAid ? AidCard.of(world.keys, party.name, party.name).code() : world.blankCard();
+    party.accounts.addAll(List.of(phone.account, card.account()));
+    party.iban = world.bank.newIban();
+  }
+
+  /** Gets money, and then does some things with it. */
+  void spendDay(int stepsMax) {
+    getMoney();
+    for (int i = random.nextInt(stepsMax + 1); i > 0; i--) {
+      world.threads.sleep(random.nextLong(50_000));
+      switch (random.nextInt(12)) {
+        case 0 -> getMoney();
+        case 1, 2 -> getMoneyBack();
+        case 3 -> cashOut(usesCard, /* isAll= */ false);
+        case 4, 5 -> changeCard();
+        default -> buy(EventWorld.any(world.stalls, random));
+      }
+    }
+  }
+
+  private Cashier anyCashier() {
+    return EventWorld.any(world.cashiers, random);
+  }
+
+  private void getMoney() {
+    hasUsedCard |= usesCard;
+    hasUsedPhone |= !usesCard;
+    long units = 10_00L * (2 + random.nextInt(4));
+    if (getsAid && usesCard && random.nextBoolean()) {
+      getAid(units);
+    } else if (usesCard || !SeededRandom.oneIn(4, random)) {
+      Cashier cashier = anyCashier();
+      cashier.serve(() -> topUp(cashier, units));
+    } else if (random.nextBoolean()) {
+      world.bank.receive(party, phone.account, units);
+    } else {
+      world.gateway.credit(
+          party, phone.account, units, random.nextBoolean() ? Channel.TERMINAL : Channel.VOUCHER);
+    }
+  }
+
+  private void getAid(long units) {
+    Call request =
+        Call.console(
+            "organiser",
+            "aid",
+            "period",
+            "2027-01-p" + ++aidPeriods,
+            "pay",
+            true,
+            "lines",
+            List.of(SiteClient.object("id", party.name, "name", party.name, "units", units)));
+    for (int i = random.nextInt(2); i >= 0; i--) {
+      if (!world
+          .site
+          .query(request)
+          .body()
+          .at("/lines/0/status")
+          .asString("")
+          .endsWith("CREDITED")) {
+        return;
+      }
+    }
+    party.creditUnits += units;
+    world.count.add(Channel.AID.account(), units);
+    world.count.report("in/aid", units);
+  }
+
+  /** The cashier may type too much, and then corrects that. */
+  private void topUp(Cashier cashier, long cashUnits) {
+    long excessUnits = world.strikes(Fault.MISTAKES, 4, random) ? 20_00 : 0;
+    String key = world.site.key();
+    PublicKey account = usesCard ? card.account() : phone.account;
+    if (SeededRandom.oneIn(6, random)) {
+      var _ =
+          world.site.query(cashier.call("visitor", "address", account, "secret", "")).required();
+    }
+    LimitChecker.Use topUp =
+        cashier.topUp(
+            party,
+            cashier.call(
+                "top-up",
+                "key",
+                key,
+                "address",
+                account,
+                "units",
+                cashUnits + excessUnits,
+                "serial",
+                usesCard ? card.serial() : null,
+                "card",
+                usesCard ? card.digits() : null));
+    if (topUp == null || excessUnits == 0) {
+      return;
+    }
+    long number;
+    if (usesCard) {
+      number = units(lookUpCard(cashier), "sequenceNumber");
+    } else if (phone.balanceUnits() >= excessUnits) {
+      number =
+          phone.withdraw(
+              CORRECTION + sha256(key.getBytes(StandardCharsets.UTF_8), 10), excessUnits);
+    } else {
+      return; // The visitor pays the difference instead.
+    }
+    topUp.correct(excessUnits);
+    Call correction =
+        cashier.call(
+            "correct",
+            "key",
+            world.site.key(),
+            "topUp",
+            key,
+            "address",
+            account,
+            "units",
+            excessUnits,
+            "sequenceNumber",
+            number);
+    cashier.payOut(party, usesCard ? withProof(correction) : correction);
+  }
+
+  private static String sha256(byte[] bytes, int hashBytes) {
+    return HexFormat.of().formatHex(Digest.newSha256().digest(bytes), 0, hashBytes);
+  }
+
+  /** Waits for a quorum, without which the reply has no balance. */
+private JsonNode lookUpCard(Cashier cashier) {
+    while (true) {
+ JsonNode facts = world.site.query(cashier.call("card", "card", card.digits())).required();
+ if (facts.has("balanceUnits")) { return facts; }
+ world.site.backOff(); }
+  }
+
+  private Call withProof(Call call) {
+    call.body()
+        .setAll(
+            SiteClient.object(
+                "serial", card.serial(), "card", card.digits(), "pin", pin.isEmpty() ? null : pin));
+    return call;
+  }
+
+  private void buy(Stall stall) {
+    long units = 50L * (1 + random.nextInt(42));
+    if (!usesCard && phone.balanceUnits() < 2 * units) {
+      return;
+    }
+    UUID sale = stall.open(units);
+    if (world.strikes(Fault.MISTAKES, 4, random)) {
+      payCancelledSale(stall, sale, units);
+      return;
+    }
+    TransferOrder payment = pay(stall, sale, units);
+    if (payment == null) {
+      return;
+    }
+    Stall.Sale paid = stall.showPaid(party, payment);
+    if (hasUsedPhone && world.strikes(Fault.MISTAKES, 4, random) && phone.balanceUnits() >= units) {
+      world.log(party.name, "pays the same sale again");
+      stall.surplusUnits += phone.pay(sale, stall.account, units).amount();
+      wakeGatewaySometimes();
+    } else {
+      purchases.add(paid);
+    }
+  }
+
+  private @Nullable TransferOrder pay(Stall stall, UUID sale, long units) {
+    return usesCard ? stall.charge(sale, units, card, pin) : phone.pay(sale, stall.account, units);
+  }
+
+  /** The seller cancels a sale while its payment is under way, or before it is. */
+  private void payCancelledSale(Stall stall, UUID sale, long units) {
+    CompletableFuture<Boolean> isCancelled = new CompletableFuture<>();
+    var _ = world.threads.start(() -> isCancelled.complete(stall.cancel(sale, units)));
+    world.threads.await(
+        isCancelled, random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(20_000));
+    TransferOrder payment = pay(stall, sale, units);
+    world.threads.await(isCancelled);
+    if (payment != null && isCancelled.resultNow()) {
+      stall.surplusUnits += units;
+      wakeGatewaySometimes();
+    } else if (payment != null) {
+      purchases.add(stall.showPaid(party, payment));
+    } else if (!isCancelled.resultNow()) {
+      throw Invariant.REPLY_STAYS_TRUE.violation(
+          stall.id + " cannot cancel a sale that nobody has paid");
+    }
+  }
+
+  /** Otherwise the treasurer may settle before the gateway has noticed the payment. */
+  private void wakeGatewaySometimes() {
+    if (random.nextBoolean()) {
+      world.gateway.wake();
+    }
+  }
+
+  private void getMoneyBack() {
+    if (purchases.isEmpty() || SeededRandom.oneIn(3, random)) {
+      EventWorld.any(world.stalls, random)
+          .returnDeposit(
+              party, usesCard ? "card" : "address", usesCard ? card.digits() : phone.account);
+    } else {
+      Stall.Sale sale = EventWorld.any(purchases, random);
+      sale.stall.refund(party, sale);
+    }
+  }
+
+  private void changeCard() {
+    if (usesCard) {
+      Cashier cashier = anyCashier();
+      cashier.serve(() -> changeCard(cashier));
+    } else {
+      getMoneyBack();
+    }
+  }
+
+  private void changeCard(Cashier cashier) {
+    switch (random.nextInt(5)) {
+      case 0 -> {
+        String next = pin.isEmpty() ? "1234" : "";
+        pin = changeCard(cashier, "CARD_PIN", "newPin", next) ? next : pin;
+      }
+      case 1 -> {
+        if (changeCard(cashier, "CARD_BLOCK", "stubCode", card.stubCode())) {
+          requireUnusable(card);
+          while (!changeCard(cashier, "CARD_UNBLOCK", "stubCode", card.stubCode())) {
+            world.site.backOff();
+          }
+        }
+      }
+      case 2 -> {
+        CardCode next = world.blankCard();
+        party.accounts.add(next.account());
+        if (changeCard(cashier, "CARD_REPLACE", "newCard", next.digits())) {
+          requireUnusable(card);
+          card = next;
+          pin = lookUpCard(cashier).required("hasPin").asBoolean() ? pin : "";
+        }
+      }
+      case 3 -> usePhoneIf(changeCard(cashier, "CARD_MOVE", "address", phone.account));
+      default ->
+          usePhoneIf(
+              world
+                  .site
+                  .change(
+                      Call.of(
+                          party.name,
+                          "",
+                          "/till/card-move",
+                          "key",
+                          world.site.key(),
+                          "card",
+                          card.digits(),
+                          "stubCode",
+                          card.stubCode(),
+                          "pin",
+                          pin.isEmpty() ? null : pin,
+                          "address",
+                          phone.account))
+                  .isDone());
+    }
+  }
+
+  private boolean changeCard(Cashier cashier, String kind, String field, Object value) {
+    return world
+        .site
+        .change(
+            withProof(
+                cashier.call("change-card", "key", world.site.key(), "kind", kind, field, value)))
+        .isDone();
+  }
+
+  private void usePhoneIf(boolean hasMoved) {
+    usesCard = !hasMoved;
+    hasUsedPhone |= hasMoved;
+  }
+
+  private void requireUnusable(CardCode lost) {
+    Stall stall = EventWorld.any(world.stalls, random);
+    if (stall.charge(stall.open(1_00), 1_00, lost, pin) != null) {
+      throw Invariant.REPLY_STAYS_TRUE.violation("the blocked or replaced " + lost + " pays");
+    }
+  }
+
+  /** Withdraws everything from the card and the phone. */
+  void leave() {
+    if (hasUsedCard) {
+      cashOut(/* isCard= */ true, /* isAll= */ true);
+    }
+    if (hasUsedPhone) {
+      cashOut(/* isCard= */ false, /* isAll= */ true);
+    }
+  }
+
+  private void cashOut(boolean isCard, boolean isAll) {
+    if (isCard) {
+      Cashier cashier = anyCashier();
+      cashier.serve(() -> cashOutCard(cashier, isAll));
+      return;
+    }
+    long units = phone.balanceUnits() / (isAll ? 1 : 2);
+    if (units > 0 && SeededRandom.oneIn(3, random)) {
+      var _ = phone.withdraw(party.name + " " + party.iban, units);
+    } else if (units > 0) {
+      String secret = world.site.key();
+      long number = phone.withdraw(CASH + sha256(HexFormat.of().parseHex(secret), 16), units);
+      world.threads.sleep(random.nextLong(50_000));
+      collect(
+          cashier ->
+              cashier.call(
+                  "cash-out",
+                  "key",
+                  world.site.key(),
+                  "address",
+                  phone.account,
+                  "units",
+                  units,
+                  "sequenceNumber",
+                  number,
+                  "secret",
+                  secret));
+    }
+  }
+
+  /** An interrupted cash-out is paid first. */
+  private void cashOutCard(Cashier reader, boolean isAll) {
+    JsonNode facts = lookUpCard(reader);
+    for (JsonNode each : facts.required("withdrawals")) {
+      cashOutCard(units(each, "sequenceNumber"), units(each, "units"));
+    }
+    long units = units(facts, "balanceUnits") / (isAll ? 1 : 2);
+    if (units > 0) {
+      cashOutCard(units(facts, "sequenceNumber"), units);
+    }
+  }
+
+  private void cashOutCard(long number, long units) {
+    collect(
+        cashier ->
+            withProof(
+                cashier.call(
+                    "cash-out",
+                    "key",
+                    world.site.key(),
+                    "address",
+                    card.account(),
+                    "units",
+                    units,
+                    "sequenceNumber",
+                    number,
+                    "secret",
+                    "")));
+  }
+
+  /** Asks for cash, sometimes at two desks at once. */
+  private void collect(Function<Cashier, Call> request) {
+    Runnable visit =
+        () -> {
+          Cashier cashier = anyCashier();
+          cashier.serve(() -> cashier.payOut(party, request.apply(cashier)));
+        };
+    if (SeededRandom.oneIn(5, random)) {
+      world.threads.runAll(List.of(visit, visit));
+    } else {
+      visit.run();
+    }
+  }
+}
