@@ -59,14 +59,14 @@ type Read<T> = Revived<
   bigint
 >;
 
-type Lists = 'recent' | 'notArrived' | 'unresolved';
+type Lists = 'recent' | 'notArrived';
 
 export type Totals = Read<CashierRequest.ShiftTotals>;
 export type Completed = Read<CashierRequest.Completed>;
 /** A shift lists only the entries that moved a visitor's money. */
 export type Entry = Read<CashierRequest.DeskEntry> & Pick<Transaction, 'kind'>;
 export type Shift = Omit<Read<CashierRequest.Standing>, Lists> & Record<Lists, Entry[]>;
-export type PastTopUp = Read<CashierRequest.PastTopUp>;
+export type PastTopUp = Read<CashierRequest.PastTopUp> & Entry;
 export type Withdrawal = Read<CashierRequest.CashWithdrawal>;
 export type Visitor = Read<CashierRequest.VisitorFacts>;
 export type CardFacts = Read<CashierRequest.CardFacts>;
@@ -79,8 +79,6 @@ const REFUSALS = [
   'CREDIT_REJECTED',
   'NOT_PAYABLE',
   'KEY_REUSED',
-  'SHIFT_UNRESOLVED',
-  'JOURNAL_FULL',
   'INVALID_REQUEST',
   'HOLDER_UNPROVEN',
   'OTHER_CURRENCY',
@@ -136,8 +134,8 @@ export class DeskApi {
     return this.call('visitor', { address, secret });
   }
 
-  topUps(address: string): Promise<Reply<Read<CashierRequest.PastTopUps>>> {
-    return this.call('top-ups', { address });
+  topUps(address: string, serial?: string): Promise<Reply<{ topUps: PastTopUp[] }>> {
+    return this.call('top-ups', { address, serial });
   }
 
   /** Refuses a wrong PIN or stub code, and counts it as a guess. */

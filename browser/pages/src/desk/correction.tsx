@@ -36,7 +36,7 @@ export function CorrectionScreen(props: {
   const { token } = session;
   const t = useText();
   const format = useFormat();
-  const query = useQuery(() => session.api.topUps(address));
+  const query = useQuery(() => session.api.topUps(address, card?.serial));
   const [chosen, setChosen] = useState(props.topUp);
   const [rightUnits, setRightUnits] = useState<bigint>();
   const [shown, setShown] = useState<Correction>();

@@ -228,7 +228,6 @@ function Home({
   );
   return (
     <Screen title={t.desk} actions={actions}>
-      {shift.unresolved.length > 0 && <Notice kind="warning">{t.unresolved}</Notice>}
       <NotArrived shift={shift} token={session.token} />
       <Card>
         <div class="stack">

@@ -117,18 +117,14 @@ export function ShiftScreen({
   const [isEmpty, setEmpty] = useState(false);
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.shift} query={query} onBack={onBack} />;
-  const { totals, unresolved, recent, unjournaledUnits } = query.reply.value;
+  const { totals, recent } = query.reply.value;
 
   const summary = (
-    <>
-      <Card>
-        <ShiftTotals totals={totals} token={token} />
-      </Card>
-      {unjournaledUnits > 0n && (
-        <Notice kind="warning">{t.unjournaled(format.money(unjournaledUnits, token))}</Notice>
-      )}
-    </>
+    <Card>
+      <ShiftTotals totals={totals} token={token} />
+    </Card>
   );
+
   if (closingKey !== undefined) {
     const countedUnits = isEmpty ? 0n : typedUnits;
     const difference = countedUnits === undefined ? 0n : countedUnits - totals.expectedUnits;
@@ -170,28 +166,11 @@ export function ShiftScreen({
       title={t.shift}
       onBack={onBack}
       actions={
-        <Button
-          disabled={unresolved.length > 0}
-          onClick={() => query.reload().then(() => setClosingKey(newKey()))}
-        >
+        <Button onClick={() => query.reload().then(() => setClosingKey(newKey()))}>
           {t.closeShift}
         </Button>
       }
     >
-      {unresolved.length > 0 && (
-        <List>
-          {unresolved.map((each) => (
-            <Row
-              key={each.key}
-              icon="help"
-              title={t[TITLES[each.kind]]}
-              detail={t.tapToCheck}
-              end={<Cash transaction={each} token={token} />}
-              onClick={() => void start(each, false)}
-            />
-          ))}
-        </List>
-      )}
       <NotArrived shift={query.reply.value} token={token} />
       {summary}
       {recent.length > 0 && (

@@ -115,10 +115,6 @@ export const useText = defineText(
     emptyDrawer: 'The drawer is empty',
     short: (amount: string) => `${amount} too little. Count again before you close.`,
     over: (amount: string) => `${amount} too much. Count again before you close.`,
-    unresolved: 'Some entries have an unknown outcome. Open your shift and tap them.',
-    tapToCheck: 'Outcome unknown. Tap to check.',
-    unjournaled: (amount: string) =>
-      `The totals lack ${amount} of top-ups that the gateway has booked in your name. Tell the operator.`,
     recent: 'Latest entries',
     closeShift: 'Close shift',
     closeTitle: 'Close the shift?',
@@ -245,11 +241,6 @@ export const useText = defineText(
     emptyDrawer: 'Die Kasse ist leer',
     short: (amount) => `${amount} zu wenig. Zählen Sie noch einmal, bevor Sie abschließen.`,
     over: (amount) => `${amount} zu viel. Zählen Sie noch einmal, bevor Sie abschließen.`,
-    unresolved:
-      'Bei einigen Buchungen ist das Ergebnis unbekannt. Öffnen Sie Ihre Schicht und tippen Sie darauf.',
-    tapToCheck: 'Ergebnis unbekannt. Zum Prüfen tippen.',
-    unjournaled: (amount) =>
-      `In den Summen fehlen Aufladungen über ${amount}, die das Gateway auf Ihren Namen gebucht hat. Informieren Sie den Veranstalter.`,
     recent: 'Letzte Buchungen',
     closeShift: 'Schicht abschließen',
     closeTitle: 'Schicht abschließen?',
@@ -313,8 +304,6 @@ export const useRefusalReason = defineText(
     NOT_PAYABLE:
       'This withdrawal has already been paid, is on hold, or is out of date. Scan again.',
     KEY_REUSED: 'The reference was already used for something else. Tell the operator.',
-    SHIFT_UNRESOLVED: 'First check the entries whose outcome is unknown.',
-    JOURNAL_FULL: 'The desk’s journal is full. Tell the operator.',
     HOLDER_UNPROVEN: 'This needs the card’s PIN or the code on its stub. Open the card again.',
     OTHER_CURRENCY: 'Cards are in another currency. Send the visitor to another cashier.',
     CARD_REFUSED: 'This is not possible with this card. If it happens again, tell the operator.',
@@ -346,8 +335,6 @@ export const useRefusalReason = defineText(
     NOT_PAYABLE:
       'Diese Auszahlung ist bereits erfolgt, gesperrt oder überholt. Scannen Sie noch einmal.',
     KEY_REUSED: 'Die Referenz wurde bereits anders verwendet. Informieren Sie den Veranstalter.',
-    SHIFT_UNRESOLVED: 'Prüfen Sie zuerst die Buchungen mit unbekanntem Ergebnis.',
-    JOURNAL_FULL: 'Das Journal des Schalters ist voll. Informieren Sie den Veranstalter.',
     HOLDER_UNPROVEN:
       'Dafür ist die PIN oder der Code auf dem Abschnitt nötig. Öffnen Sie die Karte erneut.',
     OTHER_CURRENCY:

@@ -93,7 +93,15 @@ final class ModelBank {
     visitor.creditUnits += units;
     world.count.add(Channel.BANK.account(), units);
     world.count.report("in/bank", units);
-    book("CRDT", units, "<RmtInf><Ustrd>" + Address.format(account) + "</Ustrd></RmtInf>");
+    // Without the payer's reference, the treasurer is asked whether two equal transfers are one.
+    book(
+        "CRDT",
+        units,
+        "<Refs><EndToEndId>payment-"
+            + statements.size()
+            + "</EndToEndId></Refs><RmtInf><Ustrd>"
+            + Address.format(account)
+            + "</Ustrd></RmtInf>");
   }
 
   private void book(String direction, long units, String details) {

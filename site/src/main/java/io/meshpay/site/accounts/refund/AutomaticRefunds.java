@@ -165,7 +165,8 @@ public final class AutomaticRefunds {
       return;
     }
     if (units > account.balanceUnits()) {
-      throw new IOException(
+      throw new SiteRefusal(
+          "REFUND_DUE",
           "the stall must refund %s %s, which is more than its balance; if this lasts, pay it the difference"
               .formatted(site.token().format(units), site.token().symbol()));
     }
