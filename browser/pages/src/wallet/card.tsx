@@ -31,6 +31,7 @@ import {
 import { useCardText, useProblem } from './card-text.js';
 
 const KEY_BYTES = 16;
+const newKey = (): string => toHex(randomBytes(KEY_BYTES));
 const STUB_CODE = /^\d{10}$/;
 const PIN = /^\d{4,8}$/;
 const INCOMING: readonly CardPayment['kind'][] = ['refund', 'top-up', 'received'];
@@ -164,7 +165,8 @@ function MoveScreen(props: {
   const { card, token, address } = props;
   const t = useCardText();
   // After a reload the key is another one, but the card is then empty.
-  const [key] = useState(() => toHex(randomBytes(KEY_BYTES)));
+  const [key] = useState(newKey);
+  const [attempt, setAttempt] = useState(newKey);
   const [stubCode, setStubCode] = useState('');
   const [pin, setPin] = useState('');
   const [reply, setReply] = useState<Reply<{ units: string }>>();
@@ -182,9 +184,10 @@ function MoveScreen(props: {
   }
   async function move(): Promise<void> {
     setReply(undefined);
-    setReply(
-      await requestMove({ key, card: props.code, stubCode, pin: pin || undefined, address }),
-    );
+    const proof = { card: props.code, stubCode, pin: pin || undefined };
+    const received = await requestMove({ key, attempt, address, ...proof });
+    if (received.kind === 'refused') setAttempt(newKey());
+    setReply(received);
   }
   const actions = (
     <>

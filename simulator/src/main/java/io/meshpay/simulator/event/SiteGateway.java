@@ -26,7 +26,6 @@ import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.gateway.withdrawal.SettlementNotifier;
 import io.meshpay.gateway.withdrawal.WithdrawalDecider;
@@ -447,6 +446,7 @@ final class SiteGateway {
       void start(Round... rounds) {
         spawn(
             () -> {
+              long retryMillis = RETRY_MILLIS;
               while (true) {
                 woken = new CompletableFuture<>();
                 boolean hasFailed = false;
@@ -458,7 +458,9 @@ final class SiteGateway {
                     hasFailed = true;
                   }
                 }
-                client.await(woken, hasFailed ? RETRY_MILLIS : Long.MAX_VALUE);
+                client.await(woken, hasFailed ? retryMillis : Long.MAX_VALUE);
+                // A refund can wait all night for the stall's money.
+                retryMillis = hasFailed && !woken.isDone() ? 2 * retryMillis : RETRY_MILLIS;
               }
             });
       }

@@ -180,11 +180,14 @@ final class Visitor {
   }
 
   /** Waits for a quorum, without which the reply has no balance. */
-private JsonNode lookUpCard(Cashier cashier) {
+  private JsonNode lookUpCard(Cashier cashier) {
     while (true) {
- JsonNode facts = world.site.query(cashier.call("card", "card", card.digits())).required();
- if (facts.has("balanceUnits")) { return facts; }
- world.site.backOff(); }
+      JsonNode facts = world.site.query(cashier.call("card", "card", card.digits())).required();
+      if (facts.has("balanceUnits")) {
+        return facts;
+      }
+      world.site.backOff();
+    }
   }
 
   private Call withProof(Call call) {
@@ -302,6 +305,8 @@ private JsonNode lookUpCard(Cashier cashier) {
                           party.name,
                           "",
                           "/till/card-move",
+                          "attempt",
+                          world.site.key(),
                           "key",
                           world.site.key(),
                           "card",

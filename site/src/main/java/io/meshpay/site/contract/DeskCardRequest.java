@@ -93,11 +93,18 @@ public sealed interface DeskCardRequest {
   /** What a card's holder may do without a login. */
   @Request.Api("till")
   sealed interface Holder extends DeskCardRequest {
+    /** An {@code attempt} that has been refused stays refused, as that of a till does. */
     @Request.Internal
     record CardMove(
-        String key, String card, String stubCode, @Nullable String pin, PublicKey address)
+        String key,
+        String card,
+        String stubCode,
+        @Nullable String pin,
+        PublicKey address,
+        @Nullable String attempt)
         implements Request<MovedBalance>, Holder {
       public CardMove {
+        SiteJson.requireKey("attempt", attempt);
         SiteJson.requireKey("key", key);
       }
     }

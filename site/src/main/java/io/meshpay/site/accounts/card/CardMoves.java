@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.card;
 
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
@@ -40,15 +41,20 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
     String serial = site.cards().register(request.card()).serial();
     String stubCode = request.stubCode();
     String pin = Objects.requireNonNullElse(request.pin(), "");
-    return move(
-        request.key(),
-        serial,
-        request.address(),
-        HOLDER,
+    Authorization authorization =
         card -> {
           site.cards().checkStubCode(card, HOLDER, stubCode);
           site.cards().checkPin(card, HOLDER, pin);
-        });
+        };
+    Requests.Key attempt =
+        request.attempt() == null
+            ? null
+            : Requests.Key.of(
+                "move-attempt:" + serial + ":" + request.attempt(), HOLDER, request.key());
+    return site.ledger()
+        .requests()
+        .unlessRefused(
+            attempt, () -> move(request.key(), serial, request.address(), HOLDER, authorization));
   }
 
   /** Moves a card's whole balance to a wallet, once for its key. */
