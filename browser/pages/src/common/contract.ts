@@ -323,6 +323,7 @@ export declare namespace Holder {
     stubCode: string;
     pin?: string;
     address: string;
+    attempt?: string;
   }
 }
 

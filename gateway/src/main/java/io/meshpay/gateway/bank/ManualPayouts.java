@@ -69,7 +69,7 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
               if (!isOpenTransfer && namesFailedTransfer(payer, withdrawal)) {
                 return Recording.FAILED_TRANSFER;
               }
-              if (!(open != null && isOpenTransfer
+              if (!((open != null && isOpenTransfer)
                   ? ledger.payouts().confirm(open, payer.reference())
                   : ledger.payouts().record(id, payer))) {
                 return Recording.NOT_OWED;

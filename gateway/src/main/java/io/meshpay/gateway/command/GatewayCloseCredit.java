@@ -69,7 +69,7 @@ final class GatewayCloseCredit extends GatewaySubcommand {
                   (gateway, token) -> account(reader, gateway, token))
               .close(
                   id,
-                  wasReceived || wasNotReceived ? wasReceived : null,
+                  (wasReceived || wasNotReceived) ? wasReceived : null,
                   ActionTable.commandLineUser(),
                   System.currentTimeMillis());
     }

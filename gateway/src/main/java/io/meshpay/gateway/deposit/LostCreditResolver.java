@@ -25,6 +25,8 @@ public record LostCreditResolver(LostCreditRepository credits, Mesh mesh) {
   public record Account(long nextSequenceNumber, BigInteger balance) {}
 
   /**
+   * How a lost credit was closed.
+   *
    * @param isProven whether the signed balance has decided, and not the operator
    */
   public record Resolution(LostCredit lost, boolean wasReceived, boolean isProven) {}

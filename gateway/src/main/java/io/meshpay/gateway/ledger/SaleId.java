@@ -50,9 +50,10 @@ public final class SaleId {
   }
 
   private static UUID withCheck(ByteBuffer id, long units) {
-    id.putInt(CHECK_OFFSET, 0);
+    byte[] unchecked = new byte[id.capacity()];
+    id.putInt(CHECK_OFFSET, 0).get(0, unchecked);
     byte[] check =
-        hash("MeshPay sale", id.array(), ByteBuffer.allocate(Long.BYTES).putLong(units).array());
+        hash("MeshPay sale", unchecked, ByteBuffer.allocate(Long.BYTES).putLong(units).array());
     id.put(CHECK_OFFSET, check, 0, CHECK_BYTES);
     // The version and variant of RFC 9562, section 5.8.
     id.put(6, (byte) ((id.get(6) & 0x0F) | 0x80)).put(8, (byte) ((id.get(8) & 0x3F) | 0x80));

@@ -92,8 +92,11 @@ final class InMemoryDatabase {
               throw e.getTargetException();
             }
           }
-          if (statement.isClosed()
-              || statements.computeIfAbsent(sql, _ -> (PreparedStatement) self) != self) {
+          @SuppressWarnings("ReferenceEquality") // The proxy passes equals on to its statement.
+          boolean isCached =
+              !statement.isClosed()
+                  && statements.computeIfAbsent(sql, _ -> (PreparedStatement) self) == self;
+          if (!isCached) {
             statement.close();
           }
           return null;

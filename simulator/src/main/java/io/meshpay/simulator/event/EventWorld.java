@@ -234,6 +234,7 @@ final class EventWorld {
     return wallMillis() + backwardMillis - forwardMillis;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is not on the class path.
   void log(String who, String format, Object... arguments) {
     if (trace.isEnabled()) {
       trace.log(who, format.formatted(arguments));

@@ -41,7 +41,7 @@ final class MeshClient implements Waiting {
   private final SplittableRandom random;
   private final FlowRunner runner;
   private final Queue<Runnable> arrived = new ArrayDeque<>();
-  private final Set<CompletableFuture<?>> waiters = new LinkedHashSet<>();
+  private final Set<Runnable> waiters = new LinkedHashSet<>();
   private long wakeAtMicros = Flow.NEVER;
   private boolean isDispatching;
   private boolean isKilled;
@@ -80,9 +80,10 @@ final class MeshClient implements Waiting {
     dispatch();
     if (!outcome.isDone() && !isKilled) {
       CompletableFuture<?> waiter = outcome.copy();
-      waiters.add(waiter);
+      Runnable end = () -> waiter.complete(null);
+      waiters.add(end);
       world.threads.await(waiter, TimeUnit.MILLISECONDS.toMicros(millisMax));
-      waiters.remove(waiter);
+      waiters.remove(end);
     }
     requireAlive();
   }
@@ -103,7 +104,7 @@ final class MeshClient implements Waiting {
   /** Ends the process. Each of its threads gets a {@link KilledError} at its next step. */
   void kill() {
     isKilled = true;
-    waiters.forEach(each -> each.complete(null));
+    waiters.forEach(Runnable::run);
   }
 
   private void send(int node, DirectBuffer buffer, int length, boolean overStream) {

@@ -32,6 +32,8 @@ public sealed interface AidRequest {
   record AidPeriods() implements Request<AidHistory>, AidRequest {}
 
   /**
+   * One recipient of a list.
+   *
    * @param id empty if only the name identifies the recipient
    */
   record AidLine(String id, String name, @Decimal long units) {}
@@ -81,6 +83,8 @@ public sealed interface AidRequest {
   }
 
   /**
+   * The periods that have been paid.
+   *
    * @param recovered how many credits a restore has found that no request has explained
    */
   record AidHistory(AidCurrency token, List<AidPeriod> periods, int recovered) {}
@@ -88,6 +92,8 @@ public sealed interface AidRequest {
   record AidCurrency(String symbol, int decimals) {}
 
   /**
+   * The total of one period.
+   *
    * @param unpaid how many of its credits are not on their cards yet
    */
   record AidPeriod(String period, long recipients, @Decimal long units, long unpaid) {}

@@ -1,18 +1,16 @@
 package io.meshpay.site.contract;
 
-import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshpay.client.request.RefundId;
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.client.request.RefundId;
-import io.meshpay.gateway.site.SiteJson;
 import java.util.stream.Stream;
-import java.util.List;
-
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.meshpay.gateway.site.Request;
-import io.meshpay.gateway.site.Decimal;
-
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of tills, whose caller is a till's login code. A request with an {@code attempt}
@@ -36,7 +34,9 @@ public sealed interface TillRequest {
   record Refund(
       PublicKey payer,
       @Decimal long sequenceNumber,
-      @Nullable UUID orderId, @Decimal long units, int number,
+      @Nullable UUID orderId,
+      @Decimal long units,
+      int number,
       String pin,
       @Nullable String attempt)
       implements Request<Refunded>, TillRequest {
@@ -49,7 +49,11 @@ public sealed interface TillRequest {
 
   /** Itemises a sale. */
   record Basket(
-      UUID orderId, List<Line> lines, List<ReturnedDeposit> returns, @Decimal long keypadUnits, @Decimal long tipUnits)
+      UUID orderId,
+      List<Line> lines,
+      List<ReturnedDeposit> returns,
+      @Decimal long keypadUnits,
+      @Decimal long tipUnits)
       implements Request<Request.Done>, TillRequest {}
 
   /**
@@ -76,7 +80,8 @@ public sealed interface TillRequest {
       if (lines != null && returns != null && keypadUnits != null && tipUnits != null) {
         return new Basket(orderId, lines, returns, keypadUnits, tipUnits);
       }
-      if (Stream.of(lines, returns, keypadUnits, tipUnits, pin, address, card).anyMatch(Objects::nonNull)) {
+      if (Stream.of(lines, returns, keypadUnits, tipUnits, pin, address, card)
+          .anyMatch(Objects::nonNull)) {
         throw new IllegalArgumentException("lines, returns, keypadUnits and tipUnits are required");
       }
       return null;
@@ -87,7 +92,12 @@ public sealed interface TillRequest {
   record Card(String card) implements Request<CardDetails>, TillRequest {}
 
   /** Pays a sale. Its id is the idempotency key. */
-  record CardPay(String card, UUID orderId, @Decimal long units, @Nullable String pin, @Nullable String attempt)
+  record CardPay(
+      String card,
+      UUID orderId,
+      @Decimal long units,
+      @Nullable String pin,
+      @Nullable String attempt)
       implements Request<CardOutcome>, TillRequest {
     public CardPay {
       SiteJson.requirePositive("units", units);
@@ -117,6 +127,8 @@ public sealed interface TillRequest {
   record ReturnedDeposit(@Decimal long depositUnits, int quantity) {}
 
   /**
+   * What a till learns at its login.
+   *
    * @param readKey can only read the stall's account; in hexadecimal
    */
   record Session(
@@ -135,9 +147,12 @@ public sealed interface TillRequest {
   /** A stall's entry in {@code stalls.json}. */
   record SignedName(PublicKey address, String name, int gateway, String signature) {}
 
-  record SignedPriceList(int revision, List<StallRequest.Product> products, int gateway, String signature) {}
+  record SignedPriceList(
+      int revision, List<StallRequest.Product> products, int gateway, String signature) {}
 
   /**
+   * The signed names of the stalls.
+   *
    * @param withdrawn the addresses of the stalls that are not open
    */
   record StallDirectory(List<SignedName> stalls, List<String> withdrawn, boolean salesEnded) {}
@@ -145,7 +160,11 @@ public sealed interface TillRequest {
   record Refunded(@Decimal long units, boolean repeated, @Decimal long refundRemainingUnits) {}
 
   record Returned(
-      @Decimal long units, PublicKey address, UUID paymentOrderId, boolean repeated, @Decimal long refundRemainingUnits) {}
+      @Decimal long units,
+      PublicKey address,
+      UUID paymentOrderId,
+      boolean repeated,
+      @Decimal long refundRemainingUnits) {}
 
   enum CardState {
     @JsonProperty("active")
@@ -157,6 +176,8 @@ public sealed interface TillRequest {
   }
 
   /**
+   * What a till may know about a card.
+   *
    * @param addresses of the card, and of those that it has replaced
    */
   record CardDetails(
@@ -188,7 +209,12 @@ public sealed interface TillRequest {
       @Nullable Boolean repeated) {}
 
   record CardStatement(
-      String serial, CardState state, boolean hasPin, @Decimal long balanceUnits, String token, List<CardEntry> payments) {}
+      String serial,
+      CardState state,
+      boolean hasPin,
+      @Decimal long balanceUnits,
+      String token,
+      List<CardEntry> payments) {}
 
   enum CardEntryKind {
     @JsonProperty("top-up")
@@ -205,5 +231,6 @@ public sealed interface TillRequest {
     RECEIVED
   }
 
-  record CardEntry(@Decimal long units, long atMillis, CardEntryKind kind, @Nullable String stall) {}
+  record CardEntry(
+      @Decimal long units, long atMillis, CardEntryKind kind, @Nullable String stall) {}
 }

@@ -158,10 +158,12 @@ record CardPayments(Custody site, CardFunds funds) {
           site.accounts()
               .withCard(
                   serial,
-                  account ->
-                      account.find(sale) instanceof Order order && isTo(order, stall)
-                          ? Optional.of(paid(serial, account, order, true))
-                          : Optional.empty());
+                  account -> {
+                    Order order = account.find(sale);
+                    return order != null && isTo(order, stall)
+                        ? Optional.of(paid(serial, account, order, true))
+                        : Optional.empty();
+                  });
       if (payment.isPresent()) {
         return payment.get();
       }

@@ -102,8 +102,8 @@ final class StallOperations {
     Predicate<SiteAction> isOwn =
         logged ->
             logged.action().equals(SiteAction.ADD_STALL)
-                && logged.stall() instanceof CustodialStall added
-                && added.planned().equals(settings);
+                && logged.stall() != null
+                && logged.stall().planned().equals(settings);
     return addLogin(
         new Call(caller, request.key(), SiteAction.ADD_STALL, settings, isOwn),
         (state, key) -> {

@@ -1,23 +1,21 @@
 package io.meshpay.site.accounts.custody;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.UUID;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import java.nio.file.Files;
-import java.util.List;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.gateway.ledger.LedgerException;
-import java.util.Objects;
 import io.meshpay.gateway.ledger.TransactionRunner;
-
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.meshpay.client.wallet.Wallet;
-
 
 /**
  * Moves the wallets of version 1.0.0 into the {@link Outbox}: the cards' from the ledger, and the
@@ -29,6 +27,7 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
   private static final int CARDS_PER_COMMIT = 200;
   private static final String SUFFIX = ".wallet";
 
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record Stored(String name, byte[] document, byte[] history) {}
 
   /**
@@ -36,8 +35,7 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
    */
   void run(@Nullable Path directory) throws LedgerException, IOException {
     TransactionRunner ledger = site.ledger().transactions();
-    List<Stored> cards;
-    while (!(cards = nextCards()).isEmpty()) {
+    for (List<Stored> cards = nextCards(); !cards.isEmpty(); cards = nextCards()) {
       List<Stored> batch = cards;
       var _ =
           ledger.atomically(
@@ -106,11 +104,13 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
   private boolean merge(Stored stored) throws LedgerException, IOException {
     String name = stored.name();
     PublicKey account = keys.key(name).publicKey();
-    try (Wallet old = Wallet.open(new MemoryWalletStorage(name, stored.document(), stored.history()));
+    try (Wallet old =
+            Wallet.open(new MemoryWalletStorage(name, stored.document(), stored.history()));
         OutboxWallet wallet = new OutboxWallet(site, name, account)) {
       old.checkLedger(site.calls().committee());
       if (!old.account().equals(account)) {
-        throw new WalletException(WalletException.Reason.UNSUITABLE, "it belongs to another account");
+        throw new WalletException(
+            WalletException.Reason.UNSUITABLE, "it belongs to another account");
       }
       site.ledger()
           .transactions()
@@ -122,7 +122,10 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
       wallet.merge(old);
       return true;
     } catch (WalletException e) {
-      LOG.warn("cannot import the wallet of {}, so its orders come from the authorities: {}", name, e.getMessage());
+      LOG.warn(
+          "cannot import the wallet of {}, so its orders come from the authorities: {}",
+          name,
+          e.getMessage());
       return false;
     }
   }

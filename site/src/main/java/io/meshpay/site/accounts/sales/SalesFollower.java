@@ -20,6 +20,7 @@ import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -197,13 +198,16 @@ final class SalesFollower {
       while (!reads.isEmpty() && power < committee.quorum()) {
         waiting.await(
             CompletableFuture.anyOf(reads.toArray(CompletableFuture<?>[]::new)), READ_WAIT_MILLIS);
-        List<CompletableFuture<Long>> ended = reads.stream().filter(Future::isDone).toList();
-        if (ended.isEmpty()) {
-          break;
+        int waitingBefore = reads.size();
+        for (Iterator<CompletableFuture<Long>> each = reads.iterator(); each.hasNext(); ) {
+          Future<Long> read = each.next();
+          if (read.isDone()) {
+            each.remove();
+            power += read.get();
+          }
         }
-        reads.removeAll(ended);
-        for (Future<Long> read : ended) {
-          power += read.get();
+        if (reads.size() == waitingBefore) {
+          break;
         }
       }
     } catch (ExecutionException e) {
