@@ -157,7 +157,7 @@ paths:
         unit. The operations are listed in site-api.md.
       parameters:
         - {name: operation, in: path, required: true, schema: {type: string}}
-        - {name: X-Caller, in: header, description: "URL-encoded: the till's login code, or the name of the organiser or cashier for the action log", schema: {type: string}}
+        - {name: X-Caller, in: header, description: "URL-encoded: the login code of a till or cashier, or the name of a person for the action log", schema: {type: string}}
       requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
       responses:
         "200": {description: The result, content: {application/json: {schema: {type: object}}}}
@@ -167,6 +167,8 @@ paths:
         "409": {$ref: "#/components/responses/SiteError"}
         "413": {description: The body is longer than 16 KiB}
         "503": {description: "The outcome is unknown, or too many requests are waiting. Repeat the same request"}
+  /cashier/{operation}:
+    post: *siteOperation
   /desk/{operation}:
     post: *siteOperation
   /console/{operation}:
@@ -178,7 +180,7 @@ components:
       scheme: bearer
       description: >
         The API token from the first line of the gateway's --token-file, which has all rights, or from a file under [scopes]. The scope "till"
-        allows /till/*. "desk" also allows /credits, /withdrawals, /desk/* and /console/balance, and "console" allows everything. An unknown token gets
+        allows /till/*. "desk" also allows /credits, /withdrawals, /cashier/*, /desk/* and /console/balance, and "console" allows everything. An unknown token gets
         401 and a request outside the scope gets 403, both with an "error" field.
   responses:
     Error:

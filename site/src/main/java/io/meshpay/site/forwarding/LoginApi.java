@@ -29,6 +29,9 @@ public final class LoginApi implements AutoCloseable {
 
   private static final int CONFIRMED_LOGINS_MAX = 10_000;
 
+  /** A basket of 50 lines fits. */
+  private static final int TILL_BODY_BYTES_MAX = 16 << 10;
+
   /** Prepares an admitted request, and returns the body to forward. */
   @FunctionalInterface
   public interface Preparation {
@@ -63,12 +66,12 @@ public final class LoginApi implements AutoCloseable {
             name, operations, bodyBytesMax, _ -> null, this::forwardUnconfirmed, registry);
   }
 
-  /** Returns the API of tills, {@code /api/till/*}. A basket of 50 lines fits into a request. */
+  /** Returns the API of tills, {@code /api/till/*}. */
   public static LoginApi ofTills(GatewayConnection gateway, MeterRegistry registry) {
     return new LoginApi(
         "till",
         Operations.forwarded("till").keySet(),
-        16 << 10,
+        TILL_BODY_BYTES_MAX,
         new Forwarder(gateway, "till"),
         Call::body,
         registry);
