@@ -120,7 +120,10 @@ final class Phone {
                         .flows()
                         .deliver(
                             certified.certificate(), Evidence.NONE, FlowSettings.DEFAULT, listener);
-        case PaymentOutcome other -> { world.log("phone", "will retry: %s", other); world.site.backOff(); }
+        case PaymentOutcome other -> {
+          world.log("phone", "will retry: %s", other);
+          world.site.backOff();
+        }
       }
     }
   }

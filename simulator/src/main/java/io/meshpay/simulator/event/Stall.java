@@ -190,7 +190,10 @@ final class Stall {
                 payment.orderId(),
                 "units",
                 units,
-                "pin", pin(), "attempt", world.site.key(),
+                "pin",
+                pin(),
+                "attempt",
+                world.site.key(),
                 "number",
                 ++sale.refunds));
     if (reply.isDone()) {
@@ -219,7 +222,10 @@ final class Stall {
             0L,
             "tipUnits",
             0L,
-            "pin", pin(), "attempt", world.site.key(),
+            "pin",
+            pin(),
+            "attempt",
+            world.site.key(),
             field,
             recipient);
     if (world.site.change(request, call("return", "orderId", sale)).isDone()) {

@@ -1,17 +1,10 @@
 package io.meshpay.site.accounts.card;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.meshpay.site.contract.TillRequest;
-
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.site.SiteOperation;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.contract.TillRequest.CardEntry;
-import io.meshpay.site.contract.TillRequest.CardEntryKind;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
@@ -21,19 +14,23 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.contract.TillRequest;
+import io.meshpay.site.contract.TillRequest.CardEntry;
+import io.meshpay.site.contract.TillRequest.CardEntryKind;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The operation {@code till/card-history}: a card's balance from a quorum, and its newest payments
  * from one authority, which could omit some.
  */
-record CardHistory(Custody site, CardFunds funds, ClientCalls calls)  {
+record CardHistory(Custody site, CardFunds funds, ClientCalls calls) {
   private static final int PAYMENTS_MAX = 50;
 
-  TillRequest.CardStatement read(TillRequest.CardHistory request) throws SiteRefusal, LedgerException, IOException {
+  TillRequest.CardStatement read(TillRequest.CardHistory request)
+      throws SiteRefusal, LedgerException, IOException {
     CustodialCard card = site.cards().scanned(request.card());
     long balanceUnits = funds.read(card).units();
     PublicKey account = site.cards().account(card.serial());
@@ -52,7 +49,12 @@ record CardHistory(Custody site, CardFunds funds, ClientCalls calls)  {
       }
     }
     return new TillRequest.CardStatement(
-        card.serial(), CardFunds.state(card), card.hasPin(), balanceUnits, site.token().symbol(), payments);
+        card.serial(),
+        CardFunds.state(card),
+        card.hasPin(),
+        balanceUnits,
+        site.token().symbol(),
+        payments);
   }
 
   private CardEntry describe(Order order, boolean isSent) {

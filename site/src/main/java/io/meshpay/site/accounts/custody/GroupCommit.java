@@ -1,16 +1,14 @@
 package io.meshpay.site.accounts.custody;
 
-import java.util.concurrent.CompletableFuture;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.SiteLedger;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import io.meshpay.gateway.ledger.LedgerException;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import io.meshpay.gateway.ledger.TransactionRunner;
-import io.meshpay.gateway.site.SiteLedger;
-
 import java.util.Queue;
-
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Commits the writes that are waiting in one transaction, so that they share an fsync. Each caller

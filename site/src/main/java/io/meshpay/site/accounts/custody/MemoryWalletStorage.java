@@ -1,14 +1,12 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.protocol.address.Address;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.client.wallet.WalletStorage;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-
 import tools.jackson.databind.node.ObjectNode;
-
 
 /** A wallet in memory. It has no private key, which the caller supplies. */
 final class MemoryWalletStorage implements WalletStorage {
@@ -41,7 +39,8 @@ final class MemoryWalletStorage implements WalletStorage {
             .put("nextSequenceNumber", Long.toString(sequenceNumber))
             .put("historyBytes", "0");
     json.putObject("key").put("version", 1).put("publicKey", account.toHex());
-    return new MemoryWalletStorage(name, json.toString().getBytes(StandardCharsets.UTF_8), new byte[0]);
+    return new MemoryWalletStorage(
+        name, json.toString().getBytes(StandardCharsets.UTF_8), new byte[0]);
   }
 
   void listen(Listener added) {

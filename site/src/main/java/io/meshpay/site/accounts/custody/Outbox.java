@@ -1,25 +1,23 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.protocol.layout.MalformedMessageException;
-import java.util.UUID;
-import io.meshpay.protocol.message.Settlement;
-import io.meshpay.protocol.order.PayoutDetails;
-import org.jspecify.annotations.Nullable;
-import io.meshpay.protocol.buffer.Buffers;
-import io.meshpay.protocol.sbe.OrderKind;
-import java.util.List;
-import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.client.request.RefundId;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.order.TransferOrder;
-
-import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.Outcome;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table {@code held_order}: every order of every custodial account.
@@ -128,7 +126,8 @@ final class Outbox {
   }
 
   List<Order> refundsOf(Order payment) throws LedgerException {
-    return select("refund_group = ? ORDER BY number, part", RefundId.group(payment).toString()).stream()
+    return select("refund_group = ? ORDER BY number, part", RefundId.group(payment).toString())
+        .stream()
         .map(Entry::order)
         .filter(each -> RefundId.isRefund(each, payment))
         .toList();
@@ -158,7 +157,8 @@ final class Outbox {
   private long sum(String account, Kind kind, String condition, long bound) throws LedgerException {
     return ledger
         .query(
-            "SELECT COALESCE(SUM(units), 0) FROM held_order WHERE account = ? AND kind = ? AND " + condition,
+            "SELECT COALESCE(SUM(units), 0) FROM held_order WHERE account = ? AND kind = ? AND "
+                + condition,
             row -> row.getLong(1),
             account,
             kind.name(),
@@ -263,7 +263,8 @@ final class Outbox {
   /** Returns how many restores the site had had when an account was searched for lost orders. */
   int checkedRestores(String account) throws LedgerException {
     List<Integer> found =
-        ledger.query("SELECT restores FROM held_check WHERE account = ?", row -> row.getInt(1), account);
+        ledger.query(
+            "SELECT restores FROM held_check WHERE account = ?", row -> row.getInt(1), account);
     return found.isEmpty() ? 0 : found.getFirst();
   }
 
@@ -289,7 +290,9 @@ final class Outbox {
     try {
       return new Entry(
           Order.read(kind, Buffers.of(order), 0),
-          certificate == null ? null : Certificate.decode(Buffers.of(certificate), 0, certificate.length),
+          certificate == null
+              ? null
+              : Certificate.decode(Buffers.of(certificate), 0, certificate.length),
           row.getInt(3) == 0,
           code == null ? null : new PayoutDetails(code, row.getString(5)));
     } catch (MalformedMessageException | IllegalArgumentException | IndexOutOfBoundsException e) {

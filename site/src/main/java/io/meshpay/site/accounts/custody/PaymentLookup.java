@@ -1,23 +1,21 @@
 package io.meshpay.site.accounts.custody;
 
-import org.jspecify.annotations.Nullable;
-import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.client.flow.HistoryOutcome;
+import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.history.HistoryPager;
+import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
-import java.util.UUID;
-import io.meshpay.protocol.message.ExecutedPayment;
-import java.util.function.Predicate;
-import io.meshpay.client.flow.HistoryOutcome;
-import io.meshpay.protocol.sbe.HistoryRoles;
-import io.meshpay.client.flow.HistoryQuestion;
-import io.meshpay.client.session.ClientCalls;
-import java.io.IOException;
-import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
 import java.util.List;
-
-
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the verified certificate of a payment to a stall. */
 final class PaymentLookup {
@@ -62,7 +60,9 @@ final class PaymentLookup {
     }
     long answeredPower = 0;
     // Any authority first, so that one that is down costs no time-out.
-    for (int authority = HistoryQuestion.ANY; authority < calls.committee().members().size(); authority++) {
+    for (int authority = HistoryQuestion.ANY;
+        authority < calls.committee().members().size();
+        authority++) {
       HistoryPager pager =
           new HistoryPager(
               calls::history,
@@ -85,6 +85,7 @@ final class PaymentLookup {
       throw WalletSynchronizer.noQuorum();
     }
     throw new SiteRefusal(
-        "UNKNOWN_PAYMENT", "the authorities have no such payment to this stall; nothing was refunded");
+        "UNKNOWN_PAYMENT",
+        "the authorities have no such payment to this stall; nothing was refunded");
   }
 }

@@ -1,14 +1,13 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.site.contract.StallRequest;
-import io.meshpay.site.contract.TillRequest;
-
 import io.meshpay.client.request.StallName;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.contract.StallRequest;
+import io.meshpay.site.contract.TillRequest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -114,7 +113,11 @@ record PriceList(int revision, List<Product> products, List<Product> planned) {
             .message(Domain.PRICE_LIST, Arrays.copyOf(body.array(), body.position()));
     return new TillRequest.SignedPriceList(
         revision,
-        products.stream().map(each -> new StallRequest.Product(each.name(), each.priceUnits(), each.depositUnits())).toList(),
+        products.stream()
+            .map(
+                each ->
+                    new StallRequest.Product(each.name(), each.priceUnits(), each.depositUnits()))
+            .toList(),
         committee.issuers().indexOf(gateway.publicKey()),
         gateway.sign(message).toHex());
   }

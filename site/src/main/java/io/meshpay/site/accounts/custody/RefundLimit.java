@@ -1,11 +1,9 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.site.accounts.sales.BusinessDays;
-import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.LedgerException;
-
-
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.sales.BusinessDays;
 
 /**
  * Computes how much a stall may still refund, or pay out as deposits, in the current business day
@@ -15,7 +13,9 @@ record RefundLimit(BusinessDays days, LedgerClock clock, Outbox outbox) {
   long remainingUnits(CustodialStall stall) throws LedgerException {
     long usedUnits =
         outbox.unitsSince(
-            CustodialKeys.STALL_PREFIX + stall.id(), Outbox.Kind.REFUND, days.startMillis(clock.steadyMillis()));
+            CustodialKeys.STALL_PREFIX + stall.id(),
+            Outbox.Kind.REFUND,
+            days.startMillis(clock.steadyMillis()));
     return Math.max(0, stall.settings().refundLimitUnits() - usedUnits);
   }
 

@@ -1,7 +1,5 @@
 package io.meshpay.site.accounts.custody;
 
-import org.jspecify.annotations.Nullable;
-
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
@@ -9,6 +7,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A site's plan and secret, which are known to belong together, and the places of its state beside

@@ -1,7 +1,6 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.gateway.site.Requests;
-
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import java.util.LinkedHashMap;
@@ -47,7 +46,9 @@ public record SiteState(
      * @param fields the operation's name and arguments
      */
     public Requests.@Nullable Key attempt(@Nullable String attempt, Object... fields) {
-      return attempt == null ? null : Requests.Key.of("attempt:" + stall.id() + ":" + attempt, caller(), fields);
+      return attempt == null
+          ? null
+          : Requests.Key.of("attempt:" + stall.id() + ":" + attempt, caller(), fields);
     }
   }
 

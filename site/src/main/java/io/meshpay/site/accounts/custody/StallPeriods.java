@@ -1,25 +1,23 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.client.flow.ReceiptLookup;
-import io.meshpay.gateway.ledger.TransactionRunner;
-import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.client.flow.SettlementOutcome;
-
-import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.sbe.Outcome;
+import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import io.meshpay.protocol.message.Settlement;
-
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The decisions that end stalls' periods: one row with the refunds, the fee and the payout.
@@ -47,7 +45,8 @@ public final class StallPeriods {
    * @param number counts from 1
    * @param payoutNumber the sequence number of its withdrawal
    */
-  public record Period(int number, long refundUnits, long feeUnits, long payoutUnits, long payoutNumber) {}
+  public record Period(
+      int number, long refundUnits, long feeUnits, long payoutUnits, long payoutNumber) {}
 
   private record Due(Period period, long unpaidFeeUnits, String recipient) {}
 
@@ -86,7 +85,12 @@ public final class StallPeriods {
       if (account.isSettled(each)) {
         Period before = open(account, settled, each.sequenceNumber());
         Period adopted =
-            new Period(before.number(), before.refundUnits(), before.feeUnits(), each.amount(), each.sequenceNumber());
+            new Period(
+                before.number(),
+                before.refundUnits(),
+                before.feeUnits(),
+                each.amount(),
+                each.sequenceNumber());
         insert(account, new Due(adopted, 0, each.externalRecipient()), "SETTLED");
         if (!reopenIfVoided(account, adopted, isThorough)) {
           settled.add(adopted);
@@ -98,7 +102,8 @@ public final class StallPeriods {
 
   private boolean reopenIfVoided(CustodialAccount account, Period period, boolean isThorough)
       throws LedgerException, IOException {
-    BookedWithdrawal booked = withdrawals.find(Address.format(account.address()), period.payoutNumber());
+    BookedWithdrawal booked =
+        withdrawals.find(Address.format(account.address()), period.payoutNumber());
     BookedWithdrawal.State state = booked == null ? BookedWithdrawal.State.PENDING : booked.state();
     boolean isDoubtful =
         state == BookedWithdrawal.State.CONTRADICTED
@@ -111,7 +116,8 @@ public final class StallPeriods {
     if (lookup instanceof ReceiptLookup.Unknown) {
       throw WalletSynchronizer.noQuorum();
     }
-    if (!(lookup instanceof ReceiptLookup.Found(Settlement receipt)) || receipt.outcome() != Outcome.VOIDED) {
+    if (!(lookup instanceof ReceiptLookup.Found(Settlement receipt))
+        || receipt.outcome() != Outcome.VOIDED) {
       return false;
     }
     // The balance includes the payout only once a quorum has the receipt.
@@ -152,7 +158,12 @@ public final class StallPeriods {
    * part of the fee that has not been transferred.
    */
   public void decide(
-      CustodialAccount account, int number, long refundUnits, long feeUnits, long payoutUnits, String recipient)
+      CustodialAccount account,
+      int number,
+      long refundUnits,
+      long feeUnits,
+      long payoutUnits,
+      String recipient)
       throws SiteRefusal, LedgerException {
     site.actions().refresh().requireRestoreConfirmed();
     long unpaidFeeUnits = account.balanceUnits() - payoutUnits;
@@ -167,7 +178,9 @@ public final class StallPeriods {
     var _ =
         ledger.atomically(
             () -> {
-              ledger.update("DELETE FROM stall_period WHERE account = ? AND state = 'VOIDED'", account.name());
+              ledger.update(
+                  "DELETE FROM stall_period WHERE account = ? AND state = 'VOIDED'",
+                  account.name());
               return ledger.update(
                   "INSERT INTO stall_period VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                   account.name(),
@@ -182,7 +195,10 @@ public final class StallPeriods {
             });
   }
 
-  /** Makes the orders of the due period, if there is one. A refusal voids it, unless it only has to wait. */
+  /**
+   * Makes the orders of the due period, if there is one. A refusal voids it, unless it only has to
+   * wait.
+   */
   public void finish(CustodialAccount account) throws SiteRefusal, LedgerException, IOException {
     for (Due due :
         ledger.query(
@@ -210,7 +226,8 @@ public final class StallPeriods {
   }
 
   /** Returns whether the withdrawal was settled. */
-  private boolean pay(CustodialAccount account, Due due) throws SiteRefusal, LedgerException, IOException {
+  private boolean pay(CustodialAccount account, Due due)
+      throws SiteRefusal, LedgerException, IOException {
     Period period = due.period();
     long firstNumber = period.payoutNumber() - Long.signum(due.unpaidFeeUnits());
     String request = "payout:%d:%d".formatted(period.number(), firstNumber);
@@ -222,7 +239,8 @@ public final class StallPeriods {
     }
     return period.payoutUnits() > 0
         && !isOvertaken(account, request, period.payoutNumber())
-        && account.withdraw(request, period.payoutUnits(), due.recipient()) instanceof WithdrawalOrder payout
+        && account.withdraw(request, period.payoutUnits(), due.recipient())
+            instanceof WithdrawalOrder payout
         && payout.sequenceNumber() == period.payoutNumber()
         && account.isSettled(payout);
   }
@@ -233,7 +251,8 @@ public final class StallPeriods {
     return account.nextSequenceNumber() != number && account.find(account.orderId(request)) == null;
   }
 
-  private void end(CustodialAccount account, Period period, boolean isSettled) throws LedgerException {
+  private void end(CustodialAccount account, Period period, boolean isSettled)
+      throws LedgerException {
     ledger.update(
         "UPDATE stall_period SET state = ? WHERE account = ? AND period = ?",
         isSettled ? "SETTLED" : "VOIDED",
@@ -244,7 +263,8 @@ public final class StallPeriods {
   /** Returns the names of the accounts that have a due period. */
   List<String> due() throws LedgerException {
     return ledger.query(
-        "SELECT account FROM stall_period WHERE state = 'DUE' ORDER BY account", row -> row.getString(1));
+        "SELECT account FROM stall_period WHERE state = 'DUE' ORDER BY account",
+        row -> row.getString(1));
   }
 
   /** Returns the voided payouts that are still in an account, and whose fee has been paid. */

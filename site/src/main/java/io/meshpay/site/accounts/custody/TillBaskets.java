@@ -1,27 +1,21 @@
 package io.meshpay.site.accounts.custody;
 
-import org.jspecify.annotations.Nullable;
-import io.meshpay.gateway.site.Requests;
-import io.meshpay.site.contract.TillRequest;
-
-import io.meshpay.client.session.Wording;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.site.Request;
-import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.SiteState.Till;
+import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
-import java.util.List;
 import java.util.UUID;
-import tools.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations {@code till/basket}, which itemises a sale, and {@code till/return}, which pays
@@ -44,16 +38,20 @@ final class TillBaskets {
   }
 
   void register(SiteOperations operations) {
-    operations.serve(TillRequest.Basket.class, this::report).serve(TillRequest.Return.class, this::payOut);
+    operations
+        .serve(TillRequest.Basket.class, this::report)
+        .serve(TillRequest.Return.class, this::payOut);
   }
 
-  private Request.Done report(String login, TillRequest.Basket request) throws SiteRefusal, LedgerException {
+  private Request.Done report(String login, TillRequest.Basket request)
+      throws SiteRefusal, LedgerException {
     Till till = logins.authenticate(login);
     ReportedBasket basket = ReportedBasket.of(request);
     if (basket.totalUnits() <= 0) {
       throw new IllegalArgumentException("the basket's total must be greater than zero");
     }
-    record(till, basket.saleId(), basket); return new Request.Done();
+    record(till, basket.saleId(), basket);
+    return new Request.Done();
   }
 
   private void record(Till till, UUID orderId, ReportedBasket basket)
@@ -73,11 +71,18 @@ final class TillBaskets {
         .requests()
         .unlessRefused(
             basket == null ? null : till.attempt(request.attempt(), "return", request.orderId()),
-            () -> site.accounts().withStall(stallId, account -> payOut(account, login, orderId, request, basket)));
+            () ->
+                site.accounts()
+                    .withStall(
+                        stallId, account -> payOut(account, login, orderId, request, basket)));
   }
 
   private TillRequest.Returned payOut(
-      CustodialAccount account, String login, UUID orderId, TillRequest.Return request, @Nullable ReportedBasket basket)
+      CustodialAccount account,
+      String login,
+      UUID orderId,
+      TillRequest.Return request,
+      @Nullable ReportedBasket basket)
       throws SiteRefusal, LedgerException, IOException {
     // The till may have been revoked, or the limit lowered, while the request waited.
     Till till = logins.authenticate(login);
@@ -87,7 +92,8 @@ final class TillBaskets {
       Requests.Key sale = Requests.Key.of("return:" + orderId, till.caller());
       if (basket == null || requests.has(sale.key())) {
         // The cashier will enter the return again, so a request that is still under way must fail.
-        SiteRefusal notPaid = new SiteRefusal("NOT_PAID", "nothing was paid out for this sale; start a new one");
+        SiteRefusal notPaid =
+            new SiteRefusal("NOT_PAID", "nothing was paid out for this sale; start a new one");
         requests.refuse(sale, notPaid);
         throw notPaid;
       }
@@ -96,12 +102,18 @@ final class TillBaskets {
     if (basket != null && basket.totalUnits() != -earlier.amount()) {
       throw new SiteRefusal(
           "OTHER_RETURN",
-          "%s has already been paid out for this sale; start a new one".formatted(account.amount(earlier.amount())));
+          "%s has already been paid out for this sale; start a new one"
+              .formatted(account.amount(earlier.amount())));
     }
     return response(till, earlier, /* isRepeat= */ true);
   }
 
-  private Order pay(CustodialAccount account, Till till, UUID orderId, TillRequest.Return request, ReportedBasket basket)
+  private Order pay(
+      CustodialAccount account,
+      Till till,
+      UUID orderId,
+      TillRequest.Return request,
+      ReportedBasket basket)
       throws SiteRefusal, LedgerException, IOException {
     long units = -basket.totalUnits();
     if (units <= 0) {
@@ -139,7 +151,8 @@ final class TillBaskets {
     return address;
   }
 
-  private TillRequest.Returned response(Till till, Order payout, boolean isRepeat) throws LedgerException {
+  private TillRequest.Returned response(Till till, Order payout, boolean isRepeat)
+      throws LedgerException {
     return new TillRequest.Returned(
         payout.amount(),
         ((TransferOrder) payout).recipient(),

@@ -1,21 +1,17 @@
 package io.meshpay.site.accounts.custody;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.meshpay.client.request.StallName;
-import io.meshpay.site.contract.TillRequest;
-
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.contract.TillRequest.SignedName;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.site.accounts.custody.SiteState.Till;
+import io.meshpay.site.contract.TillRequest;
+import io.meshpay.site.contract.TillRequest.SignedName;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The operations {@code till/login} and {@code till/stall-names}, which need no quorum. */
 final class TillOperations {
@@ -45,7 +41,8 @@ final class TillOperations {
     SignedName name = signedName(stall);
     return new TillRequest.Session(
         new TillRequest.Terminal(till.terminal().id(), till.terminal().name()),
-        new TillRequest.OwnStall(stall.id(), name.address(), name.name(), name.gateway(), name.signature()),
+        new TillRequest.OwnStall(
+            stall.id(), name.address(), name.name(), name.gateway(), name.signature()),
         prices.current(stall.id()).sign(committee, gateway, stall.account()),
         site.keys().readKey(committee, stall.id()),
         site.plan().token(),

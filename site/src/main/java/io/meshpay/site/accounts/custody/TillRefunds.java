@@ -1,18 +1,16 @@
 package io.meshpay.site.accounts.custody;
 
-import io.meshpay.gateway.ledger.LedgerException;
-import java.util.UUID;
-import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.client.request.RefundId;
+import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Requests;
-import java.io.IOException;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.certificate.Certificate;
-
+import io.meshpay.protocol.order.Order;
+import io.meshpay.site.accounts.custody.SiteState.Till;
 import io.meshpay.site.contract.TillRequest.Refund;
 import io.meshpay.site.contract.TillRequest.Refunded;
-import io.meshpay.site.accounts.custody.SiteState.Till;
-import io.meshpay.protocol.order.Order;
-
+import java.io.IOException;
+import java.util.UUID;
 
 /**
  * The operation {@code till/refund}. Its idempotency key is the payment and the refund's number, of
@@ -23,17 +21,26 @@ record TillRefunds(Custody site, TillLogins logins) {
     Till till = logins.authenticate(login);
     Requests.Key attempt =
         till.attempt(
-            request.attempt(), "refund", request.payer(), request.sequenceNumber(), request.number(), request.units());
+            request.attempt(),
+            "refund",
+            request.payer(),
+            request.sequenceNumber(),
+            request.number(),
+            request.units());
     return site.ledger()
         .requests()
         .unlessRefused(
-            attempt, () -> site.accounts().withStall(till.stall().id(), account -> refund(account, login, request)));
+            attempt,
+            () ->
+                site.accounts()
+                    .withStall(till.stall().id(), account -> refund(account, login, request)));
   }
 
   private Refunded refund(CustodialAccount account, String login, Refund request)
       throws SiteRefusal, LedgerException, IOException {
     Certificate payment =
-        site.payments().find(account.address(), request.payer(), request.sequenceNumber(), request.orderId());
+        site.payments()
+            .find(account.address(), request.payer(), request.sequenceNumber(), request.orderId());
     // The till may have been revoked, or the limit lowered, while the request waited.
     Till till = logins.authenticate(login);
     RefundLimit limit = site.refundLimit();
@@ -54,13 +61,15 @@ record TillRefunds(Custody site, TillLogins logins) {
     return new Refunded(units, earlier != null, limit.remainingUnits(till.stall()));
   }
 
-private static void requireUnrefunded(CustodialAccount account, Order payment, long units)
+  private static void requireUnrefunded(CustodialAccount account, Order payment, long units)
       throws SiteRefusal, LedgerException {
-    long unrefunded = payment.amount() - account.refundsOf(payment).stream().mapToLong(Order::amount).sum();
+    long unrefunded =
+        payment.amount() - account.refundsOf(payment).stream().mapToLong(Order::amount).sum();
     if (units > unrefunded) {
       throw new SiteRefusal(
           "MORE_THAN_PAID",
-          "only %s of this payment can still be refunded".formatted(account.amount(Math.max(0, unrefunded))));
+          "only %s of this payment can still be refunded"
+              .formatted(account.amount(Math.max(0, unrefunded))));
     }
   }
 }
