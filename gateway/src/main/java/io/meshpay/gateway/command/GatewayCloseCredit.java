@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     name = "close-credit",
     description = {
       "Close a credit whose certificate is lost, which \"gateway status\" names. Also works while \"gateway run\" is running.",
-      "The gateway's signed balance usually shows whether the payee has received it. If not, ask the payee, and add --received or --not-received."
+      "The gateway's signed balance often proves that the payee has received it. If it does not, ask the payee, and add --received or --not-received."
     })
 final class GatewayCloseCredit extends GatewaySubcommand {
   @Mixin LedgerOptions ledgerOptions;

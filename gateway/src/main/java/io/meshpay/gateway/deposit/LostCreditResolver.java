@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Closes a credit whose certificate is lost. A gateway's signed balance is the negative of what it
- * has in circulation, so it often shows whether the credit was paid. Otherwise the operator must
- * ask the payee.
+ * has in circulation, so it often shows that the credit was paid. It never proves the opposite,
+ * because the ledger may also lack a withdrawal or a refund of the same amount. The operator must
+ * then ask the payee.
  */
 public record LostCreditResolver(LostCreditRepository credits, Mesh mesh) {
   /** Reads a gateway's account from a quorum. */
@@ -43,24 +44,24 @@ public record LostCreditResolver(LostCreditRepository credits, Mesh mesh) {
             .filter(each -> each.id() == id)
             .findFirst()
             .orElseThrow(() -> notLost(id));
-    Boolean evidence = evidence(lost);
-    Boolean wasReceived = evidence == null ? statement : evidence;
-    if (wasReceived == null) {
+    boolean isProven = isProvenPaid(lost);
+    if (!isProven && statement == null) {
       throw new NotPaidException(
           "UNDECIDED",
-          "the gateway's balance does not show whether credit %d was paid. Ask the holder of %s, and add --received or --not-received"
+          "the gateway's balance does not prove that credit %d was paid. Ask the holder of %s, and add --received or --not-received"
               .formatted(id, lost.credit().account()));
     }
-    if (statement != null && !statement.equals(wasReceived)) {
+    if (isProven && Boolean.FALSE.equals(statement)) {
       throw new NotPaidException(
           "CONTRADICTED",
-          "the gateway's signed balance shows that credit %d was %s; repeat the command without that option"
-              .formatted(id, wasReceived ? "paid" : "not paid"));
+          "the gateway's signed balance shows that credit %d was paid; repeat the command without that option"
+              .formatted(id));
     }
+    boolean wasReceived = isProven || Boolean.TRUE.equals(statement);
     if (!credits.close(lost, wasReceived, caller, nowMillis)) {
       throw notLost(id);
     }
-    return new Resolution(lost, wasReceived, evidence != null);
+    return new Resolution(lost, wasReceived, isProven);
   }
 
   private static NotPaidException notLost(long id) {
@@ -70,8 +71,7 @@ public record LostCreditResolver(LostCreditRepository credits, Mesh mesh) {
             .formatted(id));
   }
 
-  /** Returns whether the balance shows the credit as paid, or null if it does not decide that. */
-  private @Nullable Boolean evidence(LostCredit lost)
+  private boolean isProvenPaid(LostCredit lost)
       throws LedgerException, NotPaidException, IOException {
     String token = lost.credit().token();
     Circulation recorded = credits.circulation(lost.gateway(), token);
@@ -84,15 +84,11 @@ public record LostCreditResolver(LostCreditRepository credits, Mesh mesh) {
     }
     if (recorded.unacknowledged() > 0
         || !recorded.equals(credits.circulation(lost.gateway(), token))) {
-      return null;
-    }
-    BigInteger unexplained = account.balance().negate().subtract(recorded.units());
-    if (unexplained.signum() == 0) {
       return false;
     }
+    BigInteger unexplained = account.balance().negate().subtract(recorded.units());
     // Another order without a certificate may have paid the same amount.
-    boolean isThisCredit =
-        recorded.undecided() == 1 && unexplained.equals(BigInteger.valueOf(lost.credit().amount()));
-    return isThisCredit ? true : null;
+    return recorded.undecided() == 1
+        && unexplained.equals(BigInteger.valueOf(lost.credit().amount()));
   }
 }

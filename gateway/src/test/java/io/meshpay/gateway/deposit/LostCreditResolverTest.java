@@ -73,7 +73,8 @@ final class LostCreditResolverTest {
   @CsvSource({
     "2700, , true, true",
     "2700, true, true, true",
-    "700, , false, true",
+    "700, true, true, false",
+    "700, false, false, false",
     "900, true, true, false",
     "900, false, false, false"
   })
@@ -98,12 +99,17 @@ final class LostCreditResolverTest {
   void refusesOtherCreditsAndStatementsThatTheMeshContradicts() throws Exception {
     ledger.book(List.of(new Credit("c", "mp1cleo", "USD", 5, "")));
     assertRefused("CONTRADICTED", () -> resolve(2, 2, 2_700, false));
-    assertRefused("CONTRADICTED", () -> resolve(2, 2, 700, true));
+
     assertRefused("OUTCOME_UNKNOWN", () -> resolve(2, 1, 700, false));
     assertRefused("NOT_LOST", () -> resolve(1, 2, 700, false));
     assertRefused("NOT_LOST", () -> resolve(3, 2, 700, true));
     assertTrue(ledger.assign(3, GATEWAY, 2));
     assertRefused("NOT_LOST", () -> resolve(3, 3, 700, false));
+  }
+
+  @Test
+  void aLostWithdrawalMayHideThePayment() throws Exception {
+    assertRefused("UNDECIDED", () -> resolve(2, 2, 700 + 2_000 - 2_000, null));
   }
 
   @Test
