@@ -12,6 +12,7 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.SaleId;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -152,6 +153,21 @@ final class AutomaticRefundsIT {
 
       assertEquals(700, gateway.settleable());
       assertEquals(List.of(), gateway.site.callersOf("auto-refund"));
+    }
+  }
+
+  @Test
+  void aCancellationStaysAcceptedWhenItsTillGetsANewLogin() throws Exception {
+    String formerTill = "0".repeat(16);
+    UUID sale = SaleId.of(formerTill, 200, 1, 0);
+    try (Gateway gateway = new Gateway("site")) {
+      assertTrue(
+          new RefundQueue(gateway.site.custody.ledger().transactions())
+              .cancel(STALL, formerTill, sale));
+      pay(sale, 200);
+
+      assertEquals("", gateway.cancel(sale, 200));
+      assertEquals(0, gateway.settleable());
     }
   }
 

@@ -73,14 +73,16 @@ public final class AutomaticRefunds {
       throws SiteRefusal, LedgerException, IOException {
     SiteState.Till till = site.till(login);
     String stallId = till.stall().id();
+    // A till with a new login would take a refusal to mean that the sale's payment stays.
+    if (queue.isCancelled(stallId, request.orderId())) {
+      return new Request.Done();
+    }
     if (!SaleId.isFrom(request.orderId(), till.terminal().id(), request.units())) {
       throw new SiteRefusal(
           "NOT_OWN_SALE",
           "only the till that has opened a sale can cancel it; refund any payment with the PIN");
     }
-    if (queue.isCancelled(stallId, request.orderId())) {
-      return new Request.Done();
-    }
+
     if (sales.catchUp(account(till.stall())) == IndexState.INCOMPLETE) {
       throw new IOException(
           "cannot tell yet whether the sale is paid; check the network and try again");
