@@ -7,9 +7,13 @@ import java.util.function.LongSupplier;
  * The two times of a ledger. Wall time dates entries for people. Steady time measures the windows
  * of limits: it never goes back, also across restarts, and advances with the monotonic clock
  * whatever the wall clock does. It follows a wall clock that is ahead of it, because nothing else
- * shows how long the machine was off. Thread-safe.
+ * shows how long the machine was off. A wall clock that is behind it, as after a date in the future
+ * was corrected, still measures that pause. Thread-safe.
  */
 public final class LedgerClock {
+  /** Limits last a day, and a longer pause on a clock that is behind may be another wrong date. */
+  private static final long PAUSE_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
+
   private final TransactionRunner transactions;
   private final LongSupplier wallMillis;
   private final LongSupplier nanoClock;
@@ -23,9 +27,20 @@ public final class LedgerClock {
     this.transactions = transactions;
     this.wallMillis = wallMillis;
     this.nanoClock = nanoClock;
+    long nowMillis = wallMillis.getAsLong();
     baseMillis =
-        transactions.query("SELECT millis FROM steady_clock", row -> row.getLong(1)).getFirst();
+        transactions
+            .query(
+                "SELECT millis, wall_millis FROM steady_clock",
+                row -> resume(row.getLong(1), row.getLong(2), nowMillis))
+            .getFirst();
     baseNanos = nanoClock.getAsLong();
+  }
+
+  private static long resume(long lastMillis, long lastWallMillis, long nowMillis) {
+    return nowMillis >= lastMillis
+        ? nowMillis
+        : lastMillis + Math.clamp(nowMillis - lastWallMillis, 0, PAUSE_MILLIS_MAX);
   }
 
   /** Returns epoch milliseconds, which may jump both ways. */
@@ -57,7 +72,10 @@ public final class LedgerClock {
   public long stamp() throws LedgerException {
     long steadyMillis = steadyMillis();
     transactions.update(
-        "UPDATE steady_clock SET millis = ? WHERE millis < ?", steadyMillis, steadyMillis);
+        "UPDATE steady_clock SET millis = ?, wall_millis = ? WHERE millis < ?",
+        steadyMillis,
+        wallMillis(),
+        steadyMillis);
     return steadyMillis;
   }
 }
