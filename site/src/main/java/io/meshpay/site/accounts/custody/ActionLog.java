@@ -98,7 +98,8 @@ public final class ActionLog {
             lost.add(each);
           }
         });
-    var _ = ledger.commit(connection -> restore(connection, lost));
+    long nowMillis = clock.steadyMillis();
+    var _ = ledger.commit(connection -> restore(connection, lost, nowMillis));
     if (isCopied.containsValue(false)) {
       for (List<SiteAction> page = after(0); !page.isEmpty(); page = after(page.getLast().id())) {
         copy(page.stream().filter(each -> !isCopied.getOrDefault(each.key(), true)).toList());
@@ -106,7 +107,8 @@ public final class ActionLog {
     }
   }
 
-  private static int restore(Connection connection, List<SiteAction> lost) throws SQLException {
+  private static int restore(Connection connection, List<SiteAction> lost, long nowMillis)
+      throws SQLException {
     int restored = 0;
     for (SiteAction each : lost) {
       // An id is taken if the backup predates an earlier restore. The copy is then the newer one.
@@ -116,7 +118,12 @@ public final class ActionLog {
               "SELECT (SELECT MAX(id) FROM site_action) + 1 FROM site_action WHERE id = ?",
               row -> row.getLong(1),
               each.id());
-      restored += insert(connection, next.isEmpty() ? each.id() : next.getFirst(), each);
+      restored +=
+          insert(
+              connection,
+              next.isEmpty() ? each.id() : next.getFirst(),
+              each,
+              Math.min(each.atMillis(), nowMillis));
     }
     return restored;
   }
@@ -347,7 +354,8 @@ public final class ActionLog {
         "SELECT * FROM site_action WHERE " + condition, ActionLog::read, parameters);
   }
 
-  private static int insert(Connection connection, long id, SiteAction action) throws SQLException {
+  private static int insert(Connection connection, long id, SiteAction action, long steadyMillis)
+      throws SQLException {
     return Sql.update(
         connection,
         """
@@ -357,7 +365,7 @@ public final class ActionLog {
         id,
         action.key(),
         action.atMillis(),
-        action.atMillis(),
+        steadyMillis,
         action.caller(),
         action.action(),
         action.stallId(),

@@ -13,6 +13,9 @@ import io.meshpay.gateway.site.SiteRefusal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -83,9 +86,34 @@ final class CardRegistryTest {
     }
   }
 
+  @Test
+  void aLockOutEndsAfterARestoreWithAnEarlierDate() throws Exception {
+    AtomicLong wallMillis = new AtomicLong(TimeUnit.DAYS.toMillis(365));
+    CustodialCard card = CustodialCard.blank(FIRST.serial());
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("lost"), () -> 0)) {
+      CardRegistry cards = new CardRegistry(KEYS, log(ledger, wallMillis::get));
+      for (int guess = 0; guess < 5; guess++) {
+        assertRefused("WRONG_STUB_CODE", () -> cards.checkStubCode(card, "Ann", "0000000000"));
+      }
+    }
+    wallMillis.set(0);
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("restored"), () -> 0)) {
+      CardRegistry cards = new CardRegistry(KEYS, log(ledger, wallMillis::get));
+      assertRefused("STUB_CODE_LOCKED", () -> cards.checkStubCode(card, "Ann", FIRST.stubCode()));
+
+      wallMillis.set(TimeUnit.MINUTES.toMillis(15));
+
+      cards.checkStubCode(card, "Ann", FIRST.stubCode());
+    }
+  }
+
   private ActionLog log(PrimaryLedger ledger) throws Exception {
+    return log(ledger, () -> 0);
+  }
+
+  private ActionLog log(PrimaryLedger ledger, LongSupplier wallMillis) throws Exception {
     return ActionLog.open(
-        SiteLedger.of(ledger, () -> 0, () -> 0, Waiting.ASLEEP),
+        SiteLedger.of(ledger, wallMillis, () -> 0, Waiting.ASLEEP),
         new LogCopyFile(folder.resolve("log")),
         "site");
   }
