@@ -46,6 +46,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests custodial stall accounts against real authorities. Each test has its own site secret. */
@@ -194,6 +197,33 @@ final class CustodialStallsIT {
           new Journal(site.custody.ledger().transactions()).balances("USD").get(Posting.FEES));
     }
     assertFalse(Files.exists(wallets));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stall-coffee.wallet", "stall-coffee.wallet.history"})
+  void theAuthoritiesSupplyWhatADamagedWalletFileLacks(String damaged) throws Exception {
+    sell(stall, "9");
+    Path wallets = Files.createDirectories(folder.resolve("site/wallets"));
+    Path file = wallets.resolve("stall-coffee.wallet");
+    try (DiskWalletStorage storage = new DiskWalletStorage(file)) {
+      Wallet.create(storage, CustodySession.key(secret, "stall-" + STALL), null);
+    }
+    try (MeshPay wallet = committee.open(file)) {
+      for (String amount : List.of("1", "2", "3")) {
+        wallet.pay(Address.format(keys.feeAccount()), amount);
+      }
+    }
+    byte[] bytes = Files.readAllBytes(wallets.resolve(damaged));
+    Arrays.fill(bytes, bytes.length / 2, bytes.length / 2 + 8, (byte) 0);
+    Files.write(wallets.resolve(damaged), bytes);
+
+    try (CustodySession site = open("site")) {
+      List<Order> sent = site.custody.accounts().withStall(STALL, CustodialAccount::sent);
+
+      assertEquals(List.of(100L, 200L, 300L), sent.stream().map(Order::amount).toList());
+      assertEquals(300, balance(stall));
+      assertTrue(site.custody.state().isRestoreUnconfirmed());
+    }
   }
 
   @Test
