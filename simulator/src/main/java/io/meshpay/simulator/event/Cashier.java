@@ -134,11 +134,29 @@ final class Cashier {
       case 1 -> {
         limitUnits += 10_00;
         var _ = console("limit-cashier", "name", name, "limitUnits", limitUnits);
+        for (JsonNode each :
+            world.site.query(Call.console(ORGANISER, "cashiers")).required().required("cashiers")) {
+          if (each.required("name").asString().equals(name)) {
+            EventAudit.requireEqual("the limit of " + name, units(each, "limitUnits"), limitUnits);
+          }
+        }
       }
       case 2 -> {
         long expectedUnits =
             units(world.site.query(call("shift")).required().required("totals"), "expectedUnits");
         EventAudit.requireEqual("the drawer of " + name, expectedUnits, recordedUnits());
+        world.site.requireRefused(
+            Call.console(
+                ORGANISER,
+                "move-cash",
+                "key",
+                world.site.key(),
+                "cashier",
+                name,
+                "direction",
+                "toSafe",
+                "units",
+                Math.max(0, expectedUnits) + 1));
         if (recordedUnits() > 0) {
           moveCash("toSafe", 1 + random.nextLong(recordedUnits()));
         }

@@ -4,6 +4,7 @@ import static io.meshpay.simulator.event.SiteClient.units;
 
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.simulator.engine.SeededRandom;
@@ -116,6 +117,16 @@ record EventAudit(EventWorld world) {
   }
 
   private void checkConsole() {
+    Map<String, Long> exported = new TreeMap<>();
+    for (Journal.Entry each :
+        world.gateway.command(ledger -> ledger.journal().after(0, Integer.MAX_VALUE))) {
+      exported.merge(each.posting().debit(), each.posting().units(), Long::sum);
+      exported.merge(each.posting().credit(), -each.posting().units(), Long::sum);
+    }
+    requireSame(
+        exported,
+        world.gateway.command(ledger -> ledger.journal().balances(EventWorld.EURO.symbol())));
+
     JsonNode drawers = world.site.query(Call.console("organiser", "drawers")).required();
     requireEqual(
         "the drawers' difference",

@@ -89,6 +89,7 @@ final class SiteClient {
         case null -> {}
         case Integer number -> json.put(name, number);
         case Boolean flag -> json.put(name, flag);
+        case ObjectNode nested -> json.set(name, nested);
         case PublicKey account -> json.put(name, Address.format(account));
         case List<?> list -> {
           ArrayNode array = json.putArray(name);
@@ -121,6 +122,14 @@ final class SiteClient {
       reply = send(call);
     }
     return reply;
+  }
+
+  /** Sends a request that must fail. The audit shows whether it has moved money even so. */
+  void requireRefused(Call call) {
+    if (query(call).isDone()) {
+      throw Invariant.REPLY_STAYS_TRUE.violation(
+          "%s %s is accepted".formatted(call.path(), call.body()));
+    }
   }
 
   Reply change(Call call) {

@@ -100,6 +100,13 @@ final class Stall {
         (int) TimeUnit.MILLISECONDS.toSeconds(world.trueMillis()));
   }
 
+  /** Scans a card, and tries a payment without a PIN that must be refused. */
+  void failToCharge(UUID sale, long units, CardCode card) {
+    var _ = world.site.query(call("card", "card", card.digits()));
+    world.site.requireRefused(
+        call("card-pay", "card", card.digits(), "orderId", sale, "units", units));
+  }
+
   /** Charges a card, and returns its payment; null if it has not paid. */
   @Nullable TransferOrder charge(UUID sale, long units, CardCode card, String pin) {
     String attempt = world.site.key();
@@ -239,32 +246,46 @@ final class Stall {
 
   /** Gives the stall another bank account, which a second person confirms. */
   void changeIban(String treasurer) {
+    if (world.strikes(Fault.MISTAKES, 3, random)) {
+      String mistyped = world.bank.newIban();
+      var _ = enterIban(treasurer, mistyped);
+      world.site.requireRefused(confirmation(treasurer, mistyped));
+      var _ = enterIban(treasurer, party.iban);
+      world.site.requireRefused(confirmation("organiser", mistyped));
+    }
     String iban = world.bank.newIban();
-    JsonNode edited =
-        world
-            .site
-            .change(
-                Call.console(
-                    treasurer, "edit-stall", "key", world.site.key(), "stallId", id, "iban", iban))
-            .required();
+    JsonNode edited = enterIban(treasurer, iban);
     Call confirmation =
         random.nextBoolean()
             ? call(
                 "confirm-payee", "key", world.site.key(), "payeeName", id, "iban", iban, "pin", PIN)
-            : Call.console(
-                "organiser",
-                "confirm-payee",
-                "key",
-                world.site.key(),
-                "stallId",
-                id,
-                "payeeName",
-                id,
-                "iban",
-                iban);
+            : confirmation("organiser", iban);
     if (edited.has("pendingPayee")) {
       var _ = world.site.change(confirmation).required();
     }
     party.iban = iban;
+  }
+
+  private JsonNode enterIban(String treasurer, String iban) {
+    return world
+        .site
+        .change(
+            Call.console(
+                treasurer, "edit-stall", "key", world.site.key(), "stallId", id, "iban", iban))
+        .required();
+  }
+
+  private Call confirmation(String organiser, String iban) {
+    return Call.console(
+        organiser,
+        "confirm-payee",
+        "key",
+        world.site.key(),
+        "stallId",
+        id,
+        "payeeName",
+        id,
+        "iban",
+        iban);
   }
 }

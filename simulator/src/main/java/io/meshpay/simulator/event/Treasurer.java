@@ -70,6 +70,9 @@ final class Treasurer {
     if (SeededRandom.oneIn(6, random)) {
       payAnyByHand();
     }
+    if (SeededRandom.oneIn(4, random)) {
+      var _ = world.site.query(Call.console(NAME, "payouts")).required();
+    }
     for (Due each : due()) {
       BookedWithdrawal booked = each.withdrawal();
       if (booked.state() == BookedWithdrawal.State.HELD) {
@@ -197,6 +200,7 @@ final class Treasurer {
       }
       if (!booked.reference().isEmpty() || random.nextBoolean()) {
         endHold("hold-release", booked);
+        world.site.requireRefused(holdRequest("hold-paid", booked));
         continue;
       }
       if (each.isCash()) {
@@ -217,14 +221,19 @@ final class Treasurer {
   }
 
   private void endHold(String operation, BookedWithdrawal booked) {
-    var _ =
-        change(
-                operation,
-                "account",
-                booked.withdrawal().account(),
-                "number",
-                Math.toIntExact(booked.withdrawal().number()))
-            .required();
+    var _ = world.site.change(holdRequest(operation, booked)).required();
+  }
+
+  private Call holdRequest(String operation, BookedWithdrawal booked) {
+    return Call.console(
+        NAME,
+        operation,
+        "key",
+        world.site.key(),
+        "account",
+        booked.withdrawal().account(),
+        "number",
+        Math.toIntExact(booked.withdrawal().number()));
   }
 
   /** Writes a bank file in the console or with {@code --pain001}, and sends it. */

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -144,7 +145,9 @@ final class Visitor {
                 "serial",
                 usesCard ? card.serial() : null,
                 "card",
-                usesCard ? card.digits() : null));
+                usesCard ? card.digits() : null,
+                "policy",
+                SiteClient.object("balanceCap", getsAid ? "80.00" : null)));
     if (topUp == null || excessUnits == 0) {
       return;
     }
@@ -208,11 +211,18 @@ final class Visitor {
       payCancelledSale(stall, sale, units);
       return;
     }
+    if (usesCard && !pin.isEmpty()) {
+      stall.failToCharge(sale, units, card);
+    }
     TransferOrder payment = pay(stall, sale, units);
     if (payment == null) {
       return;
     }
     Stall.Sale paid = stall.showPaid(party, payment);
+    if (usesCard && world.strikes(Fault.MISTAKES, 4, random)) {
+      stall.failToCharge(sale, units, world.blankCard());
+    }
+
     if (hasUsedPhone && world.strikes(Fault.MISTAKES, 4, random) && phone.balanceUnits() >= units) {
       world.log(party.name, "pays the same sale again");
       stall.surplusUnits += phone.pay(sale, stall.account, units).amount();
@@ -321,7 +331,35 @@ final class Visitor {
     }
   }
 
+  /** Uses the desk's page, or the operations of {@code meshpay site card}. */
   private boolean changeCard(Cashier cashier, String kind, String field, Object value) {
+    if (!kind.equals("CARD_REPLACE") && SeededRandom.oneIn(3, random)) {
+      boolean isRecipient = getsAid && random.nextBoolean();
+      Call search =
+          Call.of(
+              "operator",
+              "operator",
+              "/desk/card",
+              isRecipient ? "recipient" : "serial",
+              isRecipient ? party.name : card.serial());
+      String path = "/desk/" + kind.toLowerCase(Locale.ROOT).replace('_', '-');
+      return world.site.query(search).isDone()
+          && world
+              .site
+              .change(
+                  Call.of(
+                      "operator",
+                      "operator",
+                      path,
+                      "key",
+                      world.site.key(),
+                      "serial",
+                      card.serial(),
+                      field.equals("newPin") ? "pin" : field,
+                      value))
+              .isDone();
+    }
+
     return world
         .site
         .change(
@@ -344,6 +382,14 @@ final class Visitor {
 
   /** Withdraws everything from the card and the phone. */
   void leave() {
+    if (hasUsedCard && world.strikes(Fault.MISTAKES, 4, random)) {
+      Stall stall = EventWorld.any(world.stalls, random);
+      stall.failToCharge(stall.open(1_00), 1_00, card);
+      world.site.requireRefused(
+          anyCashier()
+              .call("top-up", "key", world.site.key(), "address", phone.account, "units", 10_00L));
+    }
+
     if (hasUsedCard) {
       cashOut(/* isCard= */ true, /* isAll= */ true);
     }
