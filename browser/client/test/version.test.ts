@@ -16,7 +16,7 @@ test('every pom has the version of the client', () => {
   }
 });
 
-test('the changelog starts with this version, and the date that its files get', () => {
+test('the changelog’s last release is this version, with the date its files get', () => {
   const date = find('pom.xml', /<project\.build\.outputTimestamp>([\d-]+)T/);
-  expect(find('CHANGELOG.md', /^## (.*)$/m)).toBe(`${version} (${date})`);
+  expect(find('CHANGELOG.md', /^## (?!Unreleased$)(.*)$/m)).toBe(`${version} (${date})`);
 });
