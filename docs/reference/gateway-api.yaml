@@ -92,7 +92,7 @@ paths:
       responses:
         "200": {description: "The payout is recorded, by this request or an earlier one", content: {application/json: {schema: {$ref: "#/components/schemas/Withdrawal"}}}}
         "404": {description: No withdrawal has this number}
-        "409": {description: "The withdrawal is voided, pending or contradicted, or was recorded as paid with another reference; nothing has changed"}
+        "409": {description: "The withdrawal is voided, pending or contradicted, was recorded as paid with another reference, or its transfer was returned and the reference names no new payment; nothing has changed"}
   /withdrawals/{number}/claim:
     post:
       summary: Record a payout before you make it, so that only one caller pays
@@ -115,7 +115,7 @@ paths:
         "200": {description: An earlier request with this reference recorded the payout, content: {application/json: {schema: {$ref: "#/components/schemas/Withdrawal"}}}}
         "400": {$ref: "#/components/responses/Error"}
         "404": {description: No withdrawal has this number}
-        "409": {description: "The withdrawal is not payable, is in a bank order, or was paid with another reference; nothing has changed"}
+        "409": {description: "The withdrawal is not payable, is in a bank order, waits for the confirmation of a stall's payee, or was paid with another reference; nothing has changed"}
         "503": {description: "The ledger is unavailable or must be restored; do not pay, and repeat the request later"}
   /status:
     get:
@@ -207,7 +207,7 @@ components:
         number: {type: string, description: The position in the ledger}
         address: {type: string, description: The payer's address}
         sequenceNumber: {type: string, description: "The sequence number of the payer's order. With the address, it identifies the withdrawal even after a restore"}
-        to: {type: string, description: "The recipient as entered by the payer, often an IBAN"}
+        to: {type: string, description: "The recipient as entered by the payer, often an IBAN. For a stall of a site, its current payee until it is paid or in a bank order"}
         amount: {type: string}
         token: {type: string}
         status: {enum: [pending, payable, held, contradicted, paid, voided], description: Pay a withdrawal only if it is payable}

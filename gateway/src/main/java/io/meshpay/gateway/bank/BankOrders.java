@@ -59,6 +59,11 @@ public record BankOrders(
           : payee.channel() == Channel.SAFE && withdrawal.reference().isEmpty();
     }
 
+    /** Returns whether it waits until a stall's payee is confirmed. */
+    public boolean isSuspended() {
+      return payee != null && payee.isSuspended() && isRedirected(withdrawal);
+    }
+
     public boolean isOrderable() {
       return obstacle == null && withdrawal.isPayable() && withdrawal.reference().isEmpty();
     }
@@ -77,12 +82,16 @@ public record BankOrders(
 
   /** Like {@link #due()}, for one withdrawal. */
   public Due due(BookedWithdrawal withdrawal) throws LedgerException {
-    return due(
-        withdrawal, new Payees(ledger.transactions()).all().get(withdrawal.withdrawal().account()));
+    return due(withdrawal, new Payees(ledger.transactions()).of(withdrawal.withdrawal().account()));
+  }
+
+  /** A stall's payout follows its payee until it is paid or in a bank order. */
+  private static boolean isRedirected(BookedWithdrawal booked) {
+    return booked.isUnpaid() && booked.reference().isEmpty();
   }
 
   private Due due(BookedWithdrawal booked, @Nullable Payee payee) {
-    boolean isRedirected = booked.isUnpaid() && booked.reference().isEmpty();
+    boolean isRedirected = isRedirected(booked);
     if (payee != null && isRedirected && payee.isSuspended()) {
       return new Due(
           booked,

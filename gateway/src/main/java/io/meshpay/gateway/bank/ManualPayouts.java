@@ -99,8 +99,7 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
   }
 
   private void log(String action, BookedWithdrawal withdrawal, Payer payer) throws LedgerException {
-    Payees.Payee payee =
-        new Payees(ledger.transactions()).all().get(withdrawal.withdrawal().account());
+    Payees.Payee payee = new Payees(ledger.transactions()).of(withdrawal.withdrawal().account());
     String stall = payee == null ? "" : payee.stall();
     String key =
         !stall.isEmpty() && payer.channel() == Channel.SAFE

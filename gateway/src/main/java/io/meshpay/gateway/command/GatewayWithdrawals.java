@@ -112,7 +112,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       CreditTransfer written = order.write(orders);
       List<Due> due = orders.due();
       List<Due> payable =
-          due.stream().filter(each -> each.withdrawal().isPayable()).limit(LISTED_MAX).toList();
+          due.stream().filter(GatewayWithdrawals::mayPay).limit(LISTED_MAX).toList();
       // A backup taken since the ledger was opened lacks these changes, and must count as older.
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
       if (sheet != null) {
@@ -125,12 +125,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
                     .toList(),
                 members));
       }
-      List<BookedWithdrawal> blocked =
-          due.stream()
-              .map(Due::withdrawal)
-              .filter(each -> !each.isPayable())
-              .limit(LISTED_MAX)
-              .toList();
+      List<Due> blocked = due.stream().filter(each -> !mayPay(each)).limit(LISTED_MAX).toList();
       show(output, members, done, payable, blocked, written);
     }
     return ExitCode.DONE;
@@ -156,8 +151,11 @@ final class GatewayWithdrawals extends GatewaySubcommand {
 
   /** A cashier can pay such a withdrawal while the operator is still reading a list. */
   private static boolean isForSheet(Due due) {
-    return !due.withdrawal().withdrawal().isForDesk()
-        && (due.payee() == null || !due.payee().isSuspended());
+    return !due.withdrawal().withdrawal().isForDesk();
+  }
+
+  private static boolean mayPay(Due due) {
+    return due.withdrawal().isPayable() && !due.isSuspended();
   }
 
   private static boolean hasTokens(Committee members, List<BookedWithdrawal> withdrawals) {
@@ -170,7 +168,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       Committee members,
       String done,
       List<Due> payable,
-      List<BookedWithdrawal> blocked,
+      List<Due> blocked,
       @Nullable CreditTransfer written) {
     ObjectNode json = Output.object();
     ArrayNode all = json.putArray("payable");
@@ -222,8 +220,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       lines.addAll(atDesk);
     }
     addBlocked(json.putArray("notPayable"), lines, blocked, members);
-    if (Stream.concat(payable.stream().map(Due::withdrawal), blocked.stream())
-        .anyMatch(each -> each.withdrawal().lacksDetails())) {
+    if (Stream.concat(payable.stream(), blocked.stream())
+        .anyMatch(each -> each.withdrawal().withdrawal().lacksDetails())) {
       lines.add(
           "This ledger lacks the payout details of the withdrawals to bank:HASH. Ask each payer for"
               + " the payout code and the recipient that their wallet shows, and enter them with"
@@ -243,13 +241,14 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   }
 
   private static void addBlocked(
-      ArrayNode json, List<String> lines, List<BookedWithdrawal> blocked, Committee members) {
+      ArrayNode json, List<String> lines, List<Due> blocked, Committee members) {
     if (!blocked.isEmpty()) {
       lines.add("Do not pay these:");
     }
-    for (BookedWithdrawal each : blocked) {
+    for (Due due : blocked) {
+      BookedWithdrawal each = due.withdrawal();
       WithdrawalRecord withdrawal = each.withdrawal();
-      add(json, each, members).put("status", each.state().text());
+      add(json, each, members).put("status", each.isPayable() ? "suspended" : each.state().text());
       lines.add(
           "%d  %s %s to %s: %s"
               .formatted(
@@ -257,7 +256,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
                   amount(withdrawal, members),
                   withdrawal.token(),
                   withdrawal.visibleRecipient(),
-                  advice(each)));
+                  each.isPayable() ? due.obstacle() : advice(each)));
     }
   }
 

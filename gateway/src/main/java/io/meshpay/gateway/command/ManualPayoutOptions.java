@@ -90,8 +90,8 @@ final class ManualPayoutOptions {
                 withdrawal.visibleRecipient());
     ManualPayouts payouts = new ManualPayouts(orders.ledger(), orders.clockMillis());
     if (pay != null) {
-      if (due.payee() != null && due.payee().isSuspended() && due.obstacle() != null) {
-        throw notPayable(id, due.obstacle());
+      if (due.isSuspended()) {
+        throw notPayable(id, String.valueOf(due.obstacle()));
       }
       if (!payouts.reserve(id, payer)) {
         throw notPayable(id, describe(booked));

@@ -15,6 +15,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -57,18 +58,16 @@ final class WithdrawalResource implements LedgerResource {
   public List<ObjectNode> after(long number, int entriesMax) throws LedgerException {
     // A consumer sees each entry once, so the feed stops at a pending entry until it has its
     // outcome.
-    return withdrawals.after(number, entriesMax).stream()
-        .takeWhile(each -> each.state() != State.PENDING)
-        .map(this::write)
-        .toList();
+    return write(
+        withdrawals.after(number, entriesMax).stream()
+            .takeWhile(each -> each.state() != State.PENDING)
+            .toList());
   }
 
   @Override
   public List<ObjectNode> ofAddress(String address, long number, int entriesMax)
       throws LedgerException {
-    return withdrawals.ofAccount(CreditJson.address(address), number, entriesMax).stream()
-        .map(this::write)
-        .toList();
+    return write(withdrawals.ofAccount(CreditJson.address(address), number, entriesMax));
   }
 
   @Override
@@ -156,7 +155,11 @@ final class WithdrawalResource implements LedgerResource {
     return ApiResponse.error(
         ApiResponse.CONFLICT,
         "do not pay this withdrawal: it is "
-            + (now.isPayable() ? "in a bank order" : now.state().text()));
+            + (!now.isPayable()
+                ? now.state().text()
+                : now.reference().isEmpty()
+                    ? "for a stall whose payee awaits confirmation"
+                    : "in a bank order"));
   }
 
   private static boolean isAlreadyRecorded(BookedWithdrawal found, String reference) {
@@ -183,8 +186,17 @@ final class WithdrawalResource implements LedgerResource {
     return text;
   }
 
-  private ObjectNode write(BookedWithdrawal booked) {
-    WithdrawalRecord withdrawal = booked.withdrawal();
+  private List<ObjectNode> write(List<BookedWithdrawal> listed) throws LedgerException {
+    List<ObjectNode> written = new ArrayList<>();
+    for (BookedWithdrawal each : listed) {
+      written.add(write(each));
+    }
+    return written;
+  }
+
+  private ObjectNode write(BookedWithdrawal booked) throws LedgerException {
+    WithdrawalRecord withdrawal =
+        (booked.isUnpaid() ? orders.due(booked).withdrawal() : booked).withdrawal();
     Token token = committee.get().tokenBySymbol(withdrawal.token());
     ObjectNode json = ApiResponse.object();
     json.put("number", Long.toString(booked.id()));

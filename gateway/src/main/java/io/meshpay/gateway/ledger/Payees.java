@@ -1,7 +1,12 @@
 package io.meshpay.gateway.ledger;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who is paid for the withdrawals of a site's stalls. A corrected IBAN thereby also repairs a
@@ -29,20 +34,30 @@ public record Payees(TransactionRunner transactions) {
         payee.isSuspended() ? 1 : 0);
   }
 
+  /** Returns the payee of an account; null unless that is a stall's. */
+  public @Nullable Payee of(String account) throws LedgerException {
+    return transactions.read(connection -> of(connection, account)).orElse(null);
+  }
+
+  static Optional<Payee> of(Connection connection, String account) throws SQLException {
+    return Sql.query(connection, "SELECT * FROM payee WHERE account = ?", Payees::payee, account)
+        .stream()
+        .findAny();
+  }
+
   /** Returns the payees by the addresses of their stalls. */
   public Map<String, Payee> all() throws LedgerException {
     return transactions
-        .query(
-            "SELECT account, stall, channel, recipient, is_suspended FROM payee",
-            row ->
-                Map.entry(
-                    row.getString(1),
-                    new Payee(
-                        row.getString(2),
-                        Channel.valueOf(row.getString(3)),
-                        row.getString(4),
-                        row.getInt(5) == 1)))
+        .query("SELECT * FROM payee", row -> Map.entry(row.getString("account"), payee(row)))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private static Payee payee(ResultSet row) throws SQLException {
+    return new Payee(
+        row.getString("stall"),
+        Channel.valueOf(row.getString("channel")),
+        row.getString("recipient"),
+        row.getInt("is_suspended") == 1);
   }
 }

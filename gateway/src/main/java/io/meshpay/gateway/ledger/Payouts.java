@@ -73,13 +73,22 @@ public final class Payouts {
   /**
    * Grants one caller the payment of a withdrawal, which counts as made from now on.
    *
-   * @return false if it is not payable, or is in a bank order
+   * @return false if it is not payable, is in a bank order, or is a transfer to a suspended payee
    */
   public boolean reserve(long withdrawalId, Payer payer) throws LedgerException {
     return transactions.commit(
         connection -> {
           if (!isFree(connection, withdrawalId)) {
             return false;
+          }
+          Payees.Payee payee =
+              Payees.of(connection, row(connection, withdrawalId).withdrawal().account())
+                  .orElse(null);
+          if (payee != null && payer.channel() == Channel.BANK) {
+            if (payee.isSuspended()) {
+              return false;
+            }
+            setRecipient(connection, withdrawalId, payee.recipient());
           }
           insert(connection, withdrawalId, 0, payer, "", State.DONE);
           rebalance(connection, withdrawalId);
@@ -139,11 +148,7 @@ public final class Payouts {
             throw new IllegalStateException("withdrawal " + id + " cannot be ordered");
           }
           long number = nextNumber(connection, id);
-          Sql.update(
-              connection,
-              "UPDATE withdrawal SET recipient = ? WHERE id = ?",
-              withdrawal.withdrawal().recipient(),
-              id);
+          setRecipient(connection, id, withdrawal.withdrawal().recipient());
           insert(
               connection, id, number, new Payer(Channel.BANK, caller, ""), bankOrder, State.OPEN);
           rebalance(connection, id);
@@ -460,6 +465,12 @@ public final class Payouts {
 
   private @Nullable Long doneMillis(State state) {
     return state == State.DONE ? clockMillis.getAsLong() : null;
+  }
+
+  private static void setRecipient(Connection connection, long withdrawalId, String recipient)
+      throws SQLException {
+    Sql.update(
+        connection, "UPDATE withdrawal SET recipient = ? WHERE id = ?", recipient, withdrawalId);
   }
 
   private static void setReference(Connection connection, Payout attempt, String reference)

@@ -172,6 +172,11 @@ final class GatewayWithdrawalsTest {
         new Payees(ledger.transactions())
             .set("mp1anna", new Payees.Payee("tea", Channel.BANK, "Tea " + corrected, isSuspended));
       }
+      JsonNode listed = run(0);
+      assertEquals(isSuspended, listed.path("payable").isEmpty());
+      assertEquals(
+          isSuspended,
+          listed.path("notPayable").findValuesAsString("status").contains("suspended"));
       assertEquals(isSuspended, order(0, "order.xml").path("order").asString().isEmpty());
     }
     try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 1)) {

@@ -13,7 +13,9 @@ import io.meshpay.gateway.config.GatewayConfig.Tls;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.FakeIssuerAccount;
 import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.Request;
@@ -250,6 +252,24 @@ final class HttpApiTest {
     assertEquals(200, claim(2, "desk 1"), "the response may have been lost");
     assertEquals(409, claim(2, "desk 2"));
     assertEquals("desk 1", json(send(to("/withdrawals/2").build())).path("reference").asString());
+  }
+
+  @Test
+  void aStallIsPaidOnlyToItsConfirmedPayee() throws Exception {
+    ledger
+        .withdrawals()
+        .markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal(0, false)).id());
+    Payees payees = new Payees(ledger.transactions());
+    payees.set(ANNA, new Payees.Payee("tea", Channel.BANK, "bank", true));
+    assertEquals(409, claim(1, "program"));
+    assertEquals(List.of(), ledger.payouts().of(1));
+
+    payees.set(ANNA, new Payees.Payee("tea", Channel.BANK, "second bank", false));
+    assertEquals(
+        "second bank", json(send(to("/withdrawals").build())).at("/withdrawals/0/to").asString());
+    assertEquals(201, claim(1, "program"));
+    payees.set(ANNA, new Payees.Payee("tea", Channel.BANK, "third bank", false));
+    assertEquals("second bank", json(send(to("/withdrawals/1").build())).path("to").asString());
   }
 
   @Test
