@@ -66,6 +66,15 @@ public final class LedgerClock {
     return nowMillis;
   }
 
+  /** Moves the steady time up to that of a row which a restored ledger has got back. */
+  public void advanceTo(long millis) throws LedgerException {
+    synchronized (this) {
+      long lagMillis = millis - steadyMillis();
+      baseMillis += Math.max(0, lagMillis);
+    }
+    var _ = stamp();
+  }
+
   /**
    * Returns the steady time for a row of the current transaction. No later start goes behind it.
    */

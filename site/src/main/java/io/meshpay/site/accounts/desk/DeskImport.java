@@ -25,6 +25,7 @@ import io.meshpay.site.contract.DrawerRequest.DeskReplay;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -44,16 +45,17 @@ record DeskImport(DeskLedger desk) {
     return desk.site().ledger();
   }
 
-  /** Adopts what a restore has taken from the ledger. */
+  /** Gives the ledger and the copy each the entries that only the other has. */
   void recover() throws LedgerException, IOException {
     Set<String> keys = desk.tables().keys();
+    Set<String> copied = new HashSet<>();
     List<DeskRecord> lost = new ArrayList<>();
     desk.copy()
         .read(
             LogCopy.Kind.DESK_ENTRY,
             json -> {
               DeskRecord record = SiteJson.read(json, DeskRecord.class);
-              if (keys.add(record.entry().key())) {
+              if (copied.add(record.entry().key()) && !keys.contains(record.entry().key())) {
                 lost.add(record);
               }
             });
@@ -65,10 +67,20 @@ record DeskImport(DeskLedger desk) {
             .atomically(
                 () -> {
                   for (DeskRecord each : lost) {
-                    adopt(each, false);
+                    // Gateways that share a ledger may start together.
+                    if (desk.tables().find(each.entry().key()) == null) {
+                      adopt(each, false);
+                      desk.site().clock().advanceTo(each.steadyMillis());
+                    }
                   }
                   return lost;
                 });
+    if (!copied.containsAll(keys)) {
+      desk.copy(
+          desk.tables().all().stream()
+              .filter(each -> !copied.contains(each.entry().key()))
+              .toList());
+    }
   }
 
   Request.Done receive(DeskNodeRequest.Import files) throws LedgerException, IOException {

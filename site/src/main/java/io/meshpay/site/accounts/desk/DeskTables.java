@@ -74,6 +74,11 @@ record DeskTables(TransactionRunner transactions) {
     return select("request_key = ?", key).stream().findAny().orElse(null);
   }
 
+  /** Returns all entries, oldest first. */
+  List<DeskRecord> all() throws LedgerException {
+    return select("1 = 1 ORDER BY id");
+  }
+
   Set<String> keys() throws LedgerException {
     return new HashSet<>(
         transactions.query("SELECT request_key FROM desk_entry", row -> row.getString(1)));

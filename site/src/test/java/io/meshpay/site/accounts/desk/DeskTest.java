@@ -49,6 +49,7 @@ import io.meshpay.site.contract.DrawerRequest.MoveCash;
 import io.meshpay.site.contract.DrawerRequest.RevokeCashier;
 import io.meshpay.testing.TestCommittee;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -368,6 +369,30 @@ final class DeskTest {
     assertEquals(drawers, call("olga", new DrawerRequest.Drawers()));
     balances.put(Posting.OVERPAYMENTS, 0L);
     assertEquals(balances, ledger.journal().balances("USD"));
+  }
+
+  @Test
+  void aRevocationOutlivesRestoresOnAMachineWhoseClockIsBehind() throws Exception {
+    call(ANNA, topUp(10_000));
+    wallMillis.set(0);
+    start("restored");
+    call("olga", new RevokeCashier(key(), "ben"));
+    start("restored again");
+    assertRefused("UNAUTHORIZED", BEN, topUp(1));
+    assertEquals(0, remainingUnits(ANNA));
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(DAY_MILLIS + 1));
+    assertEquals(10_000, remainingUnits(ANNA));
+  }
+
+  @Test
+  void aLostCopyIsWrittenAgainFromTheLedger() throws Exception {
+    call(ANNA, topUp(2_000));
+    call(ANNA, new CloseShift(key(), 1_900L));
+    JsonNode drawers = call("olga", new DrawerRequest.Drawers());
+    Files.delete(folder.resolve("copy"));
+    start("ledger");
+    start("restored");
+    assertEquals(drawers, call("olga", new DrawerRequest.Drawers()));
   }
 
   @Test
