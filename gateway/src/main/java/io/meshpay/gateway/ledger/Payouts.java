@@ -123,13 +123,18 @@ public final class Payouts {
             });
   }
 
+  /** A payout that has been made keeps its time. */
   private void replaceLive(Connection connection, long withdrawalId, Payer payer)
       throws SQLException {
     Payout live = live(of(connection, withdrawalId));
     if (live != null) {
       setState(connection, live, State.FAILED);
     }
-    insert(connection, withdrawalId, 0, payer, "", State.DONE);
+    long id = insert(connection, withdrawalId, 0, payer, "", State.DONE);
+    if (live != null && live.doneMillis() != null) {
+      Sql.update(
+          connection, "UPDATE payout SET done_millis = ? WHERE id = ?", live.doneMillis(), id);
+    }
     rebalance(connection, withdrawalId);
   }
 

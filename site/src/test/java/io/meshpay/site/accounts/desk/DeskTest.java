@@ -407,6 +407,7 @@ final class DeskTest {
             .reserve(
                 id,
                 new Payout.Payer(Channel.DESK, "anna", "desk:" + claimed.key() + " cashier anna")));
+    long paidMillis = wallMillis.getAndAdd(DAY_MILLIS);
     Import journal =
         new Import(
             null,
@@ -420,6 +421,7 @@ final class DeskTest {
     for (int round = 0; round < 2; round++) {
       call("", journal);
       call(ANNA, claimed);
+      assertEquals(paidMillis, Objects.requireNonNull(ledger.withdrawals().find(id)).paidMillis());
       assertTrue(call(ANNA, started).path("repeat").asBoolean());
       assertRefused("CREDIT_REJECTED", ANNA, refused);
       assertEquals(
