@@ -4,6 +4,7 @@ import io.meshpay.gateway.ledger.BankEntry;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
@@ -163,7 +164,12 @@ final class PayoutMatcher {
             result.problem(
                 "%s: the bank has paid withdrawal %d, which is %s; check it with \"gateway withdrawals\" and recall the payment if it is not owed"
                     .formatted(description, withdrawal.id(), withdrawal.state().text()));
-        case KNOWN, RECORDED -> {}
+        case RECORDED -> {
+          if (line.isCredit()) {
+            noteManualPayout(withdrawal, description);
+          }
+        }
+        case KNOWN -> {}
       }
       if (!line.isCredit()) {
         debits.put(withdrawal.id(), description);
@@ -206,6 +212,19 @@ final class PayoutMatcher {
       result.note(
           "%s: withdrawal %d is on hold, because another transfer may have paid it. Check the bank account, and then use --paid or --release."
               .formatted(description, withdrawal.id()));
+    }
+  }
+
+  /**
+   * Whoever recorded it may have meant the returned transfer, which leaves the recipient unpaid.
+   */
+  private void noteManualPayout(BookedWithdrawal withdrawal, String description)
+      throws LedgerException {
+    Payout live = ledger.payouts().live(withdrawal.id());
+    if (live != null && live.number() == 0 && live.payer().channel() == Channel.BANK) {
+      result.note(
+          "%s: withdrawal %d stays paid, because another transfer was recorded %s. If that was the returned one, pay the recipient again manually."
+              .formatted(description, withdrawal.id(), describe(live.payer().reference())));
     }
   }
 

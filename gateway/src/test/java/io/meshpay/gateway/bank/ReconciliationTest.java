@@ -21,6 +21,7 @@ import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
@@ -314,6 +315,24 @@ final class ReconciliationTest {
             .record(withdrawal.id(), new Payout.Payer(Channel.SAFE, "treasurer", "cash 7")));
     String payout = transaction("", endToEndId(PayoutEndToEndId.of(withdrawal)));
     assertProblem(file(53, debit(10, 25, "D1", payout)), "D1", "cash 7");
+  }
+
+  @Test
+  void aReturnBesideAManualTransferIsNoted() throws Exception {
+    BookedWithdrawal withdrawal = withdraw();
+    Payouts payouts = importer.ledger().payouts();
+    String name =
+        endToEndId(
+            PayoutEndToEndId.of(
+                withdrawal.withdrawal(), payouts.order(withdrawal, "order", "treasurer")));
+    assertTrue(
+        payouts.record(withdrawal.id(), new Payout.Payer(Channel.BANK, "treasurer", "page 7")));
+    List<String> notes =
+        importer.read(file(53, credit(12, 25, "B", transaction("", name, RETURN)))).notes();
+    assertTrue(
+        notes.getFirst().contains("stays paid") && notes.getFirst().contains("page 7"),
+        notes::toString);
+    assertEquals(List.of(), withdrawals.payable(9));
   }
 
   @Test
