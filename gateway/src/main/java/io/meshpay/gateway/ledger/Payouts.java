@@ -287,6 +287,22 @@ public final class Payouts {
       @Nullable Payout live,
       BankEntry entry)
       throws SQLException {
+    // Version 1.0 may have read a return before its debit, and then ordered this number again.
+    for (Payout each : of(connection, withdrawalId)) {
+      if (!entry.isReturn()
+          && !each.isLive()
+          && each.number() == entry.number()
+          && each.returns() > each.debits()
+          && !Sql.query(
+                  connection,
+                  "SELECT 1 FROM payout_entry WHERE payout_id = ? AND kind = 'return' AND booking_day >= ?",
+                  _ -> true,
+                  each.id(),
+                  entry.bookingDay().toString())
+              .isEmpty()) {
+        return each.id();
+      }
+    }
     // Somebody has recorded a transfer without a statement, and no number says which one it was.
     if (live != null
         && live.payer().channel() == Channel.BANK

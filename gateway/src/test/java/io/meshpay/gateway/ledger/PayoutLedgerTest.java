@@ -117,14 +117,15 @@ final class PayoutLedgerTest {
           ('a', 2, 'USD', 2, 'paid twice', 'settled', 'g', 'c', 'r', 1, 2, 3, 'P1'),
           ('a', 3, 'USD', 4, 'cash after a return', 'settled', 'g', 'c', 'r', 1, 2, 3, 'safe:restored by olga'),
           ('a', 4, 'USD', 8, 'cash:000000000000ab', 'settled', 'g', 'c', 'r', 1, 2, 3, 'desk:1'),
-          ('a', 5, 'USD', 16, 'unpaid', 'settled', 'g', 'c', 'r', 1, 2, NULL, NULL)""",
+          ('a', 5, 'USD', 16, 'ordered after an early return', 'settled', 'g', 'c', 'r', 1, 2, NULL, 'order 2')""",
         """
         INSERT INTO withdrawal_posting (withdrawal_id, debit, credit, token, amount, posted_millis)
         SELECT id, 'issued', 'payable', token, amount, 1 FROM withdrawal""",
         """
         INSERT INTO withdrawal_bank_entry (withdrawal_id, kind, entry_key, reference, booking_day) VALUES
           (1, 'payment', 'P1', 'P1', ''), (1, 'return', 'R1', 'R1', ''), (2, 'payment', 'P1', 'P1', ''),
-          (2, 'payment', 'P2', 'P2', ''), (3, 'return', 'R1', 'R1', '')""");
+          (2, 'payment', 'P2', 'P2', ''), (3, 'return', 'R1', 'R1', ''),
+          (5, 'return', 'R1', 'R1', '2026-03-03')""");
   }
 
   private static void assertAttempts(PrimaryLedger ledger) throws Exception {
@@ -156,6 +157,9 @@ final class PayoutLedgerTest {
         BankEntryResult.RECORDED,
         payouts.book(3, new BankEntry(false, 3, "P1", List.of("P1"), DAY)));
 
+    assertEquals(
+        BankEntryResult.RECORDED,
+        payouts.book(5, new BankEntry(false, 5, "P1", List.of("P1"), DAY)));
     assertEquals(
         List.of(5L), ledger.withdrawals().unpaid(9).stream().map(BookedWithdrawal::id).toList());
     assertBalances(ledger, 16, -1_997, 0);
