@@ -135,6 +135,7 @@ final class HttpApiTest {
         payouts,
         new SiteOperations()
             .serve(Till.Login.class, (_, request) -> request)
+            .serve(Cashier.Balance.class, (_, _) -> new Request.Done())
             .serve(Desk.Balance.class, (_, _) -> new Request.Done())
             .serve(Console.Balance.class, (_, _) -> new Request.Done())
             .serve(Console.Settle.class, (_, _) -> settle()),
@@ -333,6 +334,11 @@ final class HttpApiTest {
     record Login() implements Request<Login> {}
   }
 
+  @Request.Api("cashier")
+  interface Cashier {
+    record Balance() implements Request<Request.Done> {}
+  }
+
   @Request.Api("desk")
   interface Desk {
     record Balance() implements Request<Request.Done> {}
@@ -516,7 +522,7 @@ final class HttpApiTest {
                     path.replace("till/{operation}", "till/login")
                         .replace("{operation}", "balance"))
             .toList();
-    assertEquals(13, paths.size());
+    assertEquals(14, paths.size());
     awaitReady();
     for (String path : paths) {
       HttpRequest.Builder request = to(path);
