@@ -83,6 +83,10 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     manual.check();
     order.check();
+    // The reservation would stand although the command fails, and nobody would pay.
+    if (manual.pay != null && (order.file != null || sheet != null)) {
+      throw CommandFailure.usage("--pay cannot be combined with --pain001 or --csv");
+    }
     var _ = committee.read(); // Fails before a ledger is created.
     try (PrimaryLedger ledger = ledgerOptions.open()) {
       // Payouts are often recorded offline, so the network is used only if it is needed.

@@ -137,6 +137,7 @@ final class GatewayWithdrawalsTest {
     JsonNode before = run(0);
     assertEquals("NOT_PAYABLE", run(1, "--pay", "4").path("code").asString());
     assertEquals("NOT_PAYABLE", run(1, "--paid", "4").path("code").asString());
+    var _ = run(2, "--pay", "5", "--csv", folder.resolve("missing/sheet.csv").toString());
     assertEquals(before, run(0));
 
     assertTrue(
