@@ -68,7 +68,7 @@ export type Entry = Read<CashierRequest.DeskEntry> & Pick<Transaction, 'kind'>;
 export type Shift = Omit<Read<CashierRequest.Standing>, Lists> & Record<Lists, Entry[]>;
 export type PastTopUp = Read<CashierRequest.PastTopUp> & Entry;
 export type Withdrawal = Read<CashierRequest.CashWithdrawal>;
-export type Visitor = Read<CashierRequest.VisitorFacts>;
+export type Visitor = Omit<Read<CashierRequest.VisitorFacts>, 'topUps'> & { topUps?: PastTopUp[] };
 export type CardFacts = Read<CashierRequest.CardFacts>;
 
 const REFUSALS = [

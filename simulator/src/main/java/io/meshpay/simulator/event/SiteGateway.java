@@ -277,9 +277,7 @@ final class SiteGateway {
     do {
       world.threads.sleep(TimeUnit.MINUTES.toMicros(1));
       orders = world.mesh.orders().size();
-      if (process != null) {
-        process.site.wake();
-      }
+      wake();
       world.threads.sleep(TimeUnit.MINUTES.toMicros(1));
     } while (world.mesh.orders().size() != orders);
   }
