@@ -288,7 +288,7 @@ final class CardsIT {
       site.assertRefused("NOT_SIGNED", WITHDRAW, CASHIER, cashOut(card, 1, 1));
       site.assertRefused("NOT_SIGNED", "/desk/card-move", CASHIER, with(made, "key", newKey()));
       site.assertRefused("NOT_SIGNED", "/desk/card-replace", CASHIER, replace);
-      assertThrows(IOException.class, () -> desk(site, "move", made));
+      desk(site, "move", made); // The ledger has its outcome.
       assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 0, 1)));
       assertThrows(IOException.class, site.custody::restore); // It records the restore first.
       assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
@@ -308,6 +308,12 @@ final class CardsIT {
   void aSaleIsPaidOnceOrRefusedForGoodAfterACrashAtEachCommit() throws Exception {
     CardCode card = funded("9");
     List<Boolean> paid = new ArrayList<>();
+    try (CustodySession site = open("site")) {
+      var _ =
+          site.custody
+              .cards()
+              .register(card.digits()); // This commit precedes only a card's first sale.
+    }
     try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> sale = sale(card, 10);
@@ -459,12 +465,14 @@ final class CardsIT {
       CompletableFuture<Response> first = api.send(WITHDRAW, CASHIER, request);
       CompletableFuture.anyOf(crash, first).join();
       hasCrashed = driver.recover();
-      if (hasCrashed && first.join().code().equals("NOT_SIGNED")) {
-        // A commit in the background took the crash, so the request found no ledger.
+      if (first.join().code().equals("NOT_SIGNED")) {
+        // The check of the ledger in the background has taken this crash or the last one.
         assertEquals(100 - number, balance(card.account()));
+        hasCrashed = true;
       } else {
         assertTrue(List.of(200, 503).contains(first.join().status()), first.join()::toString);
       }
+      Await.until(() -> !api.attempt(WITHDRAW, CASHIER, request).code().equals("NOT_SIGNED"));
       assertEquals("{}", api.call(WITHDRAW, CASHIER, request).toString());
       assertEquals(99 - number, balance(card.account()));
     }
