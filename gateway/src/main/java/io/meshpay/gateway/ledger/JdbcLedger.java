@@ -199,8 +199,8 @@ final class JdbcLedger implements PrimaryLedger {
                   SELECT id, request_id, account, token, amount, name, booked_millis, receipt,
                     paid_millis
                   FROM credit LEFT JOIN deposit ON credit_id = id
-                  WHERE %s ORDER BY id LIMIT ?"""
-                    .formatted(condition),
+                  WHERE %s ORDER BY id LIMIT %d"""
+                    .formatted(condition, creditsMax),
                 row ->
                     new BookedCredit(
                         row.getLong("id"),
@@ -208,8 +208,7 @@ final class JdbcLedger implements PrimaryLedger {
                         row.getLong("booked_millis"),
                         Sql.nullableLong(row, "paid_millis"),
                         row.getString("receipt")),
-                value,
-                creditsMax));
+                value));
   }
 
   @Override

@@ -100,15 +100,24 @@ final class Treasurer {
               .orElseThrow();
       JsonNode period = result.path("settled");
       if (result.path("problemCode").asString("").equals("REFUND_DUE")) {
-        // The till has paid out money that was due for a refund, so the stall pays the difference
-        // in.
-        stall.grossUnits += stall.surplusUnits;
-        world.gateway.credit(stall.party, stall.account, stall.surplusUnits, Channel.OTHER);
+        payIn(stall);
       } else if (period.isObject()
           && (stall.party.iban.isEmpty() || SeededRandom.oneIn(8, random))) {
         Runnable pay = () -> payCash(stall, period);
         world.threads.runAll(SeededRandom.oneIn(4, random) ? List.of(pay, pay) : List.of(pay));
       }
+    }
+  }
+
+  /** The till has paid out money that was due for a refund, so the stall pays the difference in. */
+  private void payIn(Stall stall) {
+    if (world.mesh.orders().stream().noneMatch(each -> each.payer().equals(stall.account))) {
+      throw Invariant.PAID_IN_FULL.violation(stall.id + " is asked for money, but has spent none");
+    }
+    long units = stall.surplusUnits;
+    if (units > 0) {
+      stall.grossUnits += units;
+      world.gateway.credit(stall.party, stall.account, units, Channel.OTHER);
     }
   }
 

@@ -346,7 +346,7 @@ public final class ActionLog {
   }
 
   private List<SiteAction> after(long id) throws LedgerException {
-    return select("id > ? ORDER BY id LIMIT ?", id, PAGE_ACTIONS_MAX);
+    return select("id > ? ORDER BY id LIMIT " + PAGE_ACTIONS_MAX, id);
   }
 
   private List<SiteAction> select(String condition, Object... parameters) throws LedgerException {

@@ -101,7 +101,8 @@ public final class CustodialAccount {
             site.wallets().actions()::nowMillis);
   }
 
-  void synchronize() throws IOException, LedgerException {
+  /** Reads the balance again. */
+  public void synchronize() throws IOException, LedgerException {
     try {
       QueryOutcome.Answered state = synchronizer.run();
       queried = state;

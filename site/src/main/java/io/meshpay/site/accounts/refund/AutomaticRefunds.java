@@ -134,6 +134,8 @@ public final class AutomaticRefunds {
       return index != IndexState.INCOMPLETE && queue.of(stall.id(), 1).isEmpty();
     }
     if (index == IndexState.EXACT) {
+      // A due payment may have arrived after the account was opened.
+      account.synchronize();
       for (RefundQueue.Entry entry : due) {
         if (entry.reason() == RefundQueue.Reason.CANCELLED || keepsEarlier(stall, account, entry)) {
           refund(stall, account, entry);
