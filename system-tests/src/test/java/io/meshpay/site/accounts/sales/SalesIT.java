@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.CashFlow;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerDatabase;
@@ -235,8 +236,8 @@ final class SalesIT {
         new MoneyAudit(site, ledger, mesh.calls, Runnable::run, Waiting.ASLEEP, _ -> 0, nanos::get);
     SigningKey guest = SigningKey.generate();
     SigningKey voucher = SigningKey.generate();
-    topUp(1, "desk:1", guest, 5_000, audit);
-    topUp(2, "voucher:1", voucher, 2_000, audit);
+    topUp(1, Channel.DESK, guest, 5_000, audit);
+    topUp(2, Channel.VOUCHER, voucher, 2_000, audit);
     mesh.pay(voucher, guest.publicKey(), 1);
     mesh.pay(guest, stall.key(), 1_000);
     mesh.pay(key, fees, 30);
@@ -272,9 +273,9 @@ final class SalesIT {
   }
 
   /** Pays a credit as the gateway does, and checks that the money adds up after each step. */
-  private void topUp(long id, String requestId, SigningKey account, long units, MoneyAudit audit)
+  private void topUp(long id, Channel channel, SigningKey account, long units, MoneyAudit audit)
       throws Exception {
-    ledger.book(List.of(new Credit(requestId, address(account), "USD", units, "")));
+    ledger.book(List.of(new Credit("credit-" + id, address(account), "USD", units, "")), channel);
     assertBalanced(audit.read(false));
     ledger.assign(id, "g", id);
     assertBalanced(audit.read(false));
