@@ -215,9 +215,7 @@ final class PayoutMatcher {
     }
   }
 
-  /**
-   * Whoever recorded it may have meant the returned transfer, which leaves the recipient unpaid.
-   */
+  /** The manual record may refer to the returned transfer, which leaves the recipient unpaid. */
   private void noteManualPayout(BookedWithdrawal withdrawal, String description)
       throws LedgerException {
     Payout live = ledger.payouts().live(withdrawal.id());

@@ -34,7 +34,7 @@ public record Payout(
   }
 
   /**
-   * Who pays, and from where.
+   * The person who makes a payout, and the account that it comes from.
    *
    * @param source the account of the journal that the money leaves
    * @param reference what the payment is called outside of the ledger; may be empty
