@@ -18,6 +18,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConfig;
 
 /**
  * Opens the gateway's ledger in a SQLite file or a PostgreSQL database, and applies schema
@@ -84,14 +85,17 @@ public final class LedgerDatabase {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
     }
-    HikariConfig config = new HikariConfig();
-    config.setJdbcUrl("jdbc:sqlite:" + file);
+    SQLiteConfig sqlite = new SQLiteConfig();
     // Each commit is fsynced (https://www.sqlite.org/pragma.html#pragma_synchronous).
-    config.addDataSourceProperty("journal_mode", "WAL");
-    config.addDataSourceProperty("synchronous", "FULL");
-    config.addDataSourceProperty("foreign_keys", "true");
-    config.addDataSourceProperty("busy_timeout", Long.toString(CONNECT_MILLIS));
-    config.addDataSourceProperty("transaction_mode", "IMMEDIATE");
+    sqlite.setJournalMode(SQLiteConfig.JournalMode.WAL);
+    sqlite.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
+    sqlite.enforceForeignKeys(true);
+    sqlite.setBusyTimeout(Math.toIntExact(CONNECT_MILLIS));
+    sqlite.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
+    // Otherwise the driver runs a query after every insert (CoreStatement.updateGeneratedKeys).
+    sqlite.setGetGeneratedKeys(false);
+    HikariConfig config = new HikariConfig();
+    config.setDataSource(StatementCachingConnection.source(file.toString(), sqlite));
     config.setMaximumPoolSize(1);
     return open(config, "INTEGER PRIMARY KEY", null, file.toString(), clockMillis, registry);
   }
@@ -166,7 +170,7 @@ public final class LedgerDatabase {
       database = new HikariDataSource(config);
       Flyway schema =
           Flyway.configure()
-              .configuration(isServer(config.getJdbcUrl()) ? ATOMIC_MIGRATIONS : Map.of())
+              .configuration(isServer(name) ? ATOMIC_MIGRATIONS : Map.of())
               .dataSource(database)
               .locations(MIGRATIONS)
               .placeholders(Map.of("identity", identity))

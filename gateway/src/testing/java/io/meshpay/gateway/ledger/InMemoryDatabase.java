@@ -2,15 +2,12 @@ package io.meshpay.gateway.ledger;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.sqlite.SQLiteConfig;
@@ -29,9 +26,6 @@ final class InMemoryDatabase {
 
   private final SQLiteConnection connection;
 
-  /** The prepared statements that are not in use, by their text. */
-  private final Map<String, PreparedStatement> statements = new HashMap<>();
-
   private boolean isReusable;
 
   /**
@@ -43,7 +37,7 @@ final class InMemoryDatabase {
     config.enforceForeignKeys(true);
     config.setGetGeneratedKeys(false);
     config.setTempStore(SQLiteConfig.TempStore.MEMORY);
-    connection = (SQLiteConnection) config.createConnection("jdbc:sqlite::memory:");
+    connection = new StatementCachingConnection(":memory:", config);
     connection.deserialize("main", image);
     connection.setAutoCommit(false);
   }
@@ -74,33 +68,8 @@ final class InMemoryDatabase {
     }
   }
 
-  /** Returns a statement that goes back to the cache when it is closed, unless it has failed. */
   PreparedStatement prepare(String sql) throws SQLException {
-    PreparedStatement cached = statements.remove(sql);
-    if (cached != null) {
-      return cached;
-    }
-    PreparedStatement statement = connection.prepareStatement(sql);
-    return proxy(
-        PreparedStatement.class,
-        (self, method, arguments) -> {
-          if (!method.getName().equals("close")) {
-            try {
-              return method.invoke(statement, arguments);
-            } catch (InvocationTargetException e) {
-              statement.close();
-              throw e.getTargetException();
-            }
-          }
-          @SuppressWarnings("ReferenceEquality") // The proxy passes equals on to its statement.
-          boolean isCached =
-              !statement.isClosed()
-                  && statements.computeIfAbsent(sql, _ -> (PreparedStatement) self) == self;
-          if (!isCached) {
-            statement.close();
-          }
-          return null;
-        });
+    return connection.prepareStatement(sql);
   }
 
   static <T> T proxy(Class<T> type, InvocationHandler handler) {

@@ -36,8 +36,11 @@ import tools.jackson.databind.JsonNode;
 @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
 final class CardBenchIT {
   private static final int CARDS = Integer.getInteger("meshpay.cards", 2_000);
-  private static final int PAYMENTS = Integer.getInteger("meshpay.payments", 6_000);
-  private static final int WARM_UP_PAYMENTS = PAYMENTS / 3;
+  private static final int PAYMENTS = Integer.getInteger("meshpay.payments", 10_000);
+
+  /** Six JVMs compile their hot code on the cores that are being measured. */
+  private static final int WARM_UP_PAYMENTS = 2 * PAYMENTS;
+
   private static final int TILLS = 30;
   private static final int HISTORY_PAYMENTS = 1_000;
   private static final int COMPARED_PAYMENTS = 200;

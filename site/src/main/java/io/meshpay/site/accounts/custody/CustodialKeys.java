@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -45,12 +47,16 @@ public final class CustodialKeys {
   private static final int CODE_BYTES = 16;
   private static final int FILE_BYTES_MAX = 1_024;
   private static final int PIN_DIGITS = 6;
+  private static final int RECENT_KEYS_MAX = 8_192;
   private static final String HMAC = "HmacSHA256";
   private static final HexFormat HEX = HexFormat.of();
 
   private final SecretKeySpec secret;
   private final Function<byte[], Signer> signers;
   private final Supplier<SignatureVerifier> verifiers;
+
+  /** Deriving a key pair takes several times as long as signing with it. */
+  private final Map<String, Signer> recentKeys = new ConcurrentHashMap<>();
 
   private CustodialKeys(
       SecretKeySpec secret,
@@ -145,7 +151,10 @@ public final class CustodialKeys {
   }
 
   Signer key(String account) {
-    return signers.apply(derive("account", account));
+    if (recentKeys.size() >= RECENT_KEYS_MAX) {
+      recentKeys.clear();
+    }
+    return recentKeys.computeIfAbsent(account, _ -> signers.apply(derive("account", account)));
   }
 
   /** Returns a verifier for the certificates that the ledger has stored. */

@@ -22,7 +22,8 @@ record StallHistory(HistoryPager.Source source, PublicKey account) {
   /** Most reads find one new payment, and each certificate on a page costs a verification. */
   private static final int FIRST_PAGE_PAYMENTS = 2;
 
-  private static final int PAGE_GROWTH = 4;
+  /** The last page may be read almost in vain, so it must not be much longer than the others. */
+  private static final int PAGE_GROWTH = 2;
 
   /** Ends the read of a Byzantine authority that repeats its certificates for ever. */
   private static final int PAGES_MAX = 10_000;
