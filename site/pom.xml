@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
+      <artifactId>cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
       <artifactId>committee</artifactId>
     </dependency>
     <dependency>

@@ -188,6 +188,7 @@ final class ArchitectureTest {
               "client",
               "gateway",
               "web",
+              "cluster",
               "committee",
               "command-kit")
           .whereLayer("cli")

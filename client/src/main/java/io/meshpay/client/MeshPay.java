@@ -92,6 +92,9 @@ public final class MeshPay implements AutoCloseable {
   /** The id of the next order; null for a random id. */
   private @Nullable UUID nextOrderId;
 
+  /** The timestamp of the next order; null for the current time. */
+  private @Nullable Long nextTimestampMicros;
+
   private final ExecutorService calls =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("meshpay-calls").factory());
 
@@ -112,7 +115,8 @@ public final class MeshPay implements AutoCloseable {
     this.epochMicros = epochMicros;
     incoming = new IncomingPayments(asking, wallet);
     session =
-        new WalletSession(wallet, asking, verifier, epochMicros, this::orderId, "MeshPay.resume()");
+        new WalletSession(
+            wallet, asking, verifier, this::timestampMicros, this::orderId, "MeshPay.resume()");
   }
 
   /**
@@ -247,6 +251,21 @@ public final class MeshPay implements AutoCloseable {
       return pay(number, address, amount);
     } finally {
       nextOrderId = null;
+    }
+  }
+
+  /**
+   * Like {@link #pay(long, String, String, UUID)}, with the order's timestamp too. Every copy of
+   * the wallet then signs the same order, so copies that make this payment cannot conflict.
+   */
+  public synchronized Payment pay(
+      long number, String address, String amount, UUID orderId, long timestampMicros)
+      throws NotPaidException, IOException, WalletException {
+    nextTimestampMicros = timestampMicros;
+    try {
+      return pay(number, address, amount, orderId);
+    } finally {
+      nextTimestampMicros = null;
     }
   }
 
@@ -664,6 +683,11 @@ public final class MeshPay implements AutoCloseable {
     } catch (IOException e) {
       // The caller reports that the token or epoch is unknown.
     }
+  }
+
+  private long timestampMicros() {
+    Long wanted = nextTimestampMicros;
+    return wanted == null ? epochMicros.getAsLong() : wanted;
   }
 
   private UUID orderId() {

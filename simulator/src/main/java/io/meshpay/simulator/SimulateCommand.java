@@ -101,7 +101,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + " coordinator-kill, two-openings, change-crash, disk-loss, new-member-loss,"
               + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links, duplicate-orders, withdrawal-conflict and two-devices. A cluster also"
               + " has failover, deposed-leader, failed-proposal, late-commit, handover,"
-              + " abandoned-votes and replica-copy. An event has mistakes, bank-failure and late-statements. See docs/reference/simulator.md.")
+              + " abandoned-votes and replica-copy. An event has mistakes, bank-failure, late-statements, desk-loss and log-outage. See docs/reference/simulator.md.")
   private @Nullable String faults;
 
   @Option(

@@ -169,6 +169,10 @@ public final class BuggyReplacements {
     return true;
   }
 
+  public static boolean yes(Object callee, long first) {
+    return true;
+  }
+
   public static boolean yes(Object callee, int first) {
     return true;
   }

@@ -17,12 +17,14 @@ import io.meshpay.core.lifecycle.LedgerHost;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.replication.LogState;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.pipeline.request.SlotQueue;
@@ -285,6 +287,10 @@ enum InjectedBug {
       InjectedBugSearch.EVENT, new Patch("", LedgerClock.class, "steadyMillis", "wallMillis")),
   A_CANCELLED_SALE_IS_COLLECTED(
       InjectedBugSearch.EVENT, new Patch("", RefundQueue.class, "cancel", "forgetCancellation")),
+  A_REPLY_PRECEDES_THE_LOGS_ACKNOWLEDGEMENT(
+      InjectedBugSearch.EVENT, new Patch("", CommitBarrier.class, "await", "nothing")),
+  AN_APPEND_IGNORES_ITS_GENERATION(
+      InjectedBugSearch.EVENT, new Patch("", LogState.class, "isCurrent", "yes")),
   A_LEADER_SIGNS_BEFORE_THE_COMMIT(
       InjectedBugSearch.CLUSTER,
       new Patch("", "io.meshpay.cluster.log.Leadership", "isSettled", "yes"),

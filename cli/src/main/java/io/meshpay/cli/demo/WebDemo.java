@@ -81,7 +81,8 @@ final class WebDemo {
     out.flush();
     Path organiser = directory.resolve("site");
     CommitteeLayout files = new CommitteeLayout(directory.resolve("committee"));
-    try (LocalCommittee demo = DemoSite.start(organiser, files, ProgressReporter.onStderr())) {
+    try (LocalCommittee demo = DemoSite.start(organiser, files, ProgressReporter.onStderr());
+        DemoWitnesses witnesses = new DemoWitnesses()) {
       String origin = configure(files.webConfig(1));
       WebNodeProcess web = demo.startWebNode();
       BrowserKey visitor = BrowserKey.generate();
@@ -104,6 +105,7 @@ final class WebDemo {
           "Coffee Stall",
           "--wallet",
           files.gatewayWallet(1).toString());
+      witnesses.start(files.root());
       sales.pay(keys);
       demo.startGateway().awaitReady();
       web.awaitReady();

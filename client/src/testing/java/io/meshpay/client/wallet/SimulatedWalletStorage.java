@@ -107,6 +107,16 @@ public final class SimulatedWalletStorage implements WalletStorage {
     hasEnded = true;
   }
 
+  /** Returns an image of what has been synced. */
+  public SimulatedWalletStorage copy() {
+    SimulatedWalletStorage copy = new SimulatedWalletStorage(random.split());
+    copy.document = documentOnDisk;
+    copy.documentOnDisk = documentOnDisk;
+    copy.history = historyOnDisk.clone();
+    copy.historyOnDisk = historyOnDisk.clone();
+    return copy;
+  }
+
   /** Simulates a power failure. */
   public void crash() {
     hasEnded = true;

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
@@ -137,6 +138,19 @@ public final class RaftReplica implements ReplicatedLog {
     } else {
       current.proposals().propose(entry, onFailure);
     }
+  }
+
+  /** Returns an entry that the listener has been given, unless it has been purged. */
+  public byte[] read(long index) throws IOException {
+    Run current = run;
+    LogEntryProto entry =
+        current == null
+            ? null
+            : current.division().getRaftLog().get(EntryId.termIndex(index).getIndex());
+    if (entry == null) {
+      throw new IOException("the Raft log no longer has this entry");
+    }
+    return entry.getStateMachineLogEntry().getLogData().toByteArray();
   }
 
   /** Returns the peer id of the leader as far as this replica knows. It is cheap to call. */

@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class GatewayBackup extends GatewaySubcommand {
     requireNew(target);
     Path secretCopy = Path.of(target + ".site-secret");
     requireNew(secretCopy);
-    try (PrimaryLedger ledger = ledgerOptions.openExisting()) {
+    try (PrimaryLedger ledger = ledgerOptions.openToBackUp()) {
       Path file = ledgerOptions.file();
       if (file != null) {
         LedgerBackup.ofFile(file, target);
@@ -61,7 +62,9 @@ final class GatewayBackup extends GatewaySubcommand {
             LedgerDatabaseOptions.password(ledgerOptions.passwordFile),
             target);
       }
-      RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
+      if (!LogWriter.isReplicated(ledger)) {
+        RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
+      }
     }
     // Read last, so that a damaged plan or secret does not prevent a backup of the ledger.
     GatewaySite site = ledgerOptions.site();

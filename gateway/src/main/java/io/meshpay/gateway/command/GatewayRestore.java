@@ -3,6 +3,7 @@ package io.meshpay.gateway.command;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
@@ -14,6 +15,8 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.LedgerFile;
+import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.node.run.OperatorException;
@@ -44,7 +47,8 @@ import picocli.CommandLine.Option;
       "Payments missing from the ledger are added, so that repeating a bank statement"
           + " import, list import or POST request credits nothing twice. Unpaid withdrawals"
           + " are put on hold, because the mesh does not show whether the bank has paid them."
-          + " You can run the command again at any time."
+          + " You can run the command again at any time.",
+      "At a site with four authority machines, the whole ledger comes from their log instead, and no other desk machine can pay afterwards."
     },
     footer = {"", "docs/operate/gateway-recovery.md describes the whole procedure."})
 final class GatewayRestore extends GatewaySubcommand {
@@ -119,6 +123,10 @@ final class GatewayRestore extends GatewaySubcommand {
     if (isFinishing) {
       return finish(output);
     }
+    if (keptSeparate.isEmpty() && takeOverLog()) {
+      RestoreReport.showFromLog(output);
+      return ExitCode.DONE;
+    }
     Committee committee = mesh.newestCommittee();
     if (!keptSeparate.isEmpty()) {
       return keepSeparate(output, committee);
@@ -136,6 +144,7 @@ final class GatewayRestore extends GatewaySubcommand {
       var _ = accounts.query(self); // Without a quorum, change nothing.
       replaceLedger(marker, report);
       try (PrimaryLedger ledger = ledgerOptions.openToRestore()) {
+        LogWriter.detach(ledger);
         if (site != null) {
           marker.invalidate();
           payerAccounts.addAll(restoreSite(site, ledger, connection.calls(), self, report));
@@ -155,6 +164,20 @@ final class GatewayRestore extends GatewaySubcommand {
     }
     report.show(output);
     return ExitCode.DONE;
+  }
+
+  /** Returns whether the site's log has supplied the whole ledger. */
+  private boolean takeOverLog()
+      throws CommandFailure, IOException, LedgerException, WalletException {
+    LogWriter writer = ledgerOptions.logWriter();
+    if (writer == null) {
+      return false;
+    }
+    try (DiskWalletStorage wallet = new DiskWalletStorage(ledgerOptions.wallet)) {
+      wallet.lock(); // A running gateway has this lock.
+      Files.deleteIfExists(LedgerFile.replacedMarkerBeside(ledgerOptions.wallet));
+      return writer.takeOver();
+    }
   }
 
   /** Returns the custodial accounts, whose withdrawals the ledger may have lost. */

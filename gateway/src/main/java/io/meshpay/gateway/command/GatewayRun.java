@@ -16,8 +16,9 @@ import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.SiteLog;
+import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.gateway.service.RunningGateway.Dependencies;
 import io.meshpay.gateway.service.RunningGateway.Listeners;
@@ -168,6 +169,11 @@ final class GatewayRun extends GatewaySubcommand {
   }
 
   @Override
+  void requireLedger(Output output) {
+    // This is checked later, because a site's log may supply a lost ledger.
+  }
+
+  @Override
   protected int run(Output output)
       throws CommandFailure, IOException, WalletException, LedgerException {
     try {
@@ -185,7 +191,8 @@ final class GatewayRun extends GatewaySubcommand {
     CommitteeStore store = new CommitteeStore(config.committee(), config.wallet());
     Committee stored = merge(store, CommitteeFiles.readCommittee(config.committee()));
     ApiTokens tokens = ApiTokens.read(config.http(), output::note);
-    GatewaySite site = GatewaySiteProvider.load(config.site(), config.wallet());
+    SiteLog log = GatewaySiteProvider.findLog(config.site());
+    Path ledgerFile = LedgerDatabaseOptions.file(config.wallet(), config.books().place());
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ClientOptions options =
         network
@@ -200,6 +207,15 @@ final class GatewayRun extends GatewaySubcommand {
     Thread onSignal = new Thread(() -> stop(stopRequested, hasStopped), "stop-on-signal");
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
+      if (log != null
+          && ledgerFile != null
+          && !ServedLedger.prepare(
+              log.writer(ledgerFile, config.wallet()), config.wallet(), output, stopRequested)) {
+        return ExitCode.DONE;
+      }
+      super.requireLedger(output);
+      GatewaySite site = GatewaySiteProvider.load(config.site(), config.wallet());
+      CompletableFuture<WriterRefusal.RefusedException> refusal = new CompletableFuture<>();
       Committee committee =
           GatewayAdmission.await(stored, config.wallet(), store, options, output, stopRequested);
       if (committee == null) {
@@ -210,8 +226,7 @@ final class GatewayRun extends GatewaySubcommand {
       try (OpenGateway opened =
               GatewayMeshOptions.open(
                   config.wallet(), passphrase(config), committee, config.committee(), options);
-          PrimaryLedger ledger =
-              LedgerDatabaseOptions.open(config.wallet(), config.books(), registry);
+          ServedLedger served = ServedLedger.open(config, log, registry, refusal::complete);
           RunningGateway gateway =
               RunningGateway.start(
                   new Dependencies(
@@ -220,7 +235,8 @@ final class GatewayRun extends GatewaySubcommand {
                       opened.meshpay(),
                       config.wallet(),
                       opened.key(),
-                      ledger,
+                      served.ledger(),
+                      served::copies,
                       RollbackMarker.beside(config.wallet()),
                       PayoutDetailsLog.beside(config.wallet()),
                       options,
@@ -236,7 +252,11 @@ final class GatewayRun extends GatewaySubcommand {
             place(config, committee, opened).disabledReason());
         CompletableFuture<String> revoked = gateway.revoked().toCompletableFuture();
         var _ = revoked.thenRun(stopRequested::countDown);
+        var _ = refusal.thenRun(stopRequested::countDown);
         stopRequested.await();
+        if (refusal.isDone()) {
+          throw refusal.join();
+        }
         if (revoked.isDone()) {
           throw GatewayMeshOptions.revoked(revoked.join());
         }

@@ -6,6 +6,8 @@ import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.replication.LogUnavailableException;
+import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.node.file.FileOwnership;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
@@ -47,6 +49,9 @@ abstract class GatewaySubcommand extends JsonCommand {
   protected @Nullable CommandFailure failureOf(Exception thrown) {
     return switch (thrown) {
       case LedgerException e -> CommandFailure.refused("BOOKS", FailureText.describe(e));
+      case WriterRefusal.RefusedException e ->
+          CommandFailure.refused("LEDGER_" + e.reason(), e.reason().message());
+      case LogUnavailableException e -> CommandFailure.noQuorum(String.valueOf(e.getMessage()));
       case CreditRefusedException e ->
           CommandFailure.refused("CREDIT_REFUSED", FailureText.describe(e));
       case NotPaidException e when e.code().equals(NotPaidException.NO_QUORUM) ->

@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -62,18 +63,12 @@ class LedgerDatabaseOptions {
     void run(PrimaryLedger ledger) throws IOException, CommandFailure, LedgerException;
   }
 
-  /**
-   * Opens the ledger of the gateway with this wallet, and refuses one that was rolled back. A
-   * missing file is created, so {@link #requireFileOrFirstUse} must have passed.
-   *
-   * @param registry receives the database metrics; null for none
-   */
-  static PrimaryLedger open(
-      Path wallet, GatewayConfig.Books books, @Nullable MeterRegistry registry)
+  /** Closes and refuses the ledger of the gateway with this wallet if it was rolled back. */
+  static PrimaryLedger requireNewest(PrimaryLedger opened, Path wallet)
       throws IOException, CommandFailure, LedgerException {
     RollbackMarker marker = RollbackMarker.beside(wallet);
     return checked(
-        connect(wallet, books, registry),
+        opened,
         ledger -> {
           if (marker.isAheadOf(ledger)) {
             throw CommandFailure.refused(LedgerGuard.LEDGER_BEHIND, LedgerGuard.ROLLED_BACK);
@@ -94,6 +89,22 @@ class LedgerDatabaseOptions {
     }
   }
 
+  /** Refuses a replicated ledger whose log this machine does not know. */
+  static void requireNoLog(PrimaryLedger ledger) throws CommandFailure, LedgerException {
+    if (LogWriter.isReplicated(ledger)) {
+      throw CommandFailure.refused(
+          LedgerGuard.LEDGER_BEHIND,
+          "this ledger belongs to a site that keeps it on several machines, and may be an old copy."
+              + " Use it only on the desk machine, with that machine's gateway.toml");
+    }
+  }
+
+  /**
+   * Opens a ledger without any check. A missing file is created, so {@link #requireFileOrFirstUse}
+   * must have passed.
+   *
+   * @param registry receives the database metrics; null for none
+   */
   static PrimaryLedger connect(
       Path wallet, GatewayConfig.Books books, @Nullable MeterRegistry registry)
       throws IOException, CommandFailure, LedgerException {

@@ -6,6 +6,10 @@ import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.LogUnavailableException;
+import io.meshpay.gateway.replication.LogWriter;
+import io.meshpay.gateway.replication.SiteLog;
+import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.node.run.OperatorException;
@@ -66,16 +70,51 @@ final class LedgerOptions extends LedgerDatabaseOptions {
    * refused.
    */
   PrimaryLedger open() throws IOException, CommandFailure, LedgerException {
-    return open(wallet, settings(), null);
+    LogWriter writer = logWriter();
+    PrimaryLedger plain = connect(wallet, settings(), null);
+    if (writer == null) {
+      return requireNewest(checked(plain, LedgerDatabaseOptions::requireNoLog), wallet);
+    }
+    try {
+      return requireNewest(plain.behind(writer.join(plain)), wallet);
+    } catch (IOException | LedgerException e) {
+      plain.close();
+      throw e;
+    }
+  }
+
+  /** Returns null unless the ledger is a file at a site that has a log. */
+  @Nullable LogWriter logWriter() throws CommandFailure, IOException {
+    GatewayConfig config = GatewayDefaults.find(configFile, wallet);
+    Path file = file();
+    try {
+      SiteLog log = config == null ? null : GatewaySiteProvider.findLog(config.site());
+      return log == null || file == null ? null : log.writer(file, wallet);
+    } catch (OperatorException e) {
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Like {@link #openExisting}, but without the log, so that a backup succeeds while that is down.
+   */
+  PrimaryLedger openToBackUp() throws IOException, CommandFailure, LedgerException {
+    requireExisting();
+    PrimaryLedger ledger = connect(wallet, settings(), null);
+    return LogWriter.isReplicated(ledger) ? ledger : requireNewest(ledger, wallet);
   }
 
   /** Like {@link #open}, but never creates a ledger file. */
   PrimaryLedger openExisting() throws IOException, CommandFailure, LedgerException {
+    requireExisting();
+    return open();
+  }
+
+  private void requireExisting() throws CommandFailure {
     Path file = file();
     if (file != null && !Files.exists(file)) {
       throw missing(file);
     }
-    return open();
   }
 
   /** Like {@link #open}, but only warns about a rolled-back ledger. */
@@ -85,6 +124,14 @@ final class LedgerOptions extends LedgerDatabaseOptions {
         ledger -> {
           if (RollbackMarker.beside(wallet).isAheadOf(ledger)) {
             note(LedgerGuard.ROLLED_BACK);
+          }
+          LogWriter writer = logWriter();
+          try {
+            if (writer != null) {
+              var _ = writer.join(ledger);
+            }
+          } catch (WriterRefusal.RefusedException | LogUnavailableException e) {
+            note("this may be out of date: " + e.getMessage());
           }
         });
   }

@@ -5,6 +5,7 @@ import io.meshpay.gateway.deposit.LedgerRebuild;
 import io.meshpay.gateway.deposit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.RecoveryRepository.Unmatched;
+import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.math.BigInteger;
@@ -139,6 +140,15 @@ final class RestoreReport {
         : List.of(
             "Recovered payments without a request id: %,d. For each, the next credit of the same address and amount counts as already paid. When you have repeated all old requests, run \"meshpay gateway restore --finish\"."
                 .formatted(open));
+  }
+
+  /** Reports a ledger that has come from the site's log, and so has lost nothing. */
+  static void showFromLog(Output output) {
+    ObjectNode json = Output.object().put("status", "restored").put("source", "log");
+    List.of("recoveredPayments", "unavailablePayments", "heldWithdrawals", "recoveredWithdrawals")
+        .forEach(each -> json.put(each, 0));
+    List.of("missingWithdrawals", "recoveredStalls", "unmatched").forEach(json::putArray);
+    output.result(json, LogWriter.TAKEN_OVER);
   }
 
   void show(Output output) {

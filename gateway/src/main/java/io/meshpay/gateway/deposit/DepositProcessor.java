@@ -226,9 +226,14 @@ public final class DepositProcessor {
       }
       try {
         Credit credit = owed.credit();
+        // A machine that has replaced this one signs the same bytes, so the two cannot conflict.
         Payment payment =
             issuance.pay(
-                number, credit.account(), amount(owed), CreditOrderId.of(credit.requestId()));
+                number,
+                credit.account(),
+                amount(owed),
+                CreditOrderId.of(credit.requestId()),
+                TimeUnit.MILLISECONDS.toMicros(owed.bookedMillis()));
         ledger.paid(owed.id(), payment.receipt());
         deferred.remove(owed.id());
         listener.paid(owed, payment);

@@ -30,8 +30,11 @@ public interface IssuerAccount {
   /** Returns the sequence number of the account's next payment. */
   long nextNumber();
 
-  /** Pays at most once per sequence number: see {@link MeshPay#pay(long, String, String, UUID)}. */
-  Payment pay(long number, String address, String amount, UUID orderId)
+  /**
+   * Pays at most once per sequence number: see {@link MeshPay#pay(long, String, String, UUID,
+   * long)}.
+   */
+  Payment pay(long number, String address, String amount, UUID orderId, long timestampMicros)
       throws NotPaidException, IOException, WalletException;
 
   /**

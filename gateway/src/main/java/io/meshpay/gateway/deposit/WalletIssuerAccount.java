@@ -44,9 +44,9 @@ final class WalletIssuerAccount implements IssuerAccount {
   }
 
   @Override
-  public Payment pay(long number, String address, String amount, UUID orderId)
+  public Payment pay(long number, String address, String amount, UUID orderId, long timestampMicros)
       throws NotPaidException, IOException, WalletException {
-    return meshpay.pay(number, address, amount, orderId);
+    return meshpay.pay(number, address, amount, orderId, timestampMicros);
   }
 
   @Override

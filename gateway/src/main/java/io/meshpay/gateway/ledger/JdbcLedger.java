@@ -218,12 +218,16 @@ final class JdbcLedger implements PrimaryLedger {
             Sql.query(
                 connection,
                 """
-                  SELECT id, request_id, account, token, amount, name, number
+                  SELECT id, request_id, account, token, amount, name, booked_millis, number
                   FROM credit LEFT JOIN deposit ON credit_id = id
                   WHERE gateway IS NULL OR (gateway = ? AND receipt IS NULL)
                   ORDER BY number IS NULL, id LIMIT ?""",
                 row ->
-                    new OwedCredit(row.getLong("id"), credit(row), Sql.nullableLong(row, "number")),
+                    new OwedCredit(
+                        row.getLong("id"),
+                        credit(row),
+                        row.getLong("booked_millis"),
+                        Sql.nullableLong(row, "number")),
                 gateway,
                 creditsMax));
   }
@@ -328,6 +332,11 @@ final class JdbcLedger implements PrimaryLedger {
   @Override
   public WithdrawalRepository withdrawals() {
     return withdrawals;
+  }
+
+  @Override
+  public PrimaryLedger behind(CommitBarrier barrier) {
+    return new JdbcLedger(transactions.behind(barrier), closeDatabase, clockMillis);
   }
 
   @Override

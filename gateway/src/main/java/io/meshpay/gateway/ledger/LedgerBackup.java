@@ -73,18 +73,27 @@ public final class LedgerBackup {
       LedgerDatabase.openFile(temporary, System::currentTimeMillis)
           .close(); // Refuses newer schemas.
       marker.invalidate();
-      Path kept = Path.of(ledger + ".replaced-" + System.currentTimeMillis());
-      // A write-ahead log that stayed behind would be applied to the backup.
-      for (String suffix : List.of("-wal", "-shm", "")) {
-        if (Files.exists(Path.of(ledger + suffix))) {
-          Files.move(Path.of(ledger + suffix), Path.of(kept + suffix));
-        }
-      }
-      publish(temporary, ledger);
-      return Files.exists(kept) ? kept : null;
+      return replaceFile(temporary, ledger);
     } finally {
       Files.deleteIfExists(temporary);
     }
+  }
+
+  /**
+   * Replaces a ledger file with another one in its directory. Neither may be open.
+   *
+   * @return where the replaced ledger is kept; null if there was none
+   */
+  public static @Nullable Path replaceFile(Path next, Path ledger) throws IOException {
+    Path kept = Path.of(ledger + ".replaced-" + System.currentTimeMillis());
+    // A write-ahead log that stayed behind would be applied to the new file.
+    for (String suffix : List.of("-wal", "-shm", "")) {
+      if (Files.exists(Path.of(ledger + suffix))) {
+        Files.move(Path.of(ledger + suffix), Path.of(kept + suffix));
+      }
+    }
+    publish(next, ledger);
+    return Files.exists(kept) ? kept : null;
   }
 
   private static void create(Path backup, Copier copier) throws IOException, LedgerException {

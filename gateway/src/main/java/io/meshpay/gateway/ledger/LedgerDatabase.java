@@ -11,12 +11,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 
@@ -80,6 +86,27 @@ public final class LedgerDatabase {
   public static PrimaryLedger openFile(
       Path file, LongSupplier clockMillis, @Nullable MeterRegistry registry)
       throws IOException, LedgerException {
+    return openFile(file, clockMillis, registry, MigrationVersion.LATEST);
+  }
+
+  /**
+   * Creates an empty ledger with the schema of this or an earlier version, to be filled with rows.
+   */
+  public static PrimaryLedger createFile(Path file, int schemaVersion)
+      throws IOException, LedgerException {
+    return openFile(
+        file,
+        System::currentTimeMillis,
+        null,
+        MigrationVersion.fromVersion(Integer.toString(schemaVersion)));
+  }
+
+  private static PrimaryLedger openFile(
+      Path file,
+      LongSupplier clockMillis,
+      @Nullable MeterRegistry registry,
+      MigrationVersion target)
+      throws IOException, LedgerException {
     if (!Files.exists(file)) {
       // The ledger contains personal data, so only its owner may read it.
       Files.createFile(
@@ -97,7 +124,8 @@ public final class LedgerDatabase {
     HikariConfig config = new HikariConfig();
     config.setDataSource(StatementCachingConnection.source(file.toString(), sqlite));
     config.setMaximumPoolSize(1);
-    return open(config, "INTEGER PRIMARY KEY", null, file.toString(), clockMillis, registry);
+    return open(
+        config, "INTEGER PRIMARY KEY", null, file.toString(), clockMillis, registry, target);
   }
 
   /**
@@ -143,7 +171,8 @@ public final class LedgerDatabase {
         WRITER_LOCK,
         name,
         clockMillis,
-        registry);
+        registry,
+        MigrationVersion.LATEST);
   }
 
   private static PrimaryLedger open(
@@ -152,7 +181,8 @@ public final class LedgerDatabase {
       @Nullable String lock,
       String name,
       LongSupplier clockMillis,
-      @Nullable MeterRegistry registry)
+      @Nullable MeterRegistry registry,
+      MigrationVersion target)
       throws LedgerException {
     Runnable onFailure = () -> {};
     if (registry != null) {
@@ -173,6 +203,8 @@ public final class LedgerDatabase {
               .configuration(isServer(name) ? ATOMIC_MIGRATIONS : Map.of())
               .dataSource(database)
               .locations(MIGRATIONS)
+              .target(target)
+              .callbacks(isServer(name) ? new Callback[0] : new Callback[] {new TriggerRemoval()})
               .placeholders(Map.of("identity", identity))
               .load();
       schema.migrate();
@@ -187,6 +219,23 @@ public final class LedgerDatabase {
     } catch (LedgerException e) {
       close(database);
       throw e;
+    }
+  }
+
+  /** Drops the triggers of a replicated ledger in the transaction of a migration. */
+  private static final class TriggerRemoval extends BaseCallback {
+    @Override
+    public boolean supports(Event event, Context context) {
+      return event == Event.BEFORE_EACH_MIGRATE;
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+      try {
+        RowCodec.dropTriggers(context.getConnection());
+      } catch (SQLException e) {
+        throw new FlywayException(e);
+      }
     }
   }
 

@@ -8,4 +8,4 @@ import org.jspecify.annotations.Nullable;
  * @param id its ledger id
  * @param number the sequence number assigned to its payment; null if none is assigned yet
  */
-public record OwedCredit(long id, Credit credit, @Nullable Long number) {}
+public record OwedCredit(long id, Credit credit, long bookedMillis, @Nullable Long number) {}

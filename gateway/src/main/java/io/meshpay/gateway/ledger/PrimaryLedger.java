@@ -119,6 +119,9 @@ public interface PrimaryLedger extends AutoCloseable {
   /** The database transactions on which the other repositories of this package are built. */
   TransactionRunner transactions();
 
+  /** Returns this ledger with a barrier after every read and commit. Closing either closes both. */
+  PrimaryLedger behind(CommitBarrier barrier);
+
   @Override
   void close();
 }

@@ -40,6 +40,14 @@ public final class TransactionRunner {
     void run() throws LedgerException;
   }
 
+  /**
+   * A deferred barrier. Call {@link #await} in a {@code finally} block, so that its failure wins.
+   */
+  @FunctionalInterface
+  public interface Deferral {
+    void await() throws LedgerException;
+  }
+
   private static final class Transaction {
     final Connection connection;
     final Set<Task> afterCommit = new LinkedHashSet<>();
@@ -52,9 +60,14 @@ public final class TransactionRunner {
     }
   }
 
+  /** The newest change that a thread has read without waiting, after {@link #deferBarrier}. */
+  private static final ThreadLocal<Map<TransactionRunner, Long>> DEFERRED =
+      ThreadLocal.withInitial(IdentityHashMap::new);
+
   private static final ThreadLocal<Map<TransactionRunner, Transaction>> OPEN =
       ThreadLocal.withInitial(IdentityHashMap::new);
 
+  private final CommitBarrier barrier;
   private final DatabaseCircuitBreaker database;
   private final @Nullable String lock;
   private final Runnable onFailure;
@@ -65,9 +78,55 @@ public final class TransactionRunner {
    * @param onFailure called for each failed transaction
    */
   TransactionRunner(DataSource database, @Nullable String lock, Runnable onFailure) {
-    this.database = new DatabaseCircuitBreaker(database, System::nanoTime);
+    this(
+        new DatabaseCircuitBreaker(database, System::nanoTime),
+        lock,
+        onFailure,
+        CommitBarrier.NONE);
+  }
+
+  private TransactionRunner(
+      DatabaseCircuitBreaker database,
+      @Nullable String lock,
+      Runnable onFailure,
+      CommitBarrier barrier) {
+    this.database = database;
     this.lock = lock;
     this.onFailure = onFailure;
+    this.barrier = barrier;
+  }
+
+  TransactionRunner behind(CommitBarrier other) {
+    return new TransactionRunner(database, lock, onFailure, other);
+  }
+
+  /**
+   * Lets this thread's reads wait for the {@link CommitBarrier} only once, at the end of an
+   * operation. Before anything that it has read leaves the thread, the caller must commit or call
+   * {@link #awaitBarrier}. It must not be nested.
+   */
+  public Deferral deferBarrier() {
+    DEFERRED.get().put(this, 0L);
+    return () -> {
+      try {
+        awaitBarrier();
+      } finally {
+        DEFERRED.get().remove(this);
+      }
+    };
+  }
+
+  /** Fails if another machine has taken over the ledger, so that earlier reads may be stale. */
+  public void confirmReads() throws LedgerException {
+    barrier.confirm();
+  }
+
+  /** Waits for the barrier that this thread has deferred, if there is one. */
+  public void awaitBarrier() throws LedgerException {
+    Long change = DEFERRED.get().get(this);
+    if (change != null && !isInTransaction()) {
+      barrier.await(change);
+    }
   }
 
   /** Runs a decision in one transaction, which any exception rolls back. */
@@ -136,17 +195,26 @@ public final class TransactionRunner {
   }
 
   private <T> T readAlone(Work<T> work, boolean isProbe) throws LedgerException {
+    T result;
+    long change;
     try (Connection connection = database.connect(isProbe)) {
-      return work.run(connection);
+      result = work.run(connection);
+      change = barrier.newestChange(connection);
     } catch (SQLException e) {
       throw failure(e);
     }
+    if (DEFERRED.get().computeIfPresent(this, (_, _) -> change) == null) {
+      barrier.await(change);
+    }
+    return result;
   }
 
   private <T, E extends Exception> T transact(Decision<T, E> decision, boolean isCommitted)
       throws E, LedgerException {
+    barrier.admit();
     T result;
     Transaction open;
+    long change = 0;
     try (Connection connection = database.connect(false)) {
       open = new Transaction(connection);
       connection.setAutoCommit(false);
@@ -155,15 +223,19 @@ public final class TransactionRunner {
         if (lock != null) {
           var _ = Sql.query(connection, lock, _ -> true);
         }
+        change = barrier.newestChange(connection);
         result = decision.run();
         if (open.failure != null) {
           throw open.failure;
         }
-        if (!isCommitted) {
+        if (isCommitted) {
+          barrier.beforeCommit(connection);
+          change = barrier.newestChange(connection);
+          connection.commit();
+        } else {
           connection.rollback();
-          return result;
+          open.afterCommit.clear();
         }
-        connection.commit();
       } catch (Exception e) {
         rollBack(connection, e);
         throw e;
@@ -172,7 +244,14 @@ public final class TransactionRunner {
       }
     } catch (SQLException e) {
       throw failure(e);
+    } catch (LedgerException | RuntimeException e) {
+      throw e;
+    } catch (Exception refusal) {
+      // A refusal depends on what the transaction has read, just as a result does.
+      barrier.await(change);
+      throw refusal;
     }
+    barrier.await(change);
     for (Task each : open.afterCommit) {
       each.run();
     }
@@ -181,6 +260,7 @@ public final class TransactionRunner {
 
   private LedgerException failure(SQLException cause) {
     onFailure.run();
+    barrier.onFailure(cause);
     return new LedgerException(
         "the ledger database is unavailable: " + FailureText.describe(cause), cause);
   }

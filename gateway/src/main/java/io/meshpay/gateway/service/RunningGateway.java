@@ -20,6 +20,7 @@ import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.LedgerCopies;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.gateway.site.SiteOperations;
@@ -78,6 +79,7 @@ public final class RunningGateway implements AutoCloseable {
       Path walletFile,
       SigningKey key,
       PrimaryLedger ledger,
+      Supplier<LedgerCopies> copies,
       RollbackMarker marker,
       PayoutDetailsLog detailsLog,
       ClientOptions options,
@@ -187,6 +189,7 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("watch", _ -> monitor.close());
     Supplier<GatewayHealthMonitor.Health> view = () -> view(monitor, worker);
     metrics.add(dependencies.self().name(), view);
+    metrics.addCopies(dependencies.copies());
 
     EpochListener opened =
         new EpochListener(dependencies, withdrawalModule, listeners.withdrawals(), revoked);
@@ -208,7 +211,8 @@ public final class RunningGateway implements AutoCloseable {
                       dependencies.wallet().address(),
                       opened.endpoint()),
               view,
-              worker::problem);
+              worker::problem,
+              dependencies.copies());
       HttpApi api =
           new HttpApi(
               mesh.vertx(),

@@ -2,6 +2,7 @@ package io.meshpay.gateway.site;
 
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.replication.SiteLog;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,15 @@ public interface GatewaySiteProvider {
   /** Returns the operations of the cash desk in a gateway that has no site. */
   SiteOperations startDesk(GatewaySite.Host host, Path gatewayWallet)
       throws IOException, LedgerException;
+
+  /** Returns the log on the site's other machines; null if it has too few of them. */
+  @Nullable SiteLog log(GatewayConfig.Site settings) throws OperatorException;
+
+  /** Returns the site's {@link #log}; null also if there is no {@code [site]}. */
+  static @Nullable SiteLog findLog(GatewayConfig.@Nullable Site settings) throws OperatorException {
+    GatewaySiteProvider provider = settings == null ? null : find().orElse(null);
+    return settings == null || provider == null ? null : provider.log(settings);
+  }
 
   /** Returns the registered implementation, if the program has one. */
   static Optional<GatewaySiteProvider> find() {

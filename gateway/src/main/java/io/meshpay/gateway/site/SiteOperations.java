@@ -1,6 +1,7 @@
 package io.meshpay.gateway.site;
 
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** The site operations that a gateway serves, by path. */
 public final class SiteOperations {
   private final Map<String, SiteOperation> byPath = new ConcurrentHashMap<>();
+
+  private final TransactionRunner.Task beforeRefusal;
+
+  /** Creates an empty set, for a gateway that serves none. */
+  public SiteOperations() {
+    beforeRefusal = () -> {};
+  }
+
+  /**
+   * Creates the operations of a ledger. A refusal says that nothing has happened, which a machine
+   * that has been replaced cannot know, so each is confirmed first.
+   */
+  public SiteOperations(TransactionRunner ledger) {
+    beforeRefusal = ledger::confirmReads;
+  }
 
   /**
    * Answers one kind of request. It may block, and may run on several threads at once.
@@ -32,8 +48,14 @@ public final class SiteOperations {
   public <R, Q extends Request<R>> SiteOperations serve(Class<Q> type, Handler<Q, R> handler) {
     return add(
         new Operation(type).path(),
-        (caller, body) ->
-            SiteJson.toTree(handler.handle(caller, SiteJson.readRequest(body, type))));
+        (caller, body) -> {
+          try {
+            return SiteJson.toTree(handler.handle(caller, SiteJson.readRequest(body, type)));
+          } catch (SiteRefusal refusal) {
+            beforeRefusal.run();
+            throw refusal;
+          }
+        });
   }
 
   /** Returns the operation at this path, or null. */

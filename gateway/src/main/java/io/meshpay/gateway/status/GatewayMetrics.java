@@ -3,6 +3,7 @@ package io.meshpay.gateway.status;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerBacklog;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.replication.LedgerCopies;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -176,6 +177,16 @@ public final class GatewayMetrics {
   static double ageSeconds(Supplier<LedgerBacklog.PendingEntries> entries) {
     long sinceMillis = entries.get().sinceMillis();
     return sinceMillis == 0 ? 0 : Math.abs(System.currentTimeMillis() - sinceMillis) / 1e3;
+  }
+
+  /** Registers the gauges of the ledger's copies on other machines. */
+  public void addCopies(Supplier<LedgerCopies> copies) {
+    Gauge.builder("meshpay.gateway.ledger.copies", () -> copies.get().current())
+        .description("Witnesses that have the whole ledger.")
+        .register(registry);
+    Gauge.builder("meshpay.gateway.ledger.copies.expected", () -> copies.get().expected())
+        .description("Witnesses that should have the ledger; 0 if it is not replicated.")
+        .register(registry);
   }
 
   /** Registers the gauge of wallet requests waiting for the ledger database. */

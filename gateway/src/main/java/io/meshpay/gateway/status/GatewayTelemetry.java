@@ -1,6 +1,7 @@
 package io.meshpay.gateway.status;
 
 import io.meshpay.gateway.ledger.LedgerBacklog;
+import io.meshpay.gateway.replication.LedgerCopies;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.http.NodeHealth;
 import io.meshpay.node.http.PrometheusExposition;
@@ -23,6 +24,7 @@ public final class GatewayTelemetry {
   private final Supplier<Identity> identity;
   private final Supplier<GatewayHealthMonitor.Health> view;
   private final Supplier<String> payoutProblem;
+  private final Supplier<LedgerCopies> copies;
   private final WorkerExecutor scrapes;
   private final long startedNanos = System.nanoTime();
 
@@ -43,7 +45,9 @@ public final class GatewayTelemetry {
       PrometheusMeterRegistry registry,
       Supplier<Identity> identity,
       Supplier<GatewayHealthMonitor.Health> view,
-      Supplier<String> payoutProblem) {
+      Supplier<String> payoutProblem,
+      Supplier<LedgerCopies> copies) {
+    this.copies = copies;
     this.registry = registry;
     this.identity = identity;
     this.view = view;
@@ -75,11 +79,15 @@ public final class GatewayTelemetry {
   private Future<ObjectNode> status() {
     long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
     return Future.succeededFuture(
-        status(identity.get(), view.get(), payoutProblem.get(), uptimeSeconds));
+        status(identity.get(), view.get(), payoutProblem.get(), copies.get(), uptimeSeconds));
   }
 
   static ObjectNode status(
-      Identity identity, GatewayHealthMonitor.Health now, String problem, long uptimeSeconds) {
+      Identity identity,
+      GatewayHealthMonitor.Health now,
+      String problem,
+      LedgerCopies copies,
+      long uptimeSeconds) {
     String reason = now.reason().isEmpty() ? problem : now.reason();
     ObjectNode json =
         JsonTrees.object()
@@ -101,6 +109,13 @@ public final class GatewayTelemetry {
           .put("withdrawalsUntold", Long.toString(backlog.unacknowledged().count()))
           .put("withdrawalsHeld", Long.toString(backlog.held().count()))
           .put("withdrawalsContradicted", Long.toString(backlog.contradicted().count()));
+    }
+    if (copies.expected() > 0) {
+      json.put("ledgerCopies", Integer.toString(copies.current()))
+          .put("ledgerCopiesExpected", Integer.toString(copies.expected()));
+    }
+    if (!copies.problem().isEmpty()) {
+      json.put("ledgerCopiesProblem", copies.problem());
     }
     return json.put("uptimeSeconds", Long.toString(uptimeSeconds));
   }

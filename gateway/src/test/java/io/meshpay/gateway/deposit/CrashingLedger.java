@@ -2,6 +2,7 @@ package io.meshpay.gateway.deposit;
 
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerBacklog;
@@ -104,5 +105,10 @@ record CrashingLedger(PrimaryLedger delegate, FakeIssuerAccount process) impleme
   @Override
   public Payouts payouts() {
     return delegate.payouts();
+  }
+
+  @Override
+  public PrimaryLedger behind(CommitBarrier barrier) {
+    return new CrashingLedger(delegate.behind(barrier), process);
   }
 }

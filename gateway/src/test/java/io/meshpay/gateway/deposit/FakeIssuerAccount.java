@@ -121,7 +121,7 @@ public final class FakeIssuerAccount implements IssuerAccount {
   }
 
   @Override
-  public Payment pay(long number, String address, String amount, UUID orderId)
+  public Payment pay(long number, String address, String amount, UUID orderId, long timestampMicros)
       throws NotPaidException {
     maybeCrash();
     if (refusedAddresses.contains(address)) {

@@ -18,6 +18,7 @@ import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.replication.LedgerCopies;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
@@ -127,7 +128,8 @@ final class HttpApiTest {
                 new GatewayTelemetry.Identity(
                     "gateway-1", committee.committee(), issuance.address(), null),
             watch::view,
-            payouts::problem);
+            payouts::problem,
+            () -> LedgerCopies.NONE);
     return new HttpApi(
         vertx,
         committee::committee,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.gateway.ledger.LedgerBacklog;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.replication.LedgerCopies;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.testing.GeneratedPage;
 import io.meshpay.testing.MetricTable;
@@ -54,6 +55,7 @@ final class GatewayDocumentTest {
       GatewayMetrics metrics = new GatewayMetrics(registry, committee.committee());
       metrics.add("gateway-1", watch::view);
       metrics.addQueue(() -> 0);
+      metrics.addCopies(() -> LedgerCopies.NONE);
       MetricTable.check("gateway", "meshpay_", registry.scrape());
     }
   }
@@ -66,7 +68,8 @@ final class GatewayDocumentTest {
     GatewayTelemetry.Identity facts =
         new GatewayTelemetry.Identity(
             "gateway-1", committee.committee(), "mp1desk", new Endpoint("127.0.0.1", 7440));
-    JsonNode status = GatewayTelemetry.status(facts, view, "", 5);
+    JsonNode status =
+        GatewayTelemetry.status(facts, view, "", new LedgerCopies(3, 4, "west does not answer"), 5);
     assertEquals(new TreeSet<>(status.propertyNames()), documented("[A-Za-z]+"));
   }
 }

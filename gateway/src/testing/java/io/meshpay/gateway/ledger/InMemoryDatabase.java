@@ -53,7 +53,16 @@ final class InMemoryDatabase {
     try {
       Path file = Files.createTempFile("meshpay-ledger", ".books");
       try {
-        LedgerDatabase.openFile(file, () -> 0).close();
+        try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 0)) {
+          var _ =
+              ledger
+                  .transactions()
+                  .commit(
+                      connection -> {
+                        RowCodec.of(connection).createTriggers(connection);
+                        return file;
+                      });
+        }
         byte[] image = Files.readAllBytes(file);
         // A database in memory has no write-ahead log. These two bytes select the rollback journal
         // (https://www.sqlite.org/fileformat2.html, "File format version numbers").

@@ -4,6 +4,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -133,6 +135,42 @@ public final class InMemoryLedger implements AutoCloseable {
   /** Returns a number that increases with each change. */
   public long version() {
     return version;
+  }
+
+  /**
+   * Returns another ledger with the same rows. Unlike a backup, it leaves both databases reusable.
+   */
+  public InMemoryLedger copy() {
+    InMemoryLedger copy = new InMemoryLedger(clockMillis);
+    try {
+      var _ = open().transactions().read(from -> copy(from, copy));
+      return copy;
+    } catch (LedgerException e) {
+      throw new IllegalStateException("cannot copy an in-memory ledger", e);
+    }
+  }
+
+  private static boolean copy(Connection from, InMemoryLedger target) throws SQLException {
+    RowCodec rows = RowCodec.of(from);
+    List<String> lines = new ArrayList<>();
+    rows.dump(from, lines::add);
+    try (Connection to = InMemoryDatabase.proxy(Connection.class, target.new Loan(() -> {}))) {
+      for (String each : lines) {
+        rows.apply(to, each);
+      }
+      for (Object[] each :
+          Sql.query(
+              from,
+              "SELECT * FROM ledger_change",
+              row -> new Object[] {row.getLong(1), row.getLong(2), row.getString(3)})) {
+        Sql.update(to, "INSERT INTO ledger_change VALUES (?, ?, ?)", each);
+      }
+      for (long each :
+          Sql.query(from, "SELECT generation FROM ledger_log", row -> row.getLong(1))) {
+        Sql.update(to, "INSERT INTO ledger_log VALUES (1, ?)", each);
+      }
+    }
+    return true;
   }
 
   /** Returns a consistent copy. */

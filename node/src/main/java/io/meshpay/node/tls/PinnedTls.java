@@ -9,22 +9,29 @@ import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.protocol.file.InputFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPoint;
+import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.ECPublicKeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Set;
@@ -33,6 +40,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
+import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
 
 /**
  * A private key and its self-signed certificate, in one PEM file, for TLS between an operator's own
@@ -40,7 +49,7 @@ import javax.net.ssl.X509KeyManager;
  * protection, because each also has the authority's signing key. A gateway has its own, and web
  * nodes get only the certificate.
  *
- * <p>A peer is trusted if and only if it presents this certificate. Dates and host names are not
+ * <p>A peer is trusted if and only if it has this certificate's key. Dates and host names are not
  * checked, so nothing expires, clocks may be wrong and addresses may change.
  */
 public final class PinnedTls {
@@ -100,6 +109,37 @@ public final class PinnedTls {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       KeyPair keys = generator.generateKeyPair();
+      return new PinnedTls(keys.getPrivate().getEncoded(), SelfSignedCertificate.encode(keys));
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("this Java runtime cannot create a P-256 certificate", e);
+    }
+  }
+
+  /** Derives the key from a secret, so that the machines that have the secret trust each other. */
+  public static PinnedTls derive(byte[] secret) {
+    X9ECParameters curve = CustomNamedCurves.getByName("secp256r1");
+    try {
+      // The hash is twice as long as the order, so the remainder has no bias (FIPS 186-5, A.2.1).
+      MessageDigest hash = MessageDigest.getInstance("SHA-512");
+      hash.update("MeshPay TLS key\0".getBytes(US_ASCII));
+      BigInteger scalar =
+          new BigInteger(1, hash.digest(secret))
+              .mod(curve.getN().subtract(BigInteger.ONE))
+              .add(BigInteger.ONE);
+      var point = curve.getG().multiply(scalar).normalize();
+      AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+      named.init(new ECGenParameterSpec("secp256r1"));
+      ECParameterSpec parameters = named.getParameterSpec(ECParameterSpec.class);
+      KeyFactory factory = KeyFactory.getInstance("EC");
+      KeyPair keys =
+          new KeyPair(
+              factory.generatePublic(
+                  new ECPublicKeySpec(
+                      new ECPoint(
+                          point.getAffineXCoord().toBigInteger(),
+                          point.getAffineYCoord().toBigInteger()),
+                      parameters)),
+              factory.generatePrivate(new ECPrivateKeySpec(scalar, parameters)));
       return new PinnedTls(keys.getPrivate().getEncoded(), SelfSignedCertificate.encode(keys));
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("this Java runtime cannot create a P-256 certificate", e);

@@ -7,8 +7,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts exactly one certificate, whatever the date and the peer's host name. The TLS handshake
- * proves that the peer has the certificate's private key.
+ * Trusts exactly the key of one certificate, whatever the date and the peer's host name. The TLS
+ * handshake proves that the peer has the certificate's private key.
  *
  * <p>The JDK and Netty add their own checks only to a trust manager that is not an {@link
  * X509ExtendedTrustManager}; see {@code SSLContextImpl.chooseTrustManager}.
@@ -21,7 +21,7 @@ final class PinnedTrustManager extends X509ExtendedTrustManager {
   }
 
   private void check(X509Certificate[] chain) throws CertificateException {
-    if (chain.length == 0 || !pinned.equals(chain[0])) {
+    if (chain.length == 0 || !pinned.getPublicKey().equals(chain[0].getPublicKey())) {
       throw new CertificateException(
           "the peer's TLS certificate is not the pinned one; check the peer's address, and give"
               + " both machines their TLS files from the same source");

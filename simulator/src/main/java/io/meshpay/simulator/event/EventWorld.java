@@ -174,6 +174,9 @@ final class EventWorld {
     if (strikes(Fault.GATEWAY_KILL, 60, faultRandom)) {
       soon(gateway::kill);
     }
+    if (strikes(Fault.DESK_LOSS, 25, faultRandom)) {
+      soon(gateway::strikeDesk);
+    }
   }
 
   private void soon(Runnable fault) {

@@ -3,78 +3,45 @@ package io.meshpay.simulator.event;
 import static io.meshpay.simulator.event.SiteClient.units;
 import static java.util.Objects.requireNonNull;
 
-import io.meshpay.client.MeshPay;
-import io.meshpay.client.NotPaidException;
-import io.meshpay.client.SimulatedMeshPay;
-import io.meshpay.client.flow.FlowSettings;
-import io.meshpay.client.session.ClientCalls;
-import io.meshpay.client.wallet.SimulatedWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.MeshAccountReader;
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.Credit;
-import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.InMemoryLedger.KilledError;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.ledger.WithdrawalRepository;
-import io.meshpay.gateway.site.SiteLedger;
-import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.replication.LogWriter;
+import io.meshpay.gateway.replication.ReplicatedLedger;
+import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.gateway.withdrawal.MeshReceipts;
-import io.meshpay.gateway.withdrawal.SettlementNotifier;
-import io.meshpay.gateway.withdrawal.WithdrawalDecider;
-import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
-import io.meshpay.gateway.withdrawal.WithdrawalService;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.crypto.Signer;
-import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.event.SiteClient.Reply;
-import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
-import io.meshpay.site.accounts.SiteAccounts;
-import io.meshpay.site.accounts.custody.LogCopy;
-import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.custody.SitePlan;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.SplittableRandom;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The site's gateway: the production code on a ledger, a wallet and a log's copy that outlive its
- * processes. A request runs on its caller's thread. Background work runs when there may be some, so
- * that an idle night costs nothing.
+ * The site's desk machines, of which there is usually one, and the operator who looks after them.
+ * The ledger has a log in the runs whose faults concern one.
  */
 final class SiteGateway {
   private static final int KILLS_MAX = 5;
-  private static final long RETRY_MILLIS = 5_000;
-
-  /** Creating a wallet serializes its key, which takes as long as several payments. */
-  private static final Map<PublicKey, byte[]> NEW_WALLETS = new ConcurrentHashMap<>();
+  private static final int LOSSES_MAX = 3;
 
   /** What a command does with the ledger. */
   @FunctionalInterface
@@ -82,38 +49,28 @@ final class SiteGateway {
     T run(PrimaryLedger ledger) throws LedgerException;
   }
 
-  @FunctionalInterface
-  private interface Round {
-    void run() throws Exception;
-  }
-
-  private record MemoryLogCopy(Map<Kind, List<String>> lines) implements LogCopy {
-    @Override
-    public void read(Kind kind, Consumer<String> reader) {
-      List.copyOf(lines.getOrDefault(kind, List.of())).forEach(reader);
-    }
-
-    @Override
-    public void append(Kind kind, List<String> added) {
-      lines.computeIfAbsent(kind, _ -> new ArrayList<>()).addAll(added);
-    }
-  }
-
   final SitePlan plan;
+
   private final EventWorld world;
   private final SplittableRandom random;
-  private final SigningKey key;
-  private final InMemoryLedger database;
-  private final PrimaryLedger commandLedger;
-  private final RollbackMarker marker;
-  private final SimulatedWalletStorage wallet;
-  private final LogCopy logCopy = new MemoryLogCopy(new EnumMap<>(LogCopy.Kind.class));
+  private final @Nullable SimulatedLog log;
+
+  /** Those that are switched on. Requests reach any of them. */
+  private final List<Machine> machines = new ArrayList<>();
+
+  private final List<DeskDisk> disks = new ArrayList<>();
 
   /** One in so many commits is struck, before or after it is durable. */
   private final int commitsPerFault;
 
-  private @Nullable GatewayProcess process;
+  private @Nullable DeskDisk image;
+
+  /** The machine of each running command. It is spared, because a command is never repeated. */
+  private final List<Machine> commands = new ArrayList<>();
+
   private int kills;
+  private int losses;
+  private int serials;
   private long startedMillis;
   private String lastFailure = "none";
 
@@ -121,26 +78,17 @@ final class SiteGateway {
     this.world = world;
     this.plan = plan;
     random = world.random("gateway");
-    key = world.genesis.gatewayKey(0);
     commitsPerFault = (int) SeededRandom.logUniform(10, 100, random);
-    marker = InMemoryLedger.marker(() -> new UUID(random.nextLong(), random.nextLong()));
-    wallet = new SimulatedWalletStorage(random.split());
-    wallet.writeNext(NEW_WALLETS.computeIfAbsent(key.publicKey(), _ -> newWallet(key)));
-    wallet.syncNext();
-    wallet.replaceWithNext();
-    wallet.syncDirectory();
-    database = new InMemoryLedger(world::wallMillis);
-    commandLedger = database.open(() -> interleave(world.phones), () -> {});
+    log =
+        world.strikes(Fault.DESK_LOSS, 1, random) || world.strikes(Fault.LOG_OUTAGE, 1, random)
+            ? new SimulatedLog(world)
+            : null;
+    machines.add(new Machine(keep(DeskDisk.installed(world, random))));
   }
 
-  private static byte[] newWallet(SigningKey key) {
-    SimulatedWalletStorage storage = new SimulatedWalletStorage(new SplittableRandom(0));
-    try {
-      Wallet.create(storage, key, null);
-      return storage.read();
-    } catch (IOException | WalletException e) {
-      throw new IllegalStateException(e);
-    }
+  private DeskDisk keep(DeskDisk disk) {
+    disks.add(disk);
+    return disk;
   }
 
   /** Lets other threads in between two transactions. */
@@ -152,33 +100,77 @@ final class SiteGateway {
   }
 
   void start() {
-    GatewayProcess started = new GatewayProcess();
-    process = started;
-    started.spawn(started::open);
+    machines.forEach(Machine::start);
   }
 
-  /** Cuts the power, and starts again soon. */
+  /** Cuts the power of a machine, which starts again soon. */
   void kill() {
-    if (process != null && kills++ < KILLS_MAX) {
-      world.log("gateway", "is killed");
-      end();
-      world.scheduler.after(SeededRandom.logUniform(1_000, 3_000_000, random), this::start);
+    EventWorld.any(machines, random).kill();
+  }
+
+  /** Takes an image of a machine's disk, or lets the machine meet one of the ways to be lost. */
+  void strikeDesk() {
+    strike(EventWorld.any(machines, random));
+  }
+
+  private void strike(Machine machine) {
+    if (log == null || !log.isComplete() || !commands.isEmpty() || losses == LOSSES_MAX) {
+      return;
+    }
+    try {
+      DeskDisk earlier = image;
+      int way = random.nextInt(earlier == null ? 6 : 7);
+      if (earlier == null && way >= 3) {
+        world.log(machine.name, "has an image taken of its disk");
+        image = keep(machine.disk.image());
+        return;
+      }
+      losses++;
+      lose(machine, way, earlier);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
-  private void end() {
-    if (process != null) {
-      process.client.kill();
-      process = null;
-      wallet.crash();
+  private void lose(Machine machine, int way, @Nullable DeskDisk earlier) throws IOException {
+    switch (way) {
+      case 0, 1 -> {
+        world.log(machine.name, way == 0 ? "is destroyed" : "is believed to be lost, but runs on");
+        Machine spare = new Machine(keep(DeskDisk.installed(world, random)));
+        spare.isToTakeOver = true;
+        add(spare);
+        if (way == 0) {
+          machine.switchOff();
+        }
+      }
+      case 2 -> {
+        world.log(machine.name, "has a corrupt ledger");
+        machine.restart();
+        machine.disk.corruptLedger();
+        machine.hasStarted = false;
+      }
+      default -> {
+        boolean isRollback = way >= 5;
+        world.log(machine.name, isRollback ? "is rolled back" : "gets a copy beside it");
+        add(new Machine(way == 3 ? keep(machine.disk.image()) : requireNonNull(earlier)));
+        image = way == 3 ? earlier : null;
+        if (isRollback) {
+          machine.switchOff();
+        }
+      }
     }
+  }
+
+  private void add(Machine machine) {
+    machines.add(machine);
+    machine.restart();
   }
 
   /** Ends the run with all its threads. */
   void stop() {
-    end();
+    machines.forEach(Machine::end);
     world.threads.stopAll();
-    database.close();
+    disks.forEach(DeskDisk::close);
   }
 
   /** Returns the true time at which the last process read the steady time from the ledger. */
@@ -195,16 +187,28 @@ final class SiteGateway {
     world.log(who, "gets no result: %s", lastFailure);
   }
 
+  private List<DeskProcess> serving() {
+    return machines.stream()
+        .flatMap(each -> Stream.ofNullable(each.process))
+        .filter(DeskProcess::isServing)
+        .toList();
+  }
+
+  private @Nullable DeskProcess anyServing() {
+    List<DeskProcess> serving = serving();
+    return serving.isEmpty() ? null : EventWorld.any(serving, random);
+  }
+
   /** Returns null if the outcome is unknown. */
   @Nullable Reply call(Call call) {
-    SiteOperations operations = process == null ? null : process.operations;
-    if (operations == null) {
+    DeskProcess process = anyServing();
+    if (process == null) {
       return null;
     }
     try {
       return new Reply(
           "",
-          requireNonNull(operations.at(call.path()), call.path())
+          requireNonNull(process.operations().at(call.path()), call.path())
               .call(call.caller(), call.body().toString()));
     } catch (SiteRefusal refusal) {
       return Reply.refused(refusal.code());
@@ -218,6 +222,7 @@ final class SiteGateway {
 
   /** Takes a request of a wallet. */
   void receive(Message.Request request, Consumer<Message.Response> wallet) {
+    DeskProcess process = anyServing();
     if (process != null) {
       process.receive(request, wallet);
     }
@@ -225,10 +230,22 @@ final class SiteGateway {
 
   /** Runs a command in a process of its own, which is never killed. */
   <T> T command(Command<T> command) {
-    try {
-      return command.run(commandLedger);
-    } catch (LedgerException e) {
-      throw new IllegalStateException(e);
+    while (true) {
+      Machine machine = commands.isEmpty() ? EventWorld.any(machines, random) : commands.getFirst();
+      if (log == null
+          || (machine.hasStarted && machines.stream().noneMatch(each -> each.isStarting))) {
+        commands.add(machine);
+        try {
+          return command.run(machine.openForCommand());
+        } catch (IOException e) {
+          onFailure("command", e);
+        } catch (LedgerException e) {
+          throw new IllegalStateException(e);
+        } finally {
+          commands.remove(machine);
+        }
+      }
+      world.site.backOff();
     }
   }
 
@@ -237,11 +254,11 @@ final class SiteGateway {
    */
   void bookCredits(Command<List<Credit>> credits, Channel channel) {
     while (true) {
-      GatewayProcess current = process;
+      DeskProcess process = anyServing();
       try {
-        if (current != null) {
-          if (!current.ledger.book(credits.run(current.ledger), channel).isEmpty()) {
-            current.credits.wake();
+        if (process != null) {
+          if (!process.ledger().book(credits.run(process.ledger()), channel).isEmpty()) {
+            process.onCreditBooked();
           }
           return;
         }
@@ -265,10 +282,7 @@ final class SiteGateway {
 
   /** Has the background work run once more. */
   void wake() {
-    if (process != null) {
-      process.credits.wake();
-      process.site.wake();
-    }
+    serving().forEach(DeskProcess::wake);
   }
 
   /** Waits until the messages in flight have arrived, and the background work pays nothing more. */
@@ -279,23 +293,129 @@ final class SiteGateway {
       orders = world.mesh.orders().size();
       wake();
       world.threads.sleep(TimeUnit.MINUTES.toMicros(1));
-    } while (world.mesh.orders().size() != orders);
+    } while (world.mesh.orders().size() != orders || machines.size() > 1 || serving().isEmpty());
   }
 
-  /** One process, from its start until it is killed. */
-  private final class GatewayProcess {
-    final MeshClient client = new MeshClient(world, random.split());
-    final PrimaryLedger ledger = database.open(() -> interleave(client), this::atCommit);
-    final Worker credits = new Worker();
-    final Worker site = new Worker();
-    @Nullable SiteOperations operations;
+  /** The barrier of a command whose operator waits for the log however long it takes. */
+  private record PatientBarrier(EventWorld world, CommitBarrier barrier) implements CommitBarrier {
+    @Override
+    public long newestChange(Connection connection) throws SQLException {
+      return barrier.newestChange(connection);
+    }
 
-    private final Worker withdrawals = new Worker();
-    private final Queue<Runnable> requests = new ArrayDeque<>();
-    private @Nullable WithdrawalService service;
-    private boolean isLedgerVerified;
+    @Override
+    public void beforeCommit(Connection connection) throws SQLException {
+      barrier.beforeCommit(connection);
+    }
+
+    @Override
+    public void await(long change) {
+      while (true) {
+        try {
+          barrier.await(change);
+          return;
+        } catch (LedgerException _) {
+          world.site.backOff();
+        }
+      }
+    }
+  }
+
+  private final class Machine {
+    final int number = ++serials;
+    final String name = "desk " + number;
+    final DeskDisk disk;
+    @Nullable DeskProcess process;
+
+    /** Whether the operator runs the restore command before the next start. */
+    boolean isToTakeOver;
+
+    /** Whether it is deciding about its ledger. */
+    boolean isStarting;
+
+    boolean hasStarted;
+    private int starts;
+
+    Machine(DeskDisk disk) {
+      this.disk = disk;
+    }
+
+    PrimaryLedger openForCommand() throws IOException, LedgerException {
+      PrimaryLedger plain = disk.ledger().open(() -> interleave(world.phones), () -> {});
+      return log == null
+          ? plain
+          : plain.behind(
+              new PatientBarrier(
+                  world, new LogWriter(disk, log.access(number, world.phones)).join(plain)));
+    }
+
+    void start() {
+      DeskProcess started = new DeskProcess(world, random, disk, e -> onFailure(name, e));
+      process = started;
+      started.spawn(
+          () -> {
+            try {
+              open(started);
+            } catch (WriterRefusal.RefusedException e) {
+              onFailure(name, e);
+              isToTakeOver |=
+                  e.reason() == WriterRefusal.REPLACED
+                      && (machines.size() == 1 || commands.contains(this));
+              onRefusal();
+            } catch (IOException | LedgerException e) {
+              onFailure(name, e);
+              restart();
+            }
+          });
+    }
+
+    private void open(DeskProcess started)
+        throws IOException, LedgerException, WalletException, OperatorException {
+      LogWriter writer =
+          log == null ? null : new LogWriter(disk, log.access(number, started.client));
+      if (writer != null) {
+        while (!commands.isEmpty() && !commands.contains(this)) {
+          started.client.pause(100);
+        }
+        isStarting = true;
+        if (isToTakeOver) {
+          world.log(name, "takes over");
+          isToTakeOver = !writer.takeOver();
+        }
+        var _ = writer.start();
+      }
+      PrimaryLedger ledger = disk.ledger().open(() -> interleave(started.client), this::atCommit);
+      if (writer != null) {
+        ReplicatedLedger replicated = new ReplicatedLedger(writer, ledger);
+        started.replicate(replicated, this::onRefusal);
+        ledger = replicated.ledger();
+      }
+      isStarting = false;
+      hasStarted = true;
+      started.serve(ledger, plan);
+      startedMillis = world.trueMillis();
+      world.log(name, "has started");
+    }
+
+    /** The gateway has exited. It may be started again before the operator notices. */
+    private void onRefusal() {
+      if (machines.size() > 1 && !commands.contains(this) && random.nextBoolean()) {
+        world.log(name, "is switched off");
+        switchOff();
+      } else {
+        restart();
+      }
+    }
 
     private void atCommit() throws SQLException {
+      if (world.strikes(Fault.DESK_LOSS, 2 * commitsPerFault, random)) {
+        world.scheduler.after(
+            0, () -> strike(machines.contains(this) ? this : machines.getFirst()));
+        if (kills < KILLS_MAX && random.nextBoolean()) {
+          kill();
+          throw new KilledError();
+        }
+      }
       if (kills < KILLS_MAX && world.strikes(Fault.GATEWAY_KILL, commitsPerFault, random)) {
         if (SeededRandom.oneIn(4, random)) {
           kills++;
@@ -306,161 +426,37 @@ final class SiteGateway {
       }
     }
 
-    /** Starts a thread. An exception that production code does not expect ends the run. */
-    void spawn(Round body) {
-      var _ =
-          world.threads.start(
-              () -> {
-                try {
-                  client.requireAlive();
-                  body.run();
-                } catch (KilledError | SimulatedWalletStorage.KilledError _) {
-                  // The thread ends with its process.
-                } catch (Exception e) {
-                  throw Invariant.NO_EXCEPTION.violation("gateway: " + e, e);
-                }
-              });
-    }
-
-    void open() throws IOException, WalletException, OperatorException {
-      try {
-        assemble();
-      } catch (LedgerException e) {
-        onFailure("gateway", e);
-        end();
-        start();
+    void kill() {
+      if (process != null && kills++ < KILLS_MAX) {
+        world.log(name, "is killed");
+        restart();
       }
     }
 
-    private void assemble()
-        throws LedgerException, IOException, WalletException, OperatorException {
-      ClientCalls calls = client.calls(FlowSettings.DEFAULT);
-      LongSupplier nanos = () -> TimeUnit.MICROSECONDS.toNanos(world.scheduler.nowMicros());
-      LongSupplier wallMicros = () -> TimeUnit.MILLISECONDS.toMicros(world.wallMillis());
-      Signer signer = world.signatures.signer(key);
-      wallet.startAgain();
-      MeshPay issuer =
-          SimulatedMeshPay.of(
-              Wallet.open(wallet),
-              signer,
-              client.flows(),
-              calls,
-              world.signatures.verifier(),
-              wallMicros);
-      DepositProcessor deposits =
-          new DepositProcessor(
-              ledger,
-              IssuerAccount.of(issuer),
-              calls::committee,
-              new LedgerGuard(
-                  ledger, new MeshAccountReader(calls), marker, issuer.address(), nanos),
-              nanos);
-      WithdrawalRepository repository = ledger.withdrawals();
-      MeshReceipts receipts = MeshReceipts.of(calls);
-      WithdrawalReconciler reconciler =
-          new WithdrawalReconciler(calls::committee, repository, receipts);
-      // The decider needs the real key, with which it decrypts payout details.
-      WithdrawalDecider decider =
-          new WithdrawalDecider(
-              calls::committee,
-              key,
-              world.signatures.verifier(),
-              repository,
-              wallMicros,
-              _ -> {},
-              null);
-      WithdrawalService opened =
-          new WithdrawalService(decider, repository, receipts, reconciler, () -> true);
-      opened.start();
-      SettlementNotifier notifier =
-          new SettlementNotifier(repository, reconciler, world::wallMillis);
-      SiteAccounts.Assembly assembly =
-          SiteAccounts.assemble(
-              new SiteFiles(
-                  plan, world.keys, Path.of("site.secret"), Path.of("gateway.held"), logCopy),
-              new SiteAccounts.Environment(
-                  SiteLedger.of(ledger, world::wallMillis, nanos, client),
-                  client::calls,
-                  task -> spawn(task::run),
-                  signer,
-                  marker,
-                  this::requireVerified,
-                  credits::wake));
-      startedMillis = world.trueMillis();
-      world.log("gateway", "has started");
-      service = opened;
-      operations = assembly.operations();
-      withdrawals.start(this::answerWallets);
-      credits.start(() -> payCredits(deposits));
-      site.start(
-          notifier::runRound,
-          assembly.custody()::finishOrders,
-          assembly.sales()::runRound,
-          assembly.refunds()::runRound);
+    void restart() {
+      end();
+      int start = starts;
+      world.scheduler.after(
+          SeededRandom.logUniform(1_000, 3_000_000, random),
+          () -> {
+            if (starts == start) {
+              start();
+            }
+          });
     }
 
-    private void payCredits(DepositProcessor deposits)
-        throws LedgerException, NotPaidException, IOException, WalletException {
-      boolean hasSucceeded = false;
-      try {
-        var _ = deposits.payOut((_, _) -> {});
-        hasSucceeded = true;
-      } finally {
-        isLedgerVerified = hasSucceeded;
-      }
+    void switchOff() {
+      end();
+      machines.remove(this);
     }
 
-    private void requireVerified() throws IOException {
-      if (!isLedgerVerified) {
-        throw new IOException("the gateway is still checking its ledger");
-      }
-    }
-
-    void receive(Message.Request request, Consumer<Message.Response> wallet) {
-      WithdrawalService opened = service;
-      if (opened != null) {
-        requests.add(() -> wallet.accept(opened.answer(request)));
-        withdrawals.wake();
-      }
-    }
-
-    /**
-     * One thread answers them all, because the service holds a monitor while it uses the ledger.
-     */
-    private void answerWallets() {
-      for (Runnable next = requests.poll(); next != null; next = requests.poll()) {
-        next.run();
-      }
-    }
-
-    /** A thread that runs its rounds at the start, when it is woken, and again after a failure. */
-    private final class Worker {
-      private CompletableFuture<?> woken = new CompletableFuture<>();
-
-      void wake() {
-        woken.complete(null);
-      }
-
-      void start(Round... rounds) {
-        spawn(
-            () -> {
-              long retryMillis = RETRY_MILLIS;
-              while (true) {
-                woken = new CompletableFuture<>();
-                boolean hasFailed = false;
-                for (Round each : rounds) {
-                  try {
-                    each.run();
-                  } catch (IOException | LedgerException | NotPaidException e) {
-                    onFailure("gateway", e);
-                    hasFailed = true;
-                  }
-                }
-                client.await(woken, hasFailed ? retryMillis : Long.MAX_VALUE);
-                // A refund can wait all night for the stall's money.
-                retryMillis = hasFailed && !woken.isDone() ? 2 * retryMillis : RETRY_MILLIS;
-              }
-            });
+    void end() {
+      starts++;
+      isStarting = false;
+      if (process != null) {
+        process.client.kill();
+        process = null;
+        disk.wallet.crash();
       }
     }
   }

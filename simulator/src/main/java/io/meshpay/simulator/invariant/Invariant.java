@@ -48,6 +48,7 @@ public enum Invariant {
       "the postings and reports equal the cash, the bank balance and the signed balances"),
   REPLY_STAYS_TRUE("every reply that a cashier, a till or the console has seen stays true"),
   LIMITS("the limits of cashiers and cards hold, and end, whatever the wall clock does"),
+  ONE_WRITER("only the desk machine that started last can change the ledger"),
   NO_EXCEPTION("no external input causes an unexpected exception");
 
   private final String text;

@@ -457,7 +457,11 @@ public enum Fault {
   /** The bank rejects and returns transfers. */
   BANK_FAILURE,
   /** Bank statements arrive late, twice and in any order. */
-  LATE_STATEMENTS;
+  LATE_STATEMENTS,
+  /** The desk machine is destroyed, replaced while it runs, rolled back, or copied. */
+  DESK_LOSS,
+  /** The ledger's log is unreachable, and loses, delays and repeats commands and replies. */
+  LOG_OUTAGE(Fault.OCCASIONAL);
 
   /** The rarity of faults that make a run somewhat longer, or hide the effect of other faults. */
   private static final int OCCASIONAL = 3;

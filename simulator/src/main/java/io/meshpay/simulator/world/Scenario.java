@@ -57,7 +57,9 @@ public record Scenario(
             Fault.LEDGER_RESTORE,
             Fault.MISTAKES,
             Fault.BANK_FAILURE,
-            Fault.LATE_STATEMENTS);
+            Fault.LATE_STATEMENTS,
+            Fault.DESK_LOSS,
+            Fault.LOG_OUTAGE);
       }
       if (this != CLUSTER) {
         Set<Fault> faults = EnumSet.range(Fault.LOSS, Fault.TWO_DEVICES);

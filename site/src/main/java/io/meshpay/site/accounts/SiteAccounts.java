@@ -6,6 +6,7 @@ import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.replication.SiteLog;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.gateway.site.SiteLedger;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles a site's stalls, cards, sales, payouts and aid in a gateway. */
 public final class SiteAccounts implements GatewaySite {
@@ -44,6 +46,11 @@ public final class SiteAccounts implements GatewaySite {
     public GatewaySite read(GatewayConfig.Site settings, Path gatewayWallet)
         throws OperatorException {
       return new SiteAccounts(SiteFiles.read(settings, gatewayWallet));
+    }
+
+    @Override
+    public @Nullable SiteLog log(GatewayConfig.Site settings) throws OperatorException {
+      return SiteFiles.log(settings);
     }
 
     @Override
@@ -123,7 +130,7 @@ public final class SiteAccounts implements GatewaySite {
       throws OperatorException, IOException, LedgerException {
     PrimaryLedger ledger = host.ledger().ledger();
     LedgerCheck check = host.ledgerCheck();
-    SiteOperations operations = new SiteOperations();
+    SiteOperations operations = new SiteOperations(ledger.transactions());
     Custody custody =
         Custody.open(
             files,

@@ -1,10 +1,10 @@
 package io.meshpay.site.command;
 
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.print.CardSheet;
 import io.meshpay.site.setup.build.CardIssuer;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

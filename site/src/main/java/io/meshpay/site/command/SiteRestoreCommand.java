@@ -19,17 +19,19 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restore the gateway and the desk from a backup, here or on a replacement. Needs root.",
-      "The authorities must be running, because they supply what has happened since the backup."
-          + " A replacement needs the MeshPay package, but no bundle."
+      "Restore the gateway and the desk, here or on a replacement. Needs root.",
+      "The keys come from a backup or the desk machine's bundle. With four authority machines, the whole ledger comes from them. They must be running."
     },
-    footer = {"", "docs/event/network.md#restore-a-backup lists what a restore cannot recover."})
+    footer = {
+      "",
+      "docs/event/network.md#what-a-site-survives lists what each kind of site recovers."
+    })
 final class SiteRestoreCommand extends JsonCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "BACKUP",
       description =
-          "A backup's file, directory or disk (default: the place in site.toml, or the USB disk named MESHPAY).")
+          "A backup's file, directory or disk, or the bundle (default: the place in site.toml, or the USB disk named MESHPAY).")
   private @Nullable Path from;
 
   @Option(
@@ -46,7 +48,7 @@ final class SiteRestoreCommand extends JsonCommand {
   @Override
   protected int run(Output output) throws IOException, CommandFailure {
     LinuxHost host = LinuxHost.installed();
-    boolean isDeskComplete =
+    SiteRestore.Outcome outcome =
         new SiteRestore(host, output::note)
             .run(from == null ? null : from.toAbsolutePath(), number, isReplacement);
     try {
@@ -57,12 +59,19 @@ final class SiteRestoreCommand extends JsonCommand {
     } catch (CommandFailure e) {
       output.warn(e.getMessage());
     }
+    boolean isDeskComplete = outcome != SiteRestore.Outcome.DESK_INCOMPLETE;
+    boolean isNothingLost = outcome == SiteRestore.Outcome.NOTHING_LOST;
     output.result(
-        Output.object().put("status", "restored").put("isDeskComplete", isDeskComplete),
+        Output.object()
+            .put("status", "restored")
+            .put("isDeskComplete", isDeskComplete)
+            .put("isNothingLost", isNothingLost),
         isDeskComplete
             ? "The gateway and the desk are restored."
             : "The gateway is restored. Resolve the desk's problems above before you release any withdrawal.",
-        "Refunds and payouts wait until you have checked the tills and payees in the console, and confirmed the restore there.");
+        isNothingLost
+            ? "Tills, cashiers and the console carry on with their logins."
+            : "Refunds and payouts wait until you have checked the tills and payees in the console, and confirmed the restore there.");
     return isDeskComplete ? ExitCode.DONE : ExitCode.REFUSED;
   }
 }

@@ -46,6 +46,28 @@ public sealed interface DeskNodeRequest {
   @Request.Slow
   record Replay() implements Request<DrawerRequest.DeskReplay>, DeskNodeRequest {}
 
+  /**
+   * Returns the secret from which a batch's keys follow, and enters the batch in the action log.
+   *
+   * @param batch 16 random hexadecimal digits
+   * @param units the value of each voucher
+   * @param isKnown whether the batch must exist, so that a mistyped id funds no new one
+   */
+  @Request.Internal
+  record Vouchers(String batch, int count, @Decimal long units, boolean isKnown)
+      implements Request<VoucherSecret>, DeskNodeRequest {
+    public static final String BATCH = "[0-9a-f]{16}";
+
+    public Vouchers {
+      if (!batch.matches(BATCH) || count < 1 || units < 1) {
+        throw new IllegalArgumentException("invalid batch of vouchers");
+      }
+    }
+  }
+
+  /** A secret in hexadecimal. */
+  record VoucherSecret(String secret) {}
+
   static void requireName(String name) {
     if (!CASHIER_NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(

@@ -4,14 +4,17 @@ import io.meshpay.command.Output;
 import io.meshpay.gateway.site.Operation;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.GatewayConnection.Reply;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -65,6 +68,29 @@ public final class GatewayClient implements AutoCloseable {
         throw connection.unexpected(reply);
       }
       return (R) SiteJson.read(new String(reply.body(), StandardCharsets.UTF_8), operation.reply());
+    } catch (IOException e) {
+      throw new GatewayException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Returns the secret of a batch of vouchers; null if the gateway has no site secret. */
+  public @Nullable String voucherSecret(DeskNodeRequest.Vouchers request)
+      throws GatewayException, SiteRefusal {
+    try {
+      Reply reply =
+          connection.call(
+              new Operation(request.getClass()).path(),
+              "desk",
+              SiteJson.write(request),
+              GatewayConnection.TIMEOUT);
+      return switch (reply.status()) {
+        case 200 -> reply.json().path("secret").asString();
+        case 404 -> null;
+        case 409 ->
+            throw new SiteRefusal(
+                reply.json().path("code").asString(""), reply.json().path("message").asString(""));
+        default -> throw connection.unexpected(reply);
+      };
     } catch (IOException e) {
       throw new GatewayException(String.valueOf(e.getMessage()), e);
     }

@@ -244,6 +244,17 @@ public final class SiteHealth {
           owed,
           "%d top-ups have not reached their wallets: %s".formatted(owed, text(json, "reason")));
     }
+    if (json.has("ledgerCopiesProblem")) {
+      long current = json.path("ledgerCopies").asLong(0);
+      add(
+          Code.LEDGER_COPIES_MISSING,
+          false,
+          service,
+          current,
+          "%d of the ledger's %s copies are current: %s; see \"journalctl -e -u meshpay-witness\" there"
+              .formatted(
+                  current, text(json, "ledgerCopiesExpected"), text(json, "ledgerCopiesProblem")));
+    }
     if (missing > 0) {
       add(
           Code.DESK_NOT_IN_LEDGER,
@@ -431,6 +442,12 @@ public final class SiteHealth {
         : Duration.between(Instant.ofEpochMilli(millis), now).abs().toMinutes();
   }
 
+  /** Returns how many other machines have the whole ledger; null if the site keeps no copies. */
+  public @Nullable Long ledgerCopies() {
+    JsonNode copies = deskReport.path("gateway").path("ledgerCopies");
+    return copies.isMissingNode() ? null : copies.asLong(0);
+  }
+
   public Set<String> machineNames() {
     return machines.keySet();
   }
@@ -466,6 +483,10 @@ public final class SiteHealth {
         });
     if (certificateExpiry != null) {
       json.put("certificateExpiryMillis", Long.toString(certificateExpiry.toEpochMilli()));
+    }
+    Long copies = ledgerCopies();
+    if (copies != null) {
+      json.put("ledgerCopies", copies);
     }
     if (deskReport.has("backup")) {
       json.set("backup", deskReport.path("backup"));

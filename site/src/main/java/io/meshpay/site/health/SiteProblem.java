@@ -37,6 +37,8 @@ public record SiteProblem(
     WITHDRAWALS_HELD("ledger"),
     /** The figure is the number of top-ups. */
     DESK_NOT_IN_LEDGER("ledger"),
+    /** The figure is the number of copies that are current. */
+    LEDGER_COPIES_MISSING("copies"),
     /** The figure is the days that remain. */
     CERTIFICATE_EXPIRING("expiry"),
     CERTIFICATE_EXPIRED("expiry"),

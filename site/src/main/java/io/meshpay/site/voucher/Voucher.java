@@ -2,7 +2,8 @@ package io.meshpay.site.voucher;
 
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
-import java.security.SecureRandom;
+import io.meshpay.protocol.value.Digest;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
@@ -11,11 +12,10 @@ import java.util.Base64;
  * @param seed the private key, in base64url without padding
  */
 record Voucher(String seed, String address) {
-  private static final SecureRandom RANDOM = new SecureRandom();
-
-  static Voucher generate() {
-    byte[] seed = new byte[SigningKey.SEED_BYTES];
-    RANDOM.nextBytes(seed);
+  /** Returns a voucher whose seed is the SHA-256 of its batch's secret, a colon and its number. */
+  static Voucher derive(String secret, int number) {
+    byte[] seed =
+        Digest.newSha256().digest((secret + ":" + number).getBytes(StandardCharsets.US_ASCII));
     return of(Base64.getUrlEncoder().withoutPadding().encodeToString(seed));
   }
 

@@ -3,11 +3,13 @@ package io.meshpay.site.voucher;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.TokenOption;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.desk.DeskSubcommand;
 import io.meshpay.site.desk.EditLock;
 import io.meshpay.site.desk.GatewayClient;
@@ -20,9 +22,12 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,6 +69,13 @@ public final class VouchersCommand extends DeskSubcommand {
           "Directory for this batch: vouchers.json (the keys) and vouchers.html (to print).")
   Path directory;
 
+  @Option(
+      names = "--batch",
+      paramLabel = "ID",
+      description =
+          "At a site, create the lost files of this batch again. The console's log has its id, count and amount.")
+  @Nullable String batchId;
+
   public VouchersCommand() {}
 
   @Override
@@ -74,13 +86,16 @@ public final class VouchersCommand extends DeskSubcommand {
     if (count < 1 || count > VOUCHERS_MAX) {
       throw CommandFailure.usage("invalid --count: expected 1 to " + VOUCHERS_MAX);
     }
+    if (batchId != null && !batchId.matches(DeskNodeRequest.Vouchers.BATCH)) {
+      throw CommandFailure.usage("invalid --batch: expected 16 hexadecimal digits");
+    }
     CardSheet cards = languages.sheet(config.name());
     Path keys = directory.resolve("vouchers.json");
     Path sheet = directory.resolve("vouchers.html");
     DurableFiles.createFolders(directory);
     try (var _ = EditLock.acquire(keys);
         GatewayClient gateway = gateway(config)) {
-      VoucherBatch batch = batch(keys, sheet, committee.ledgerId().toHex(), token, units);
+      VoucherBatch batch = batch(gateway, keys, sheet, committee.ledgerId().toHex(), token, units);
       // Also on a repeat: the fsync of an interrupted run may have failed.
       writeSecret(keys, batch.toJson());
       int credited = fund(gateway, batch, token, units);
@@ -104,7 +119,8 @@ public final class VouchersCommand extends DeskSubcommand {
   }
 
   /** Returns the saved batch, which must match the options, or else a new one. */
-  private VoucherBatch batch(Path keys, Path sheet, String genesis, Token token, long units)
+  private VoucherBatch batch(
+      GatewayClient gateway, Path keys, Path sheet, String genesis, Token token, long units)
       throws CommandFailure, IOException {
     if (!Files.exists(keys)) {
       if (Files.exists(sheet)) {
@@ -113,11 +129,7 @@ public final class VouchersCommand extends DeskSubcommand {
             sheet
                 + " may hold funded vouchers, but their key file is missing; choose another --out");
       }
-      return new VoucherBatch(
-          genesis,
-          token.symbol(),
-          token.format(units),
-          Stream.generate(Voucher::generate).limit(count).toList());
+      return new VoucherBatch(genesis, token.symbol(), token.format(units), create(gateway, units));
     }
     VoucherBatch saved = VoucherBatch.read(keys);
     if (!saved.genesis().equals(genesis)) {
@@ -133,6 +145,34 @@ public final class VouchersCommand extends DeskSubcommand {
               .formatted(keys, saved.vouchers().size(), saved.amount(), saved.token()));
     }
     return saved;
+  }
+
+  /** At a site the keys follow from the site secret, so they outlive this machine. */
+  private List<Voucher> create(GatewayClient gateway, long units)
+      throws CommandFailure, GatewayException {
+    String derived;
+    try {
+      derived =
+          gateway.voucherSecret(
+              new DeskNodeRequest.Vouchers(
+                  batchId == null ? randomHex(8) : batchId, count, units, batchId != null));
+    } catch (SiteRefusal e) {
+      throw CommandFailure.refused(e.code(), String.valueOf(e.getMessage()));
+    }
+    if (derived == null && batchId != null) {
+      throw CommandFailure.usage(
+          "--batch needs the gateway of a site; restore vouchers.json from your copy");
+    }
+    String secret = derived == null ? randomHex(32) : derived;
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(number -> Voucher.derive(secret, number))
+        .toList();
+  }
+
+  private static String randomHex(int length) {
+    byte[] bytes = new byte[length];
+    new SecureRandom().nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
   }
 
   private static String page(CardSheet sheet, String origin, VoucherBatch batch) {

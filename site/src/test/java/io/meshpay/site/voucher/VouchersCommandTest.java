@@ -74,7 +74,8 @@ final class VouchersCommandTest {
     Files.writeString(
         keys,
         saved.replace(
-            VoucherBatch.read(keys).vouchers().getFirst().seed(), Voucher.generate().seed()));
+            VoucherBatch.read(keys).vouchers().getFirst().seed(),
+            Voucher.derive("other", 1).seed()));
     assertEquals("BAD_FILE", vouchers("2", "5").text("code"));
     Files.delete(keys);
     assertEquals("EXISTS", vouchers("2", "5").text("code"));

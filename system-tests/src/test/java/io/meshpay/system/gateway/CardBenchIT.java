@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.SiteApi;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.system.harness.WitnessProcesses;
 import io.meshpay.testing.Await;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +34,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Measures card payments through the HTTP API of a gateway process with a ledger file, against four
  * authority processes. It prints the rate and the latency of a much-used card, and asserts only
- * that each sale is paid once.
+ * that each sale is paid once. With {@code -Dmeshpay.log=true}, four witness processes replicate
+ * the ledger.
  */
 @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
 final class CardBenchIT {
@@ -45,24 +49,49 @@ final class CardBenchIT {
   private static final int HISTORY_PAYMENTS = 1_000;
   private static final int COMPARED_PAYMENTS = 200;
 
+  private static final boolean HAS_LOG = Boolean.getBoolean("meshpay.log");
+  private static final String EVENT =
+      """
+      version = 1
+      [event]
+      name = "Festival"
+      currency = "USD"
+      country = "US"
+      timeZone = "UTC"
+      balanceCap = 150
+      [organiser]
+      name = "Association"
+      logins = ["organiser-1"]
+      [[cashier]]
+      name = "cashier-1"
+      limit = 500
+      [[stall]]
+      name = "coffee"
+      feePercent = 5
+      iban = "cash"
+      """;
+
   @TempDir private Path folder;
+  private String login = "";
 
   @Test
   void measuresCardPayments() throws Exception {
-
-    String secret = CustodialKeys.generateSecret();
-    CustodialKeys keys = CustodialKeys.parse(secret);
-
-    List<CardCode> cards =
-        Stream.generate(() -> CardCode.random(keys)).limit(CARDS + 1 + COMPARED_PAYMENTS).toList();
-    try (TestSite site =
-        TestSite.committee(folder)
-            .gateways(1)
-            .set("segmentBytes", 32 << 20)
-            .asProcesses(true)
-            .create()) {
-      site.installPlan(CustodySession.plan(keys), secret);
-      site.start();
+    List<String> machines = List.of("north", "east", "south", "west");
+    try (TestSite site = TestSite.event(folder, EVENT, machines.toArray(String[]::new));
+        WitnessProcesses witnesses = new WitnessProcesses(folder, HAS_LOG ? machines : List.of())) {
+      site.authorities().forEach(Server::asProcess);
+      site.gateway().asProcess();
+      site.start(Stream.concat(site.authorities().stream(), Stream.of(site.gateway())).toList());
+      Poll.until(
+          () ->
+              site.gateway().metric("meshpay_gateway_ledger_copies")
+                  == (HAS_LOG ? machines.size() : 0));
+      CustodialKeys keys = CustodialKeys.read(site.file("gateway-1/site.secret"));
+      List<CardCode> cards =
+          Stream.generate(() -> CardCode.random(keys))
+              .limit(CARDS + 1 + COMPARED_PAYMENTS)
+              .toList();
+      login = site.login("till/coffee/1", "code");
       SiteApi api = site.gateway().api();
       for (CardCode card : cards) {
         String address = Address.format(card.account());
@@ -95,15 +124,41 @@ final class CardBenchIT {
           Runtime.getRuntime().availableProcessors());
       compare(api, codes.get(CARDS), codes.subList(CARDS + 1, codes.size()));
 
-      String stall = Address.format(keys.stallAccount(CustodySession.STALL));
+      String stall = Address.format(keys.stallAccount("coffee"));
       assertEquals(
           WARM_UP_PAYMENTS + PAYMENTS + HISTORY_PAYMENTS + 2 * COMPARED_PAYMENTS,
           balance(api, stall));
+      for (String each : HAS_LOG ? machines : List.<String>of()) {
+        reportWitness(witnesses, each, api, codes.getFirst());
+        Poll.until(() -> site.gateway().metric("meshpay_gateway_ledger_copies") == machines.size());
+      }
     }
   }
 
+  /**
+   * Stops each witness in turn without closing its sockets, as a power cut does. One of them leads.
+   */
+  private void reportWitness(WitnessProcesses witnesses, String machine, SiteApi api, String code)
+      throws Exception {
+    ProcessHandle process = witnesses.handle(machine);
+    String memory =
+        Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+            .filter(each -> each.startsWith("VmHWM"))
+            .findFirst()
+            .orElseThrow();
+    witnesses.signal(machine, "STOP");
+    long nanos = pay(api, code);
+    witnesses.signal(machine, "CONT");
+    System.out.printf(
+        "Witness %s: %s, %d s of CPU; without it, the next payment takes %.0f ms.%n",
+        machine,
+        memory.replaceAll("\\s+", " "),
+        process.info().totalCpuDuration().orElseThrow().toSeconds(),
+        nanos / 1e6);
+  }
+
   /** The two kinds of payment alternate, so that the machine's load affects both alike. */
-  private static void compare(SiteApi api, String used, List<String> unused) throws Exception {
+  private void compare(SiteApi api, String used, List<String> unused) throws Exception {
     for (int n = 0; n < HISTORY_PAYMENTS; n++) {
       var _ = pay(api, used);
     }
@@ -116,24 +171,26 @@ final class CardBenchIT {
     Collections.sort(firstNanos);
     Collections.sort(laterNanos);
     System.out.printf(
-        "One till, p50: a card's first payment %.2f ms, one after its 1,000th %.2f ms.%n",
-        firstNanos.get(COMPARED_PAYMENTS / 2) / 1e6, laterNanos.get(COMPARED_PAYMENTS / 2) / 1e6);
+        "One till, p50: a card's first payment %.2f ms, one after its 1,000th %.2f ms; p95 %.2f ms.%n",
+        firstNanos.get(COMPARED_PAYMENTS / 2) / 1e6,
+        laterNanos.get(COMPARED_PAYMENTS / 2) / 1e6,
+        laterNanos.get(COMPARED_PAYMENTS * 95 / 100) / 1e6);
   }
 
   /** Returns the latency in nanoseconds. */
-  private static long pay(SiteApi api, String code) throws Exception {
+  private long pay(SiteApi api, String code) throws Exception {
     Map<String, ?> sale =
         Map.of(
             "card", code, "orderId", UUID.randomUUID(), "units", "1", "attempt", SiteApi.newKey());
     long startNanos = System.nanoTime();
-    JsonNode paid = api.call("/till/card-pay", CustodySession.LOGIN, sale);
+    JsonNode paid = api.call("/till/card-pay", login, sale);
     long nanos = System.nanoTime() - startNanos;
     assertEquals("paid", paid.path("status").asString(""), paid.toString());
     return nanos;
   }
 
   /** Lets the cards pay in turn, and returns the sorted latencies in nanoseconds. */
-  private static List<Long> pay(SiteApi api, List<String> codes, int payments) throws Exception {
+  private List<Long> pay(SiteApi api, List<String> codes, int payments) throws Exception {
     AtomicInteger next = new AtomicInteger();
     Callable<List<Long>> till =
         () -> {

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.card;
 
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.Order;
@@ -44,14 +45,20 @@ record CardPayments(Custody site, CardFunds funds) {
       throws SiteRefusal, LedgerException, IOException {
     Requests.Key attempt =
         site.till(login).attempt(request.attempt(), "card-pay", request.orderId());
-    String serial = site.cards().verify(request.card()).serial();
-    return site.accounts()
-        .withSale(
-            request.orderId(),
-            signers ->
-                site.ledger()
-                    .requests()
-                    .unlessRefused(attempt, () -> pay(login, request, serial, signers)));
+    // A payment reads the ledger ten times, and each read would wait for the other tills' commits.
+    TransactionRunner.Deferral barrier = site.ledger().transactions().deferBarrier();
+    try {
+      String serial = site.cards().verify(request.card()).serial();
+      return site.accounts()
+          .withSale(
+              request.orderId(),
+              signers ->
+                  site.ledger()
+                      .requests()
+                      .unlessRefused(attempt, () -> pay(login, request, serial, signers)));
+    } finally {
+      barrier.await();
+    }
   }
 
   private CardOutcome pay(

@@ -159,6 +159,9 @@ public final class ActionLog {
     List<SiteAction> page;
     do {
       page = after(committed.lastId());
+      if (!page.isEmpty()) {
+        ledger.awaitBarrier();
+      }
       publish(page);
     } while (page.size() == PAGE_ACTIONS_MAX);
     return state();

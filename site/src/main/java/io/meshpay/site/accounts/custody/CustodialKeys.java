@@ -118,6 +118,16 @@ public final class CustodialKeys {
     return HEX.formatHex(derive("fingerprint", ""), 0, CODE_BYTES);
   }
 
+  /** Returns the key that encrypts the ledger's log on the authorities' machines. */
+  public byte[] logKey() {
+    return derive("ledger log", "");
+  }
+
+  /** Returns the secret of a batch of vouchers, in hex. */
+  String voucherSecret(String batch) {
+    return HEX.formatHex(derive("vouchers", batch));
+  }
+
   /** Returns a pseudonym for the recipient of an aid list, in hex. */
   public String aidRecipient(String identity) {
     return HEX.formatHex(derive("aid recipient", identity), 0, CODE_BYTES);

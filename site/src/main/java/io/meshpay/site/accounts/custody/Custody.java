@@ -12,6 +12,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.sales.SalesSite;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.util.List;
@@ -127,6 +128,24 @@ public final class Custody implements AutoCloseable {
         .serve(TillRequest.Refund.class, new TillRefunds(this, logins)::refund);
     new TillBaskets(this, logins, baskets, calls.committee()).register(operations);
     new StallOperations(this).register(operations);
+    operations.serve(DeskNodeRequest.Vouchers.class, (_, request) -> vouchers(request));
+  }
+
+  /** The batch is in the action log before anybody has its keys, so they can be derived again. */
+  private DeskNodeRequest.VoucherSecret vouchers(DeskNodeRequest.Vouchers request)
+      throws SiteRefusal, LedgerException {
+    String key = "vouchers:" + request.batch();
+    String details =
+        "%s: %d × %s".formatted(request.batch(), request.count(), token().format(request.units()));
+    if (!request.isKnown()) {
+      actions.record(key, SiteAction.GATEWAY, "vouchers", "", 0, details);
+    }
+    SiteAction recorded = actions.find(key);
+    if (recorded == null || !recorded.details().equals(details)) {
+      throw new SiteRefusal(
+          "UNKNOWN_BATCH", "no batch has this id, count and amount; see the log in the console");
+    }
+    return new DeskNodeRequest.VoucherSecret(keys().voucherSecret(request.batch()));
   }
 
   /** Starts the thread that calls {@link #runRound}. */

@@ -89,6 +89,9 @@ final class OutboxWallet implements AutoCloseable {
     mayHaveLostOrder =
         state.restores() > 0 && site.outbox().checkedRestores(name) < state.restores();
     List<Entry> rows = site.outbox().recent(name);
+    if (!rows.stream().allMatch(Entry::isFinished)) {
+      site.ledger().transactions().awaitBarrier(); // The order will be sent again.
+    }
     rows.forEach(each -> stored.put(each.order(), each));
     boolean hasFinished = rows.stream().anyMatch(Entry::isFinished);
     firstNumber = hasFinished ? rows.getFirst().number() : 0;

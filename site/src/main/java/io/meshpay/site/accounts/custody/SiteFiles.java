@@ -1,12 +1,20 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.replication.LogAccess;
+import io.meshpay.gateway.replication.PayloadCipher;
+import io.meshpay.gateway.replication.SiteLog;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.witness.WitnessClient;
+import io.meshpay.site.witness.WitnessGroup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +47,29 @@ public record SiteFiles(
         site.secretFile(),
         wallet.resolveSibling(name + ".held"),
         LogCopyFile.beside(wallet));
+  }
+
+  /** Returns the log of a gateway that was installed from a bundle; null if its site has none. */
+  public static @Nullable SiteLog log(GatewayConfig.Site site) throws OperatorException {
+    Path data = site.secretFile().toAbsolutePath().resolve("../..").normalize();
+    try {
+      WitnessGroup group = WitnessGroup.read(data);
+      if (group == null) {
+        return null;
+      }
+      Map<String, Path> files = new TreeMap<>();
+      for (MachineManifest.Entry each : MachineManifest.read(data).files()) {
+        if (each.path().matches(".*/(site-plan|site-cashiers|organisers)\\.json")) {
+          files.put(each.path(), data.resolve(each.path()));
+        }
+      }
+      PayloadCipher cipher = new PayloadCipher(readSecret(site.secretFile()).logKey());
+      return new SiteLog(LogAccess.of(new WitnessClient(group), cipher), files);
+    } catch (IOException e) {
+      throw OperatorException.configuration(
+          "cannot find the site's other machines: %s. Install this machine's bundle again"
+              .formatted(FailureText.describe(e)));
+    }
   }
 
   private static SitePlan readPlan(Path file) throws OperatorException {

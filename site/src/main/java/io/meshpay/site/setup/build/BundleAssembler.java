@@ -74,7 +74,9 @@ final class BundleAssembler {
     // Only the desk, which can issue money anyway, gets the key of the test account.
     String testSeed = machine.has(Role.DESK) ? key(KeyDirectory.TEST_SEED).strip() : null;
     files.add(SiteServices.FILE, REPLACE, services(testSeed));
-    copyKey(Path.of(""), MachineManifest.WITNESS_KEY_FILE, ONCE);
+    if (machine.has(Role.AUTHORITY) || machine.has(Role.GATEWAY)) {
+      copyKey(Path.of(""), MachineManifest.WITNESS_KEY_FILE, ONCE);
+    }
     if (site.network().link() == Link.MESH) {
       copyKey(Path.of(""), MachineManifest.MESH_PASSWORD_FILE, ONCE);
     }

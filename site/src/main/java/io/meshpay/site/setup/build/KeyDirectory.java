@@ -2,6 +2,7 @@ package io.meshpay.site.setup.build;
 
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.OwnerOnlyFiles;
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.committee.setup.AuthorityTuning;
 import io.meshpay.committee.setup.CommitteeCreator;
@@ -17,7 +18,6 @@ import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.health.SiteServices;
 import io.meshpay.site.setup.build.SiteLayout.Port;
 import io.meshpay.site.setup.bundle.MachineManifest;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import io.meshpay.site.setup.bundle.VersionedJson;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,12 +1,12 @@
 package io.meshpay.site.setup.build;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import io.meshpay.site.setup.plan.SiteFile;
 import io.meshpay.site.setup.plan.SiteFile.MachineEntry;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;

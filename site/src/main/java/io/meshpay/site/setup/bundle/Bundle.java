@@ -1,5 +1,6 @@
 package io.meshpay.site.setup.bundle;
 
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.site.setup.bundle.MachineManifest.Entry;
 import io.meshpay.site.setup.bundle.MachineManifest.Policy;
@@ -89,6 +90,15 @@ public final class Bundle {
       throw new IOException(
           "%s is damaged or is not a bundle (%s); copy it again from the directory bundles"
               .formatted(file, e.getMessage()));
+    }
+  }
+
+  /** Returns whether a file is meant to be a bundle, even if it is a damaged one. */
+  public static boolean isBundle(Path file) throws IOException {
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      return zip.getEntry(CHECKSUM_FILE) != null;
+    } catch (ZipException _) {
+      return false;
     }
   }
 

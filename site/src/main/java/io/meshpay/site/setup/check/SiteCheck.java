@@ -7,7 +7,11 @@ import io.meshpay.client.net.ReachabilityProbe;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Finding;
 import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.replication.LedgerFile;
+import io.meshpay.gateway.replication.LogState;
+import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -23,20 +27,26 @@ import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SystemSettings;
+import io.meshpay.site.witness.WitnessClient;
+import io.meshpay.site.witness.WitnessGroup;
 import io.meshpay.web.command.WebCheck;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,9 +88,12 @@ public final class SiteCheck {
     if (isInstalled) {
       findings.add(files());
     }
+    WitnessGroup group = WitnessGroup.read(host.data());
     for (Service service : manifest.machine().services()) {
       if (service.command().equals("web")) {
         checkWebNode(service, roots);
+      } else if (service.command().equals("gateway") && group != null) {
+        checkWriter(group, service);
       }
     }
 
@@ -107,8 +120,7 @@ public final class SiteCheck {
               "network", "this machine cannot use its network: " + FailureText.describe(e)));
     }
     SiteHealth health = health(site, committee, answering);
-    report(health);
-
+    report(health, group);
     SigningKey key = site.testKey();
     if (key == null) {
       findings.add(
@@ -179,7 +191,23 @@ public final class SiteCheck {
         SiteServices.statusPages(site.services(), null), committee, names, Instant.now());
   }
 
-  private void report(SiteHealth health) {
+  /** A gateway that the log refuses does not run, so it cannot say why. */
+  private void checkWriter(WitnessGroup group, Service gateway) throws IOException {
+    Path wallet = host.data().resolve(gateway.directory()).resolve(CommitteeLayout.GATEWAY_WALLET);
+    if (Files.exists(LedgerFile.replacedMarkerBeside(wallet))) {
+      findings.addFirst(Finding.error("writer", WriterRefusal.REPLACED.message()));
+      return;
+    }
+    long writer = LedgerFile.readWriter(LedgerFile.writerFileBeside(wallet));
+    new WitnessClient(group)
+        .copies().stream()
+            .flatMap(each -> Stream.ofNullable(each.state()))
+            .max(Comparator.comparingLong(LogState::index))
+            .flatMap(state -> Optional.ofNullable(state.refusalOf(writer)))
+            .ifPresent(refusal -> findings.add(Finding.error("writer", refusal.message())));
+  }
+
+  private void report(SiteHealth health, @Nullable WitnessGroup group) {
     report(
         health,
         Finding.ok(
@@ -220,6 +248,14 @@ public final class SiteCheck {
         isServing
             ? Finding.ok("ledger", "it is up to date with the authorities")
             : untried("ledger", needsGateway));
+    Long copies = health.ledgerCopies();
+    if (group != null) {
+      report(
+          health,
+          copies == null
+              ? untried("copies", needsGateway)
+              : Finding.ok("copies", "%d machines have the whole ledger".formatted(copies)));
+    }
     Long minutes = health.backupAgeMinutes();
     report(
         health,

@@ -1,13 +1,13 @@
 package io.meshpay.site.setup.close;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.setup.bundle.CheckedZip;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Closes one machine of a site. Its services are disabled before they are copied, so their keys
@@ -78,11 +79,18 @@ public final class MachineHandover {
               + " this one, run \"meshpay site install --undo\"");
     }
     requireGatewayFirst(disk);
+    ClosingLedger ledger = isClosed() ? null : openLedger();
+    if (ledger != null) {
+      ledger.requireCurrent();
+    }
     if (!disk.claim(manifest.name(), data.resolve("handover.id"))) {
       throw CommandFailure.refused(
           "NAME_TAKEN",
           "the disk holds another machine named %s, so nothing was changed. Use an empty directory for each site, and close only the machine that was in use last"
               .formatted(manifest.name()));
+    }
+    if (ledger != null) {
+      ledger.endLog();
     }
     progress.accept("Stopping the services and copying their data.");
     DurableFiles.createFolders(closed);
@@ -103,6 +111,15 @@ public final class MachineHandover {
     if (HandoverDisk.isNeeded(manifest.machine())) {
       disk.write(manifest.name(), files());
     }
+  }
+
+  private @Nullable ClosingLedger openLedger() throws IOException {
+    for (Service service : manifest.machine().services()) {
+      if (service.command().equals("gateway")) {
+        return ClosingLedger.of(data.resolve(service.settingsFile()));
+      }
+    }
+    return null;
   }
 
   /** A lost gateway can be restored only while the authorities still vote. */

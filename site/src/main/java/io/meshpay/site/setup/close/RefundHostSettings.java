@@ -116,6 +116,10 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
             new GatewayConfig.Mesh(null, old.mesh().transport(), null),
             old.site());
     DurableFiles.replace(file, moved.toToml(directoryOf(file)));
+    ClosingLedger ledger = ClosingLedger.of(file);
+    if (ledger != null) {
+      ledger.detach();
+    }
     return http.port();
   }
 

@@ -1,10 +1,10 @@
 package io.meshpay.site.setup.install;
 
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

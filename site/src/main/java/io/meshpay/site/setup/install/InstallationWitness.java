@@ -2,10 +2,10 @@ package io.meshpay.site.setup.install;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.committee.setup.ChangeDirectory;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.protocol.file.DurableFiles;
@@ -11,7 +12,6 @@ import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Entry;
 import io.meshpay.site.setup.bundle.MachineManifest.Policy;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

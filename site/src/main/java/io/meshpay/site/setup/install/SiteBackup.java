@@ -2,13 +2,13 @@ package io.meshpay.site.setup.install;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.file.OwnerOnlyFiles;
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
-import io.meshpay.site.setup.bundle.PrivateFiles;
 import io.meshpay.site.setup.bundle.VersionedJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ public final class SiteBackup {
   /** The live ledger, temporary files, and markers that are true only on this machine. */
   private static final Pattern EXCLUDED =
       Pattern.compile(
-          ".*\\.(books.*|ledger-marker|lock|draft|next|replaced-.*)|"
+          ".*\\.(books.*|ledger-marker|writer-id|lock|draft|next|replaced-.*)|"
               + String.join("|", Admission.ADMITTED, Admission.INSTALLATION, Admission.REFUSED));
 
   private static final VersionedJson<Status> JSON = new VersionedJson<>(Status.class, 1);

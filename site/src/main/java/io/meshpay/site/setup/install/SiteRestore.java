@@ -2,8 +2,12 @@ package io.meshpay.site.setup.install;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.file.StagedDirectory;
+import io.meshpay.committee.setup.CommitteeLayout;
+import io.meshpay.gateway.replication.LedgerFile;
+import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Policy;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
@@ -24,10 +28,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Restores a {@link SiteBackup} by the procedure in docs/operate/gateway-recovery.md. On the
- * gateway's own machine it replaces only the ledger and adds missing files, because the others are
- * newer than the backup. On a replacement it sets up everything except an authority. It can be
- * repeated.
+ * Sets up the gateway and the desk from a {@link SiteBackup} or the machine's bundle. The ledger
+ * comes from the witnesses' log; without one, it is the backup's, completed by the procedure in
+ * docs/operate/gateway-recovery.md. On the gateway's own machine only missing files are added,
+ * because the others are newer. On a replacement everything is set up except an authority. It can
+ * be repeated.
  */
 public final class SiteRestore {
   private static final String DEFAULT_PLACE = "/dev/disk/by-label/MESHPAY";
@@ -36,6 +41,15 @@ public final class SiteRestore {
   private static final int ATTEMPTS_MAX = 12;
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+  /** How complete the restored site is. */
+  public enum Outcome {
+    /** The log has supplied the ledger. */
+    NOTHING_LOST,
+    FROM_BACKUP,
+    /** As before, and the desk has cash-outs that need the operator's attention. */
+    DESK_INCOMPLETE
+  }
 
   private final LinuxHost host;
   private final Consumer<String> progress;
@@ -48,12 +62,11 @@ public final class SiteRestore {
   /**
    * Restores a backup and starts the services.
    *
-   * @param from a backup, its directory or its disk; null for the site's own place
+   * @param from a backup, its directory or its disk, or a bundle; null for the site's own place
    * @param number the backup to take from there; null for the latest
    * @param isReplacement whether the operator has confirmed that the old machine stays off
-   * @return false if the desk has cash-outs that need the operator's attention
    */
-  public boolean run(@Nullable Path from, @Nullable Long number, boolean isReplacement)
+  public Outcome run(@Nullable Path from, @Nullable Long number, boolean isReplacement)
       throws IOException, CommandFailure {
     try (var _ = host.lock()) {
       MachineManifest installed = host.hasManifest() ? MachineManifest.read(host.data()) : null;
@@ -72,6 +85,15 @@ public final class SiteRestore {
   private List<String> extract(
       @Nullable MachineManifest installed, @Nullable Path from, @Nullable Long number, Path work)
       throws IOException {
+    if (from != null && Files.isRegularFile(from) && Bundle.isBundle(from)) {
+      Bundle bundle = Bundle.read(from);
+      bundle.unpack(work);
+      // An authority's key must not return without its data.
+      return bundle.manifest().files().stream()
+          .map(MachineManifest.Entry::path)
+          .filter(each -> !each.startsWith("authority-"))
+          .toList();
+    }
     if (from != null && Files.isRegularFile(from)) {
       return BackupArchive.extract(from, work);
     }
@@ -110,7 +132,7 @@ public final class SiteRestore {
     }
   }
 
-  private boolean restore(
+  private Outcome restore(
       MachineManifest manifest, Path work, List<String> paths, boolean isReplacement)
       throws IOException, CommandFailure {
     Service gateway = SiteBackup.gatewayOf(manifest);
@@ -119,9 +141,7 @@ public final class SiteRestore {
     if (!isOwnMachine && !isReplacement) {
       throw InstallationCheck.refusal(
           "NOT_THE_GATEWAY",
-          "the gateway has never run on this machine, and two gateways with one key can freeze"
-              + " its account. Make sure that the old machine is never switched on again, and"
-              + " then add --replacement");
+          "the gateway has never run on this machine. If it is to replace the desk machine, switch that one off for good, and then add --replacement");
     }
     new InstallationCheck(host, manifest).requireEquipment();
     List<Service> services =
@@ -147,6 +167,9 @@ public final class SiteRestore {
         putBack(work.resolve(path), host.data().resolve(path), isOwnMachine || isSetting);
       }
     }
+    Files.deleteIfExists(
+        LedgerFile.replacedMarkerBeside(
+            host.data().resolve(gateway.directory()).resolve(CommitteeLayout.GATEWAY_WALLET)));
     installer.restrictData();
     // The mesh must be up, but the desk must not serve before the ledger is complete.
     changes.keepStopped(services.stream().map(SystemSettings::unitOf).toList());
@@ -156,11 +179,16 @@ public final class SiteRestore {
       host.run("systemctl", "start", settings.link());
     }
     try {
-      rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
+      boolean isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
       admission.admit();
       installer.restrictData();
       systemctl("start", List.of(gateway));
-      return !manifest.machine().has(Role.DESK) || replayDesk(services);
+      if (isFromLog) {
+        return Outcome.NOTHING_LOST;
+      }
+      return !manifest.machine().has(Role.DESK) || replayDesk(services)
+          ? Outcome.FROM_BACKUP
+          : Outcome.DESK_INCOMPLETE;
     } finally {
       // Even after a failure: phones need the web node, and a gateway refuses an unfinished ledger.
       systemctl("start --no-block", services);
@@ -186,17 +214,16 @@ public final class SiteRestore {
     DurableFiles.move(saved, target);
   }
 
-  private void rebuildLedger(Service gateway, Path ledger) throws IOException, CommandFailure {
-    progress.accept("Adding what has happened since the backup, which the authorities know.");
-    LinuxHost.Exit exit =
-        retry(
-            each -> each.code() == ExitCode.NO_QUORUM,
-            "gateway",
-            "restore",
-            "--config",
-            host.data().resolve(gateway.settingsFile()),
-            "--from",
-            ledger);
+  /** Returns whether the ledger has come from the log. */
+  private boolean rebuildLedger(Service gateway, Path ledger) throws IOException, CommandFailure {
+    progress.accept("Fetching what the other machines know.");
+    List<Object> command =
+        new ArrayList<>(
+            List.of("gateway", "restore", "--config", host.data().resolve(gateway.settingsFile())));
+    if (Files.exists(ledger)) {
+      command.addAll(List.of("--from", ledger));
+    }
+    LinuxHost.Exit exit = retry(each -> each.code() == ExitCode.NO_QUORUM, command.toArray());
     if (exit.code() != ExitCode.DONE) {
       throw CommandFailure.failed(
               exit.output().replace("meshpay: ", "")
@@ -204,6 +231,7 @@ public final class SiteRestore {
           .withExitCode(exit.code());
     }
     progress.accept(exit.output());
+    return exit.output().contains(LogWriter.TAKEN_OVER);
   }
 
   private boolean replayDesk(List<Service> services) throws IOException {

@@ -27,7 +27,10 @@ public final class WitnessSocket {
   public static void serve(Path data, Consumer<String> log) throws IOException {
     MachineManifest manifest = MachineManifest.read(data);
     InstallationWitness witness = new InstallationWitness(data, manifest, log);
-    try (DatagramSocket socket = new DatagramSocket(addressOf(manifest.machine()))) {
+    // The machines of a loopback site share one address, and claim nothing.
+    int port = manifest.network().link() == MachineManifest.Link.LOOPBACK ? 0 : PORT;
+    try (DatagramSocket socket =
+        new DatagramSocket(new InetSocketAddress(manifest.machine().address(), port))) {
       socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(CLAIM_SECONDS));
       for (long dueNanos = System.nanoTime(); ; answer(socket, witness)) {
         if (System.nanoTime() - dueNanos >= 0) {

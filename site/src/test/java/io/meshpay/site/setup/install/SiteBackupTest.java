@@ -64,7 +64,8 @@ final class SiteBackupTest {
 
   private boolean restore(ModelHost machine, boolean isReplacement)
       throws IOException, CommandFailure {
-    return new SiteRestore(machine.host, _ -> {}).run(folder.resolve("stick"), null, isReplacement);
+    return new SiteRestore(machine.host, _ -> {}).run(folder.resolve("stick"), null, isReplacement)
+        != SiteRestore.Outcome.DESK_INCOMPLETE;
   }
 
   @Test

@@ -1,6 +1,5 @@
-package io.meshpay.site.setup.bundle;
+package io.meshpay.command.file;
 
-import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

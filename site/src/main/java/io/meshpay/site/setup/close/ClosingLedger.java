@@ -1,0 +1,79 @@
+package io.meshpay.site.setup.close;
+
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.replication.LogWriter;
+import io.meshpay.gateway.replication.SiteLog;
+import io.meshpay.gateway.replication.WriterRefusal;
+import io.meshpay.gateway.site.GatewaySiteProvider;
+import io.meshpay.node.run.OperatorException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ledger of a gateway that is being closed.
+ *
+ * @param writer null if the site has no log
+ */
+record ClosingLedger(Path file, @Nullable LogWriter writer) {
+  /** Returns null if the gateway has no ledger file. */
+  static @Nullable ClosingLedger of(Path settingsFile) throws IOException {
+    try {
+      GatewayConfig config = GatewayConfig.read(settingsFile);
+      String place = config.books().place();
+      if (place == null || LedgerDatabase.isServer(place) || !Files.exists(Path.of(place))) {
+        return null;
+      }
+      SiteLog log = GatewaySiteProvider.findLog(config.site());
+      return new ClosingLedger(
+          Path.of(place), log == null ? null : log.writer(Path.of(place), config.wallet()));
+    } catch (OperatorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Step {
+    void run(PrimaryLedger ledger) throws IOException, LedgerException;
+  }
+
+  private void with(Step step) throws IOException {
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, System::currentTimeMillis)) {
+      step.run(ledger);
+    } catch (LedgerException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Refuses a machine that has been replaced, or whose ledger is out of date. */
+  void requireCurrent() throws IOException {
+    try {
+      if (writer != null) {
+        with(
+            ledger -> {
+              var _ = writer.join(ledger);
+            });
+      }
+    } catch (WriterRefusal.RefusedException e) {
+      if (e.reason() != WriterRefusal.CLOSED) {
+        throw e;
+      }
+    }
+  }
+
+  /** Ends the log, so that no disk image or spare of the desk machine can pay again. */
+  void endLog() throws IOException {
+    if (writer != null) {
+      with(writer::close);
+    }
+  }
+
+  /** Lets the refund host use its copy without a log. */
+  void detach() throws IOException {
+    with(LogWriter::detach);
+  }
+}

@@ -1,0 +1,346 @@
+package io.meshpay.site.witness;
+
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.ratis.DamagedLogException;
+import io.meshpay.cluster.ratis.GroupFiles;
+import io.meshpay.cluster.ratis.Peer;
+import io.meshpay.cluster.ratis.RaftNode;
+import io.meshpay.cluster.ratis.RaftReplica;
+import io.meshpay.cluster.ratis.RaftStatus;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.Role;
+import io.meshpay.cluster.ratis.ReplicaOwner;
+import io.meshpay.command.file.StagedDirectory;
+import io.meshpay.gateway.replication.LogState;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.witness.WitnessGroup.Member;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one machine's copy of the log in its Raft group, and repairs it without an operator.
+ *
+ * <pre>
+ * empty -a majority is unused-> founder
+ * empty -the group has a leader-> joining -the leader replaces the machine's peer-> member
+ * founder or member -its files are damaged, or another peer has its place-> empty
+ * </pre>
+ *
+ * <ul>
+ *   <li>A copy that is lost has forgotten its votes, so its machine returns under a new peer id.
+ *   <li>A majority has every committed entry, so no majority is unused once there is one.
+ *   <li>A discarded copy is kept until the next one is discarded.
+ * </ul>
+ */
+final class LogReplica implements ReplicaOwner, Closeable {
+  private static final Logger LOG = LoggerFactory.getLogger(LogReplica.class);
+  private static final long POLL_MILLIS = 500;
+  private static final long RETRY_MILLIS = 5_000;
+
+  /**
+   * A member that has been silent for less than this is not replaced, so two machines cannot take
+   * turns.
+   */
+  private static final long SILENCE_MILLIS_MIN = 3_000;
+
+  /** A started replica. */
+  record Run(RaftReplica raft, LogStateMachine machine) {}
+
+  /** Why a run ends. */
+  private enum Ending {
+    DISCARD,
+    COPY_CHECKPOINT,
+    STOP
+  }
+
+  private final WitnessGroup group;
+  private final Member self;
+  private final WitnessClient others;
+  private final Path directory;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread = Thread.ofPlatform().name("witness").unstarted(this::supervise);
+  private volatile @Nullable ReplicaRecord stored;
+  private volatile @Nullable Run run;
+  private volatile CompletableFuture<Ending> ending = new CompletableFuture<>();
+  private volatile boolean isEmpty;
+  private volatile String problem = "is starting";
+
+  LogReplica(WitnessGroup group, Member self, Path directory) {
+    this.group = group;
+    this.self = self;
+    this.directory = directory;
+    others = new WitnessClient(group);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Returns the running replica if it leads the group. */
+  Run leading() throws IOException {
+    Run current = run;
+    if (current == null || !current.machine().isLeading()) {
+      String reason = status().problem();
+      throw new IOException(reason.isEmpty() ? "does not lead" : reason);
+    }
+    return current;
+  }
+
+  /** Returns the machine that leads the group, or an empty string. */
+  String leader() {
+    Run current = run;
+    return current == null ? "" : WitnessGroup.machineOf(current.raft().leader().orElse(""));
+  }
+
+  WitnessStatus status() {
+    Run current = run;
+    if (current == null) {
+      ReplicaRecord known = stored;
+      LogState state = known == null ? LogState.EMPTY : known.checkpoint();
+      return new WitnessStatus(isEmpty, List.of(), state, state, problem);
+    }
+    RaftStatus raft = current.raft().status();
+    return new WitnessStatus(
+        raft.term() == 0 && raft.role() != Role.JOINING && raft.role() != Role.STOPPED,
+        current.machine().isLeading()
+            ? raft.peers().stream().map(PeerStatus::id).toList()
+            : List.of(),
+        current.machine().state(),
+        current.machine().checkpoint(),
+        raft.role() == Role.JOINING
+            ? "is joining the others"
+            : raft.leader() == null ? "reaches too few of the others" : "");
+  }
+
+  /** Starts to replace the member on a peer's machine by that peer. This replica must lead. */
+  void admit(String peerId) throws IOException {
+    RaftReplica raft = leading().raft();
+    String machine = WitnessGroup.machineOf(peerId);
+    Member member = group.member(machine);
+    List<PeerStatus> present =
+        raft.status().peers().stream()
+            .filter(each -> WitnessGroup.machineOf(each.id()).equals(machine))
+            .toList();
+    if (member == null
+        || present.size() != 1
+        || present.getFirst().silentMillis() < SILENCE_MILLIS_MIN) {
+      throw new IOException("has another working member for " + machine);
+    }
+    var _ =
+        raft.replacePeer(present.getFirst().id(), member.peer(peerId))
+            .whenComplete(
+                (_, failure) ->
+                    LOG.debug("Replacing the member on {} has ended", machine, failure));
+  }
+
+  private Path recordFile() {
+    return directory.resolve("replica");
+  }
+
+  private void store(ReplicaRecord next) throws IOException {
+    next.write(recordFile());
+    stored = next;
+  }
+
+  private ReplicaRecord stored() {
+    return Objects.requireNonNull(stored);
+  }
+
+  private void supervise() {
+    try {
+      while (closed.getCount() > 0) {
+        try {
+          runOnce();
+        } catch (IOException | RuntimeException e) {
+          String failure =
+              "cannot keep its copy: %s; check its disk".formatted(FailureText.describe(e));
+          if (!failure.equals(problem)) {
+            LOG.error("{} {}", self.machine(), failure);
+          }
+          problem = failure;
+          var _ = closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void runOnce() throws IOException, InterruptedException {
+    stored = ReplicaRecord.read(recordFile());
+    if (stored == null && !begin()) {
+      return;
+    }
+    Path raftDirectory = directory.resolve("raft");
+    try {
+      GroupFiles.of(raftDirectory, group.id(), 0, 0).check(stored().expectation());
+      switch (serve(raftDirectory)) {
+        case DISCARD -> discard();
+        case COPY_CHECKPOINT -> copyCheckpoint();
+        case STOP -> {}
+      }
+    } catch (DamagedLogException e) {
+      LOG.warn("{}; fetching a new copy from the other machines", e.getMessage());
+      discard();
+    }
+  }
+
+  private void discard() throws IOException {
+    stored = null;
+    if (Files.exists(directory)) {
+      Path kept = Path.of(directory + ".discarded");
+      StagedDirectory.deleteTree(kept);
+      DurableFiles.move(directory, kept);
+      DurableFiles.forceFolderOf(kept);
+    }
+  }
+
+  /** Chooses the peer id of an empty witness. Returns false if it must wait for the others. */
+  private boolean begin() throws IOException, InterruptedException {
+    discard();
+    isEmpty = true;
+    Collection<WitnessStatus> answers = others.statuses().values();
+    boolean isFounder =
+        answers.size() >= group.majority() && answers.stream().allMatch(WitnessStatus::isUnused);
+    if (!isFounder && answers.stream().noneMatch(WitnessStatus::isLeader)) {
+      problem = "has no copy yet, and waits for the others";
+      var _ = closed.await(2 * POLL_MILLIS, TimeUnit.MILLISECONDS);
+      return false;
+    }
+    String peerId =
+        isFounder
+            ? self.machine()
+            : self.machine() + "." + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    isEmpty = false;
+    store(new ReplicaRecord(peerId, false, isFounder, LogState.EMPTY, false));
+    return true;
+  }
+
+  private Ending serve(Path raftDirectory) throws IOException, InterruptedException {
+    ending = new CompletableFuture<>();
+    List<Peer> founders = group.members().stream().map(each -> each.peer(each.machine())).toList();
+    try (RaftNode node =
+        RaftNode.start(
+            raftDirectory,
+            stored().peerId(),
+            self.raft(),
+            group.tls(),
+            group.id(),
+            0,
+            group.electionTimeoutMillis())) {
+      Run started = new Run(node.replica(0, founders), new LogStateMachine(stored().checkpoint()));
+      synchronized (this) {
+        started.raft().start(stored().expectation(), started.machine(), this);
+        store(stored().started());
+        run = started;
+      }
+      problem = "is restarting";
+      while (!ending.isDone() && !closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        checkMembership(started.raft().status());
+      }
+      // Ratis stops a peer that a leader has removed, which is no failure.
+      if (ending.isCompletedExceptionally() && !isReplaced(findLeader())) {
+        throw new IOException(FailureText.describe(ending.exceptionNow()), ending.exceptionNow());
+      }
+      return ending.isCompletedExceptionally() ? Ending.DISCARD : ending.getNow(Ending.STOP);
+    } finally {
+      run = null;
+    }
+  }
+
+  private Map.@Nullable Entry<Member, WitnessStatus> findLeader() {
+    return others.statuses().entrySet().stream()
+        .filter(each -> each.getValue().isLeader())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean isReplaced(Map.@Nullable Entry<Member, WitnessStatus> leader) {
+    return leader != null
+        && stored().hasJoined()
+        && !leader.getValue().members().contains(stored().peerId());
+  }
+
+  private void checkMembership(RaftStatus raft) throws IOException {
+    if (raft.role() != Role.JOINING && raft.leader() != null) {
+      if (!stored().hasJoined()) {
+        LOG.info("{} has joined the other witnesses", self.machine());
+        synchronized (this) {
+          store(stored().joined());
+        }
+      }
+      return;
+    }
+    Map.Entry<Member, WitnessStatus> leader = findLeader();
+    if (isReplaced(leader)) {
+      LOG.warn(
+          "another installation has taken the place of {} among the witnesses", self.machine());
+      ending.complete(Ending.DISCARD);
+    } else if (leader != null && !stored().hasJoined()) {
+      try {
+        others.join(leader.getKey(), stored().peerId());
+      } catch (IOException e) {
+        LOG.debug("Cannot join yet", e);
+      }
+    }
+  }
+
+  private void copyCheckpoint() throws IOException {
+    Map.Entry<Member, WitnessStatus> leader = findLeader();
+    if (leader != null && leader.getValue().checkpoint().index() > stored().checkpoint().index()) {
+      store(stored().at(leader.getValue().checkpoint(), true));
+    }
+  }
+
+  @Override
+  public synchronized Checkpoint saveCheckpoint() throws IOException {
+    Run current = run;
+    if (current != null && current.machine().checkpoint().index() > stored().checkpoint().index()) {
+      store(stored().at(current.machine().checkpoint(), false));
+    }
+    return stored().expectation().checkpoint();
+  }
+
+  @Override
+  public void onTooFarBehind() {
+    ending.complete(Ending.COPY_CHECKPOINT);
+  }
+
+  @Override
+  public void onConflict(String evidence) {
+    LOG.error("the copy on {} is discarded, because {}", self.machine(), evidence);
+    ending.complete(Ending.DISCARD);
+  }
+
+  @Override
+  public void onFailure(Throwable cause) {
+    ending.completeExceptionally(cause);
+  }
+
+  @Override
+  public void close() throws IOException {
+    closed.countDown();
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the witness is still stopping");
+    }
+  }
+}
