@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the Debian package in cli/target/packages and a site's bundles on machines that real systemd runs.
-#   test-site.sh cable    five machines: power cut, repeated and newer installation, wiped machines, backup, restore, undo, close
+#   test-site.sh cable    five machines: power cut, repeated and newer installation, wiped machines, a spare desk, undo, close
 #   test-site.sh radios   two machines on the lab's simulated radios; see site-radios.sh
 # Requires root, debootstrap, jq and openssl. Everything runs in private namespaces and in one cgroup, and ends with this script.
 set -euo pipefail
@@ -46,7 +46,7 @@ connect() {
 plug_in() {
   [ -e "/run/netns/$1" ] || ip netns add "$1"
   [ "$1" = phone ] || connect "$1" eth0 machines
-  [[ $1 != desk && $1 != phone ]] || connect "$1" eth1 visitors
+  [[ $1 != desk && $1 != old && $1 != phone ]] || connect "$1" eth1 visitors
 }
 
 replace_machine() {
@@ -64,6 +64,8 @@ is_ready() {
     at "$1" curl --silent --fail --max-time 5 "$url/ready" || return
   done
 }
+
+has_copies() { at desk curl --silent --fail --max-time 5 http://127.0.0.1:7500/status | jq --exit-status ".ledgerCopies == \"$1\""; }
 
 await_site() {
   for machine in "${machines[@]}"; do
@@ -159,19 +161,40 @@ wait_for 'the witnesses have refused it' at west test -e /var/lib/meshpay/author
 refuses 'authority-4 stays off' at west meshpay site install copy.zip
 at west test ! -e /var/lib/meshpay/authority-4/authority.key.used || fail 'the wiped authority has started'
 machines=(desk north east south)
+wait_for 'the wiped machine has a copy of the ledger again' has_copies 4
 
-step 'restoring a backup that lacks a top-up, on the desk and then on a replacement'
+step 'restoring on the desk machine'
 at desk systemctl stop meshpay-backup.timer
 number=$(at desk meshpay site backup --json | jq .number)
 wait_for 'the top-up has arrived' top_up 3 "$visitor" 300
-prints 'are restored' at desk meshpay site restore
-replace_machine desk
-refuses 'add --replacement' at desk meshpay site restore backups
-prints 'are restored' at desk meshpay site restore backups --number "$number" --replacement
+prints 'Nothing is on hold' at desk meshpay site restore
 await_site
-wait_for 'the repeated top-up is recognized' top_up 3 "$visitor" 300
+
+step 'the desk machine is lost, and a spare takes over with a backup that lacks a top-up'
+cut_power desk
+mv "$disks/desk.disk" "$disks/old.disk"
+mkdir "$host/var/lib/machines/old"
+mount --bind "$host/var/lib/machines/desk" "$host/var/lib/machines/old"
+wipe desk
+switch_on desk
+install_package desk
+refuses 'add --replacement' at desk meshpay site restore backups
+started=$SECONDS
+prints 'Nothing is on hold' at desk meshpay site restore backups --number "$number" --replacement
+connect_phone eth1
 wait_for 'the top-up has arrived' top_up 4 "$visitor" 100
+step "the spare sells $((SECONDS - started)) s after its command"
+wait_for 'the repeated top-up is recognized' top_up 3 "$visitor" 300
 pay 26.00
+
+step 'the old desk machine is switched on, and leaves the networks'
+switch_on old
+wait_for 'it has noticed' at old test -e /var/lib/meshpay/gateway-1/gateway.replaced-desk
+wait_for 'it has no address' at old sh -c '! ip -4 address show scope global | grep -q inet'
+prints 'has replaced this desk machine' at old journalctl --no-pager --unit=meshpay-gateway@gateway-1
+wait_for 'the top-up has arrived' top_up 6 "$visitor" 100
+pay 26.00
+cut_power old
 
 step 'undoing the set-up keeps the data, and installing again resumes'
 prints 'is removed' at desk meshpay site install --undo
@@ -194,6 +217,7 @@ switch_on west north
 wait_for 'the refund host is ready' is_ready west
 wallet_machine=west
 pay 25.00
+[ "$(at west meshpay site report --json | jq -r '.sections[] | select(.id == "in").units')" = 3100 ] || fail 'the report lacks top-ups'
 [ -z "$(at north systemctl list-units --no-legend 'meshpay-*')" ] || fail 'a closed machine runs units'
 refuses 'has been closed' install_bundle north
 step 'all tests passed'

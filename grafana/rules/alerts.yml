@@ -490,6 +490,16 @@ groups:
           description: "The gateway pays no credits until its ledger is restored."
           runbook: docs/reference/alerts.md#meshpaygatewayledgerbehind
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewayledgerbehind
+      - alert: MeshPayLedgerCopiesMissing
+        expr: >-
+          meshpay_gateway_ledger_copies < meshpay_gateway_ledger_copies_expected
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A copy of the ledger of {{ $labels.gateway }} of {{ $labels.committee }} is not current"
+          description: "The desk and the cards stop when half of the copies are missing."
+          runbook: docs/reference/alerts.md#meshpayledgercopiesmissing
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayledgercopiesmissing
       - alert: MeshPayGatewayNoQuorum
         expr: >-
           meshpay_gateway_state{state="no_quorum"} == 1

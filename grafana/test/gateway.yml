@@ -124,6 +124,30 @@ tests:
       - alertname: MeshPayGatewayLedgerBehind
         eval_time: 20m
         exp_alerts: []
+  - name: "MeshPayLedgerCopiesMissing: the condition persists"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_ledger_copies{committee="c", gateway="g1"}', values: '4 3x80'}
+      - {series: 'meshpay_gateway_ledger_copies_expected{committee="c", gateway="g1"}', values: '4x80'}
+    alert_rule_test:
+      - alertname: MeshPayLedgerCopiesMissing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", gateway: "g1"}
+            exp_annotations:
+              summary: "A copy of the ledger of g1 of c is not current"
+              description: "The desk and the cards stop when half of the copies are missing."
+              runbook: "docs/reference/alerts.md#meshpayledgercopiesmissing"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayledgercopiesmissing"
+  - name: "MeshPayLedgerCopiesMissing: the condition does not occur"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_ledger_copies{committee="c", gateway="g1"}', values: '4x80'}
+      - {series: 'meshpay_gateway_ledger_copies_expected{committee="c", gateway="g1"}', values: '4x80'}
+    alert_rule_test:
+      - alertname: MeshPayLedgerCopiesMissing
+        eval_time: 20m
+        exp_alerts: []
   - name: "MeshPayGatewayNoQuorum: the condition persists"
     interval: 1m
     input_series:

@@ -65,6 +65,8 @@ function HealthReport({ health }: { health: Health }): VNode {
   // The node's clock, because the browser's may be wrong.
   const relative = (millis: number): string => relativeTime(millis - health.nowMillis, locale);
   const lastBackup = backup?.lastSuccessMillis;
+  const copies: [string, string, string][] =
+    health.ledgerCopies === undefined ? [] : [[t.copies, `${health.ledgerCopies}`, t.copiesNote]];
   return (
     <>
       {problems.length === 0 && <Notice kind="success">{t.allWell}</Notice>}
@@ -77,6 +79,7 @@ function HealthReport({ health }: { health: Health }): VNode {
       <Tiles
         tiles={[
           [t.payments, health.canPay ? t.working : t.stopped, tolerance(health)],
+          ...copies,
           [
             t.certificate,
             expiry ? relative(expiry) : '–',

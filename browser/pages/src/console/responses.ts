@@ -71,6 +71,7 @@ export interface Health {
     services: { name: string; role: Role; state: 'ok' | 'impaired' | 'down' | 'unknown' }[];
   }[];
   certificateExpiryMillis?: number;
+  ledgerCopies?: number;
   backup?: { lastSuccessMillis?: number; place?: string };
   problems: Problem[];
 }

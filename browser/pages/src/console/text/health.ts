@@ -22,6 +22,8 @@ export const useText = defineText(
     backup: 'Last backup',
     never: 'None',
     noBackups: 'No backups are set up',
+    copies: 'Copies of the ledger',
+    copiesNote: 'Up to date on other machines',
     machines: 'Machines',
     machine: 'Machine',
     services: 'Services',
@@ -56,6 +58,8 @@ export const useText = defineText(
     backup: 'Letzte Sicherung',
     never: 'Keine',
     noBackups: 'Es ist keine Sicherung eingerichtet',
+    copies: 'Kopien des Buchs',
+    copiesNote: 'Aktuell auf anderen Rechnern',
     machines: 'Rechner',
     machine: 'Rechner',
     services: 'Dienste',
@@ -115,6 +119,7 @@ export const useProblemText = defineText(
       `Withdrawals on hold, because they may have been paid already: ${figure}. See Payouts.`,
     DESK_NOT_IN_LEDGER: ({ figure }: Subject) =>
       `Entries of the cash desk that the gateway’s ledger lacks: ${figure}.`,
+    LEDGER_COPIES_MISSING: () => 'Not every machine has a current copy of the gateway’s ledger.',
     CERTIFICATE_EXPIRING: () =>
       'The certificate expires soon. Renew it, or phones cannot open the pages.',
     CERTIFICATE_EXPIRED: () => 'The certificate has expired. Renew it now.',
@@ -143,6 +148,7 @@ export const useProblemText = defineText(
       `Gesperrte Auszahlungen, die schon gezahlt sein könnten: ${figure}. Siehe Auszahlung.`,
     DESK_NOT_IN_LEDGER: ({ figure }) =>
       `Buchungen des Schalters, die im Buch des Gateways fehlen: ${figure}.`,
+    LEDGER_COPIES_MISSING: () => 'Nicht jeder Rechner hat eine aktuelle Kopie des Buchs.',
     CERTIFICATE_EXPIRING: () =>
       'Das Zertifikat läuft bald ab. Erneuern Sie es, sonst können Handys die Seiten nicht öffnen.',
     CERTIFICATE_EXPIRED: () => 'Das Zertifikat ist abgelaufen. Erneuern Sie es jetzt.',
