@@ -160,8 +160,20 @@ prints 'is set up' at west meshpay site install copy.zip
 wait_for 'the witnesses have refused it' at west test -e /var/lib/meshpay/authority-4/refused
 refuses 'authority-4 stays off' at west meshpay site install copy.zip
 at west test ! -e /var/lib/meshpay/authority-4/authority.key.used || fail 'the wiped authority has started'
-machines=(desk north east south)
 wait_for 'the wiped machine has a copy of the ledger again' has_copies 4
+
+step 'giving it a new key'
+refuses 'has its key on this machine' at north meshpay site replace bundles/north.zip
+refuses 'Take the plan to north, east, south' at west meshpay site replace bundles/west.zip
+refuses 'Then repeat this command' at west meshpay site replace bundles/west.zip
+for machine in north east south; do prints 'has approved' at $machine meshpay site approve bundles/west.plan.json --yes; done
+prints 'votes with its new key' at west meshpay site replace bundles/west.zip
+await_site
+cut_power south
+wait_for 'the top-up has arrived with the new vote' top_up 7 "$visitor" 100
+pay 23.00
+switch_on south
+await_site
 
 step 'restoring on the desk machine'
 at desk systemctl stop meshpay-backup.timer
@@ -208,6 +220,7 @@ wait_for 'the top-up has arrived' top_up 5 "$visitor" 100
 pay 26.00
 
 step 'closing the site, and moving it to a refund host'
+machines=(desk north east south)
 mkdir "$host$site/handover"
 for machine in "${machines[@]}"; do prints 'is closed' at "$machine" meshpay site close handover --yes; done
 replace_machine west
@@ -217,7 +230,7 @@ switch_on west north
 wait_for 'the refund host is ready' is_ready west
 wallet_machine=west
 pay 25.00
-[ "$(at west meshpay site report --json | jq -r '.sections[] | select(.id == "in").units')" = 3100 ] || fail 'the report lacks top-ups'
+[ "$(at west meshpay site report --json | jq -r '.sections[] | select(.id == "in").units')" = 3200 ] || fail 'the report lacks top-ups'
 [ -z "$(at north systemctl list-units --no-legend 'meshpay-*')" ] || fail 'a closed machine runs units'
 refuses 'has been closed' install_bundle north
 step 'all tests passed'

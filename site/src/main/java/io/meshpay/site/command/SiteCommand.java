@@ -19,6 +19,8 @@ import picocli.CommandLine.Command;
       SiteReportCommand.class,
       SiteBackupCommand.class,
       SiteRestoreCommand.class,
+      SiteReplaceCommand.class,
+      SiteApproveCommand.class,
       SiteEraseKeysCommand.class,
       SiteWitnessCommand.class
     })
