@@ -37,6 +37,14 @@ final class SiteCheckIT {
   void itPassesWithoutChangingATotalAndThenNamesEachFailure() throws Exception {
     try (TestSite site = TestSite.event(directory, EVENT, "desk", "north", "east", "south")) {
       site.start();
+      // As during an upgrade, the site works without witnesses, and then with three.
+      Poll.until(
+          () -> problems(console(site, "health")),
+          List.of("LEDGER_COPIES_MISSING desk", "BACKUP_MISSING")::equals);
+      assertEquals("warning", results(check(0, "north")).get("copies"));
+      site.startWitnesses("desk", "north", "east");
+      assertEquals(3, check(0, "north").at("/health/ledgerCopies").asInt());
+      site.startWitnesses("south");
       checkWhileMachinesFail(site);
     }
   }
@@ -55,8 +63,8 @@ final class SiteCheckIT {
     assertEquals(before, totals(site));
     Map<String, String> fromNorth = results(check(0, "north"));
     assertEquals(
-        List.of("ok", "ok", "untried"),
-        List.of("ledger", "links", "payment").stream().map(fromNorth::get).toList());
+        List.of("ok", "ok", "ok", "untried"),
+        List.of("ledger", "copies", "links", "payment").stream().map(fromNorth::get).toList());
 
     site.authority(4).stop();
     site.gateway().stop();

@@ -24,6 +24,8 @@ import io.meshpay.site.setup.close.RefundHost;
 import io.meshpay.site.setup.close.ServiceControl;
 import io.meshpay.system.event.EventPeople.Visitor;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
+import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.FileTrees;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
@@ -82,6 +84,7 @@ final class SiteCloseIT {
   void movesTheMoneyToOneHostAndRetiresTheOldKeys() throws Exception {
     try (TestSite site = TestSite.event(directory, EVENT, "north", "east", "south", "west")) {
       site.start();
+      site.startWitnesses("north", "east", "south");
       EventPeople people = new EventPeople(site, books, Seed.random());
       Visitor early = new Visitor(Duration.ZERO);
       Visitor late = new Visitor(Duration.ZERO);
@@ -127,7 +130,13 @@ final class SiteCloseIT {
         "GATEWAY_FIRST", assertThrows(CommandFailure.class, () -> close("north", disk)).code());
     assertFalse(Files.exists(directory.resolve("north/closed")));
     assertRefused("INCOMPLETE", host, disk);
+    FileTrees.copy(directory.resolve("desk"), directory.resolve("image"));
     close("desk", disk);
+    for (String command : List.of("gateway run", "gateway withdrawals", "gateway restore")) {
+      Path image = directory.resolve("image/gateway-1/gateway.toml");
+      assertEquals(
+          "LEDGER_CLOSED", Commands.json(1, command, "--config", image).path("code").asString());
+    }
     String closed = directory.resolve("desk").toString();
     assertEquals(
         "SITE_CLOSED",

@@ -1,5 +1,6 @@
 package io.meshpay.system.harness;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.client.MeshPay;
@@ -20,12 +21,15 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.witness.LogWitness;
+import io.meshpay.site.witness.WitnessGroup;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,6 +80,7 @@ public final class TestSite implements AutoCloseable {
   private final Path directory;
   private final Map<String, Server> servers = new TreeMap<>();
   private final List<CommitteeClient> clients = new CopyOnWriteArrayList<>();
+  private final List<LogWitness> witnesses = new ArrayList<>();
   private final SiteClock clock;
 
   /** The directory of the committee, or of the machine with the gateway. */
@@ -258,6 +263,19 @@ public final class TestSite implements AutoCloseable {
       var _ = tryStop(servers()); // The caller may have no site yet that it could close.
       throw failure;
     }
+  }
+
+  /**
+   * Starts the witnesses of an event's authority machines in this JVM, and waits for their copies.
+   */
+  public void startWitnesses(String... machines) throws IOException {
+    for (String each : machines) {
+      WitnessGroup group = Objects.requireNonNull(WitnessGroup.read(directory.resolve(each)));
+      witnesses.add(
+          new LogWitness(
+              directory.resolve(each), group, Objects.requireNonNull(group.member(each))));
+    }
+    Poll.until(() -> gateway().metric("meshpay_gateway_ledger_copies") == witnesses.size());
   }
 
   /** Starts machines of the first member, which become ready only once a majority runs. */
@@ -464,6 +482,7 @@ public final class TestSite implements AutoCloseable {
     try {
       stop(named("(?!authority-).*"));
     } finally {
+      witnesses.forEach(each -> assertDoesNotThrow(each::close));
       stop(authorities());
     }
   }
