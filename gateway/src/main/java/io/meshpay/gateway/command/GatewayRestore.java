@@ -123,7 +123,9 @@ final class GatewayRestore extends GatewaySubcommand {
     if (isFinishing) {
       return finish(output);
     }
-    if (keptSeparate.isEmpty() && takeOverLog()) {
+    LogWriter writer = keptSeparate.isEmpty() ? ledgerOptions.logWriter() : null;
+    boolean isFromLog = writer != null && takeOver(writer);
+    if (isFromLog && !hasSearchOptions()) {
       RestoreReport.showFromLog(output);
       return ExitCode.DONE;
     }
@@ -142,9 +144,22 @@ final class GatewayRestore extends GatewaySubcommand {
         Connection connection = mesh.network.connect(committee)) {
       MeshAccountReader accounts = new MeshAccountReader(connection.calls());
       var _ = accounts.query(self); // Without a quorum, change nothing.
-      replaceLedger(marker, report);
-      try (PrimaryLedger ledger = ledgerOptions.openToRestore()) {
-        LogWriter.detach(ledger);
+      if (!isFromLog) {
+        replaceLedger(marker, report);
+        // The backup may show that there is a log, and a spare may only now have its network.
+        isFromLog = writer != null && writer.takeOver();
+        if (isFromLog && !hasSearchOptions()) {
+          RestoreReport.showFromLog(output);
+          return ExitCode.DONE;
+        }
+      }
+      try (PrimaryLedger plain = ledgerOptions.openToRestore()) {
+        PrimaryLedger ledger = plain;
+        if (writer != null && isFromLog) {
+          ledger = plain.behind(writer.join(plain));
+        } else {
+          LogWriter.detach(plain);
+        }
         if (site != null) {
           marker.invalidate();
           payerAccounts.addAll(restoreSite(site, ledger, connection.calls(), self, report));
@@ -167,12 +182,7 @@ final class GatewayRestore extends GatewaySubcommand {
   }
 
   /** Returns whether the site's log has supplied the whole ledger. */
-  private boolean takeOverLog()
-      throws CommandFailure, IOException, LedgerException, WalletException {
-    LogWriter writer = ledgerOptions.logWriter();
-    if (writer == null) {
-      return false;
-    }
+  private boolean takeOver(LogWriter writer) throws IOException, LedgerException, WalletException {
     try (DiskWalletStorage wallet = new DiskWalletStorage(ledgerOptions.wallet)) {
       wallet.lock(); // A running gateway has this lock.
       Files.deleteIfExists(LedgerFile.replacedMarkerBeside(ledgerOptions.wallet));
@@ -262,11 +272,12 @@ final class GatewayRestore extends GatewaySubcommand {
   }
 
   private boolean hasRebuildOptions() {
-    return backup != null
-        || isGapAccepted
-        || !sharedWith.isEmpty()
-        || !takenOver.isEmpty()
-        || !payers.isEmpty();
+    return backup != null || isGapAccepted || hasSearchOptions();
+  }
+
+  /** Returns whether the mesh is to be searched for something that even a log may lack. */
+  private boolean hasSearchOptions() {
+    return !sharedWith.isEmpty() || !takenOver.isEmpty() || !payers.isEmpty();
   }
 
   private int keepSeparate(Output output, Committee committee)

@@ -244,7 +244,7 @@ public final class TransactionRunner {
       }
     } catch (SQLException e) {
       throw failure(e);
-    } catch (LedgerException | RuntimeException e) {
+    } catch (LedgerException e) {
       throw e;
     } catch (Exception refusal) {
       // A refusal depends on what the transaction has read, just as a result does.

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.replication;
 
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.RowCodec;
 import io.meshpay.gateway.ledger.Sql;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import java.sql.Connection;
@@ -59,6 +60,16 @@ record ChangeTable(TransactionRunner ledger) {
 
   static void deleteBefore(Connection connection, long change) throws SQLException {
     Sql.update(connection, "DELETE FROM ledger_change WHERE id < ?", change);
+  }
+
+  /** Captures every later change of a row, while the ledger has a generation. */
+  void createTriggers() throws LedgerException {
+    var _ =
+        ledger.commit(
+            connection -> {
+              RowCodec.of(connection).createTriggers(connection);
+              return true;
+            });
   }
 
   /** Declares that the ledger is in the state of this position. */

@@ -69,6 +69,8 @@ final class LogReplay {
     }
     require(change != null && change == tail.change() && tail.equals(state.tail()));
     ChangeTable changes = new ChangeTable(ledger);
+    // A command may change the ledger before any gateway has started on it.
+    changes.createTriggers();
     changes.startAt(state.tail());
     changes.setGeneration(state.generation());
   }

@@ -85,6 +85,9 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
       if (state.isClosed()) {
         throw new RefusedException(WriterRefusal.CLOSED);
       }
+      if (state.isComplete()) {
+        var _ = isCurrent(changes, state); // A refusal must not stop the machine that writes.
+      }
       // A new id, because a copy of this disk may have the old one.
       long writer = access.newId();
       disk.storeWriter(writer);

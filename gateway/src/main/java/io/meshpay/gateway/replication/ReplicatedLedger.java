@@ -51,7 +51,7 @@ public final class ReplicatedLedger {
       }
       return;
     }
-    createTriggers();
+    changes.createTriggers();
     // Afterwards no older copy of the ledger has the tail, so none can send what it never sent.
     heartbeat();
     LogState state = writer.read();
@@ -106,17 +106,6 @@ public final class ReplicatedLedger {
     }
   }
 
-  private void createTriggers() throws LedgerException {
-    var _ =
-        changes
-            .ledger()
-            .commit(
-                connection -> {
-                  rows.createTriggers(connection);
-                  return rows;
-                });
-  }
-
   private void heartbeat() throws LedgerException {
 
     new ChangeTable(ledger.transactions()).touch();
@@ -145,7 +134,7 @@ public final class ReplicatedLedger {
             .ledger()
             .atomically(
                 () -> {
-                  createTriggers();
+                  changes.createTriggers();
                   changes.startAt(origin);
                   changes.setGeneration(generation);
                   return origin;

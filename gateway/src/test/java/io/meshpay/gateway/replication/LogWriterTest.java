@@ -272,6 +272,32 @@ final class LogWriterTest {
   }
 
   @Test
+  void commandIsReplicatedBeforeAGatewayStartsOnAFetchedLedger() throws Exception {
+    var _ = start("desk");
+    assertTrue(writer("spare").takeOver());
+    PrimaryLedger plain = open("spare");
+
+    book(plain.behind(writer("spare").join(plain)), "by a command", 1);
+
+    assertTrue(writer("third").takeOver());
+    assertEquals(rows("spare"), rows("third"));
+  }
+
+  @Test
+  void refusedTakeOverLeavesTheWriterRunning() throws Exception {
+    ReplicatedLedger old = start("old");
+    book(old.ledger(), "in the lost log", 100);
+    old.runRound();
+    old.runRound();
+    served = new InMemoryLog();
+    ReplicatedLedger desk = start("desk");
+
+    assertRefused(WriterRefusal.LOG_LOST, () -> writer("old").takeOver());
+
+    book(desk.ledger(), "still paid", 1);
+  }
+
+  @Test
   void logThatHasLostChangesReplacesNoLedger() throws Exception {
     ReplicatedLedger desk = start("desk");
     book(desk.ledger(), "paid", 1);
