@@ -179,7 +179,7 @@ step 'restoring on the desk machine'
 at desk systemctl stop meshpay-backup.timer
 number=$(at desk meshpay site backup --json | jq .number)
 wait_for 'the top-up has arrived' top_up 3 "$visitor" 300
-prints 'Nothing is on hold' at desk meshpay site restore
+prints 'has lost nothing' at desk meshpay site restore
 await_site
 
 step 'the desk machine is lost, and a spare takes over with a backup that lacks a top-up'
@@ -192,7 +192,7 @@ switch_on desk
 install_package desk
 refuses 'add --replacement' at desk meshpay site restore backups
 started=$SECONDS
-prints 'Nothing is on hold' at desk meshpay site restore backups --number "$number" --replacement
+prints 'has lost nothing' at desk meshpay site restore backups --number "$number" --replacement
 connect_phone eth1
 wait_for 'the top-up has arrived' top_up 4 "$visitor" 100
 step "the spare sells $((SECONDS - started)) s after its command"

@@ -83,10 +83,20 @@ record ChangeTable(TransactionRunner ledger) {
         "INSERT INTO ledger_change (tag, changed_row) SELECT random(), '' FROM ledger_log");
   }
 
-  void setGeneration(long generation) throws LedgerException {
+  /** Records the log and the generation in which the ledger is written. */
+  void enter(LogState opened) throws LedgerException {
     ledger.update(
-        "INSERT INTO ledger_log VALUES (1, ?) ON CONFLICT (id) DO UPDATE SET generation = excluded.generation",
-        generation);
+        "INSERT INTO ledger_log VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE SET generation = excluded.generation, origin = excluded.origin",
+        opened.generation(),
+        opened.origin());
+  }
+
+  /** Returns whether this same log has acknowledged changes that it no longer has. */
+  boolean isAheadOf(LogState log) throws LedgerException {
+    return oldest() > log.tail().change()
+        && !ledger
+            .query("SELECT 1 FROM ledger_log WHERE origin = ?", _ -> true, log.origin())
+            .isEmpty();
   }
 
   /** Makes the ledger one that is not replicated. */

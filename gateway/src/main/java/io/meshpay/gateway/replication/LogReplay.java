@@ -72,7 +72,7 @@ final class LogReplay {
     // A command may change the ledger before any gateway has started on it.
     changes.createTriggers();
     changes.startAt(state.tail());
-    changes.setGeneration(state.generation());
+    changes.enter(state);
   }
 
   private void take(LogCommand command) throws IOException, LedgerException {

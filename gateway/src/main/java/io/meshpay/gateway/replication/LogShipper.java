@@ -101,7 +101,8 @@ final class LogShipper implements CommitBarrier {
       }
     } catch (IOException e) {
       hasFailed = true;
-      throw failure(e);
+      throw new LedgerException(
+          failure(e).getMessage() + ". A change that was being made may still take effect", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LedgerException("the gateway is stopping", e);

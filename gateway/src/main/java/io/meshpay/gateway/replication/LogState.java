@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param index that of the last command; it increases, but may skip values
  * @param generation a random number; 0 in an empty log
  * @param writer the id of the installation that has opened the generation
+ * @param origin the tag of the first change, which identifies the log
  * @param tail the newest change
  * @param bytes about the size of all entries that the log has ever had
  */
@@ -35,12 +36,13 @@ public record LogState(
     long index,
     long generation,
     long writer,
+    long origin,
     LogPosition tail,
     long bytes,
     Base base,
     boolean isClosed) {
   public static final LogState EMPTY =
-      new LogState(-1, 0, 0, LogPosition.NONE, 0, new Base(0, -1, 0, 0, 0), false);
+      new LogState(-1, 0, 0, 0, LogPosition.NONE, 0, new Base(0, -1, 0, 0, 0), false);
 
   private static final int ENTRY_OVERHEAD_BYTES = 128;
 
@@ -94,23 +96,28 @@ public record LogState(
   public LogState after(long at, LogCommand command) {
     long total = bytes + ENTRY_OVERHEAD_BYTES + command.payload().length;
     return switch (accepts(command) ? command : new Read()) {
-      case Read _ -> new LogState(at, generation, writer, tail, total, base, isClosed);
+      case Read _ -> new LogState(at, generation, writer, origin, tail, total, base, isClosed);
+      case Open open when open.origin().equals(LogPosition.NONE) ->
+          new LogState(at, open.generation(), open.writer(), origin, tail, total, base, false);
       case Open open ->
           new LogState(
               at,
               open.generation(),
               open.writer(),
-              open.origin().equals(LogPosition.NONE) ? tail : open.origin(),
+              open.origin().tag(),
+              open.origin(),
               total,
               base,
               false);
-      case Part _ -> new LogState(at, generation, writer, tail, total, base, false);
-      case Append append -> new LogState(at, generation, writer, append.next(), total, base, false);
+      case Part _ -> new LogState(at, generation, writer, origin, tail, total, base, false);
+      case Append append ->
+          new LogState(at, generation, writer, origin, append.next(), total, base, false);
       case Snapshot snapshot ->
           new LogState(
               at,
               generation,
               writer,
+              origin,
               tail,
               total,
               new Base(
@@ -120,7 +127,7 @@ public record LogState(
                   snapshot.start().bytes(),
                   total),
               false);
-      case Close _ -> new LogState(at, generation, writer, tail, total, base, true);
+      case Close _ -> new LogState(at, generation, writer, origin, tail, total, base, true);
     };
   }
 
@@ -128,6 +135,7 @@ public record LogState(
     out.writeLong(index);
     out.writeLong(generation);
     out.writeLong(writer);
+    out.writeLong(origin);
     tail.write(out);
     out.writeLong(bytes);
     out.writeLong(base.upload());
@@ -140,6 +148,7 @@ public record LogState(
 
   public static LogState read(DataInput in) throws IOException {
     return new LogState(
+        in.readLong(),
         in.readLong(),
         in.readLong(),
         in.readLong(),

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public record LogWriter(LedgerDisk disk, LogAccess access) {
   /** What a restore says after it has taken over. */
   public static final String TAKEN_OVER =
-      "This machine has the whole ledger, and no other desk machine can pay. Nothing is on hold, and nothing needs to be repeated.";
+      "This machine has the whole ledger, and no other desk machine can pay. This restore has lost nothing, and has put nothing on hold.";
 
   private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
 
@@ -198,7 +198,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
     if (changes != null && changes.has(state.tail())) {
       return true;
     }
-    if (!state.isComplete() || (changes != null && changes.oldest() > state.tail().change())) {
+    if (!state.isComplete() || (changes != null && changes.isAheadOf(state))) {
       throw new RefusedException(WriterRefusal.LOG_LOST);
     }
     return false;
@@ -233,7 +233,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
       throws IOException, LedgerException {
     boolean isCurrent = isCurrent(changes, opened);
     if (isCurrent) {
-      Objects.requireNonNull(changes).setGeneration(opened.generation());
+      Objects.requireNonNull(changes).enter(opened);
     }
     return isCurrent;
   }

@@ -107,7 +107,6 @@ public final class ReplicatedLedger {
   }
 
   private void heartbeat() throws LedgerException {
-
     new ChangeTable(ledger.transactions()).touch();
   }
 
@@ -128,7 +127,7 @@ public final class ReplicatedLedger {
       writer.disk().storeWriter(access.newId());
     }
     LogPosition origin = new LogPosition(1, access.newId());
-    long generation = writer.open(state, writer.disk().writer(), origin).generation();
+    LogState opened = writer.open(state, writer.disk().writer(), origin);
     var _ =
         changes
             .ledger()
@@ -136,7 +135,7 @@ public final class ReplicatedLedger {
                 () -> {
                   changes.createTriggers();
                   changes.startAt(origin);
-                  changes.setGeneration(generation);
+                  changes.enter(opened);
                   return origin;
                 });
     heartbeat();

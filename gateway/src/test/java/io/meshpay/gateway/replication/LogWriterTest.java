@@ -284,17 +284,29 @@ final class LogWriterTest {
   }
 
   @Test
-  void refusedTakeOverLeavesTheWriterRunning() throws Exception {
-    ReplicatedLedger old = start("old");
-    book(old.ledger(), "in the lost log", 100);
-    old.runRound();
-    old.runRound();
-    served = new InMemoryLog();
+  void rolledBackLogReplacesNoLedger() throws Exception {
+    InMemoryLog image = new InMemoryLog();
+    served =
+        new ForwardingLog() {
+          @Override
+          public LogState submit(LogCommand command) {
+            if (!image.state().isComplete()) {
+              var _ = image.submit(command);
+            }
+            return super.submit(command);
+          }
+        };
     ReplicatedLedger desk = start("desk");
+    book(desk.ledger(), "confirmed", 100);
+    book(desk.ledger(), "later", 1);
+    List<String> before = rows("desk");
+    long generation = image.state().generation();
+    served = image;
 
-    assertRefused(WriterRefusal.LOG_LOST, () -> writer("old").takeOver());
-
-    book(desk.ledger(), "still paid", 1);
+    assertRefused(WriterRefusal.LOG_LOST, () -> writer("desk").start());
+    assertRefused(WriterRefusal.LOG_LOST, () -> writer("desk").takeOver());
+    assertEquals(before, rows("desk"));
+    assertEquals(generation, image.state().generation());
   }
 
   @Test
@@ -302,6 +314,11 @@ final class LogWriterTest {
     ReplicatedLedger desk = start("desk");
     book(desk.ledger(), "paid", 1);
     List<String> before = rows("desk");
+    copy("desk", "image");
+    open("image")
+        .transactions()
+        .update("DELETE FROM ledger_change WHERE id < (SELECT MAX(id) FROM ledger_change)");
+    opened.getLast().close();
     served = new InMemoryLog();
 
     assertRefused(WriterRefusal.LOG_LOST, () -> writer("desk").start());
@@ -312,6 +329,9 @@ final class LogWriterTest {
     var _ = start("desk");
     assertTrue(writer("spare").takeOver());
     assertEquals(before, rows("spare"));
+    // Its changes have higher numbers than the new log's, but belong to the lost one.
+    assertTrue(writer("image").takeOver());
+    assertEquals(before, rows("image"));
   }
 
   @Test

@@ -165,9 +165,12 @@ public final class InMemoryLedger implements AutoCloseable {
               row -> new Object[] {row.getLong(1), row.getLong(2), row.getString(3)})) {
         Sql.update(to, "INSERT INTO ledger_change VALUES (?, ?, ?)", each);
       }
-      for (long each :
-          Sql.query(from, "SELECT generation FROM ledger_log", row -> row.getLong(1))) {
-        Sql.update(to, "INSERT INTO ledger_log VALUES (1, ?)", each);
+      for (Object[] each :
+          Sql.query(
+              from,
+              "SELECT generation, origin FROM ledger_log",
+              row -> new Object[] {row.getLong(1), row.getLong(2)})) {
+        Sql.update(to, "INSERT INTO ledger_log VALUES (1, ?, ?)", each);
       }
     }
     return true;

@@ -1,7 +1,9 @@
 -- The generation of the site's log in which this ledger is written. The table is empty unless the ledger is replicated.
 CREATE TABLE ledger_log (
   id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
-  generation BIGINT NOT NULL
+  generation BIGINT NOT NULL,
+  -- The tag of the log's first change, which tells it from a log that was begun after it was lost.
+  origin BIGINT NOT NULL
 );
 
 -- The changed rows that the log may still lack, which triggers write. The log has the oldest one.
