@@ -181,7 +181,8 @@ final class LogShipper implements CommitBarrier {
   /** Returns false if a gateway has just started on this same ledger, and stored its generation. */
   private boolean isCurrent(LogState state, long generation) throws IOException, LedgerException {
     if (!state.isCurrent(generation) && changes.generation() == generation) {
-      throw refuse(state.isClosed() ? WriterRefusal.CLOSED : WriterRefusal.SUPERSEDED);
+      WriterRefusal other = state.isBegun() ? WriterRefusal.SUPERSEDED : WriterRefusal.LOG_LOST;
+      throw refuse(state.isClosed() ? WriterRefusal.CLOSED : other);
     }
     return state.isCurrent(generation);
   }
