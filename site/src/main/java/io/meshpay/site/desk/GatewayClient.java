@@ -78,11 +78,7 @@ public final class GatewayClient implements AutoCloseable {
       throws GatewayException, SiteRefusal {
     try {
       Reply reply =
-          connection.call(
-              new Operation(request.getClass()).path(),
-              "desk",
-              SiteJson.write(request),
-              GatewayConnection.TIMEOUT);
+          connection.post(new Operation(request.getClass()).path(), SiteJson.write(request));
       return switch (reply.status()) {
         case 200 -> reply.json().path("secret").asString();
         case 404 -> null;
