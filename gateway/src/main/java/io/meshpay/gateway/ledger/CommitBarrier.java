@@ -29,8 +29,13 @@ public interface CommitBarrier {
   /** Refuses a transaction while earlier ones cannot be replicated, so that none pile up. */
   default void admit() throws LedgerException {}
 
-  /** Returns only if no other machine had taken over the ledger when this was called. */
-  default void confirm() throws LedgerException {}
+  /** Returns a value that stands for this moment in {@link #confirm}. */
+  default long mark() {
+    return 0;
+  }
+
+  /** Returns only if no other machine had taken over the ledger at the moment of a mark. */
+  default void confirm(long mark) throws LedgerException {}
 
   /** Reports a failure of the database. */
   default void onFailure(SQLException cause) {}

@@ -116,9 +116,13 @@ public final class TransactionRunner {
     };
   }
 
-  /** Fails if another machine has taken over the ledger, so that earlier reads may be stale. */
-  public void confirmReads() throws LedgerException {
-    barrier.confirm();
+  /**
+   * Begins an operation. The result fails if another machine had taken over the ledger by now, so
+   * that the operation's reads were stale. That costs nothing if it has committed a change.
+   */
+  public Task beginReads() {
+    long mark = barrier.mark();
+    return () -> barrier.confirm(mark);
   }
 
   /** Waits for the barrier that this thread has deferred, if there is one. */

@@ -10,7 +10,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,11 @@ final class LogShipper implements CommitBarrier {
       new AtomicReference<>();
   private volatile long acknowledged;
   private volatile long deletedBefore;
+
+  /** Shipments are numbered as they start. The log has answered this one in our generation. */
+  private volatile long confirmedShipment;
+
+  private final AtomicLong shipments = new AtomicLong();
   private volatile LogState lastState = LogState.EMPTY;
   private volatile boolean hasFailed;
   private volatile boolean isCorrupt;
@@ -87,29 +94,48 @@ final class LogShipper implements CommitBarrier {
 
   @Override
   public void await(long change) throws LedgerException {
-    if (acknowledged >= change) {
-      return;
+    if (acknowledged < change) {
+      shipUntil(() -> acknowledged >= change, /* needsAnswer= */ false);
     }
+  }
+
+  @Override
+  public long mark() {
+    return shipments.get();
+  }
+
+  @Override
+  public void confirm(long mark) throws LedgerException {
+    if (confirmedShipment <= mark && changes.generation() != 0) {
+      shipUntil(() -> confirmedShipment > mark, /* needsAnswer= */ true);
+    }
+  }
+
+  /** Sends changes, and asks the log even without any if its answer is needed. */
+  private void shipUntil(BooleanSupplier isDone, boolean needsAnswer) throws LedgerException {
     long endNanos = access.nanoClock().getAsLong() + WAIT_NANOS_MAX;
     try {
-      while (acknowledged < change) {
+      while (!isDone.getAsBoolean()) {
         long leftNanos = endNanos - access.nanoClock().getAsLong();
         if (leftNanos <= 0) {
           throw new IOException("too few of the authorities' machines have answered in time");
         }
-        shipOrWait(TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1);
+        shipOrWait(TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1, needsAnswer);
       }
     } catch (IOException e) {
       hasFailed = true;
       throw new LedgerException(
-          failure(e).getMessage() + ". A change that was being made may still take effect", e);
+          "the ledger cannot be replicated: "
+              + FailureText.describe(e)
+              + ". A change that was being made may still take effect",
+          e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LedgerException("the gateway is stopping", e);
     }
   }
 
-  private void shipOrWait(long millisMax)
+  private void shipOrWait(long millisMax, boolean needsAnswer)
       throws IOException, LedgerException, InterruptedException {
     CompletableFuture<Boolean> own = new CompletableFuture<>();
     CompletableFuture<Boolean> other = shipment.compareAndExchange(null, own);
@@ -118,7 +144,7 @@ final class LogShipper implements CommitBarrier {
       return;
     }
     try {
-      ship();
+      ship(needsAnswer);
       hasFailed = false;
       refusal = null;
     } finally {
@@ -127,7 +153,8 @@ final class LogShipper implements CommitBarrier {
     }
   }
 
-  private void ship() throws IOException, LedgerException {
+  private void ship(boolean needsAnswer) throws IOException, LedgerException {
+    long number = shipments.incrementAndGet();
     long generation = changes.generation();
     List<Change> pending = changes.from(acknowledged);
     if (pending.isEmpty()) {
@@ -137,6 +164,9 @@ final class LogShipper implements CommitBarrier {
     LogPosition next = pending.getLast().position();
     if (pending.size() == 1) {
       acknowledged = previous.change();
+      if (needsAnswer && isCurrent(access.log().submit(new LogCommand.Read()), generation)) {
+        confirmedShipment = number;
+      }
       return;
     }
     Upload upload = new Upload();
@@ -156,25 +186,13 @@ final class LogShipper implements CommitBarrier {
     if (!isCurrent(state, generation)) {
       return;
     }
+    confirmedShipment = number;
     if (state.tail().equals(next)
         || (state.tail().change() > previous.change() && changes.has(state.tail()))) {
       acknowledged = state.tail().change();
     } else if (changes.oldest() <= previous.change()) {
       // Otherwise another process has sent and deleted these changes meanwhile.
       throw refuse(WriterRefusal.OUTDATED);
-    }
-  }
-
-  @Override
-  public void confirm() throws LedgerException {
-    try {
-      long generation;
-      do {
-        generation = changes.generation();
-      } while (generation != 0
-          && !isCurrent(access.log().submit(new LogCommand.Read()), generation));
-    } catch (IOException e) {
-      throw failure(e);
     }
   }
 
@@ -185,11 +203,6 @@ final class LogShipper implements CommitBarrier {
       throw refuse(state.isClosed() ? WriterRefusal.CLOSED : other);
     }
     return state.isCurrent(generation);
-  }
-
-  private static LedgerException failure(IOException cause) {
-    return new LedgerException(
-        "the ledger cannot be replicated: " + FailureText.describe(cause), cause);
   }
 
   private IOException refuse(WriterRefusal reason) {

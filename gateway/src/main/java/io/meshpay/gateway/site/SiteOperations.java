@@ -5,25 +5,26 @@ import io.meshpay.gateway.ledger.TransactionRunner;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The site operations that a gateway serves, by path. */
 public final class SiteOperations {
   private final Map<String, SiteOperation> byPath = new ConcurrentHashMap<>();
 
-  private final TransactionRunner.Task beforeRefusal;
+  private final Supplier<TransactionRunner.Task> confirmations;
 
   /** Creates an empty set, for a gateway that serves none. */
   public SiteOperations() {
-    beforeRefusal = () -> {};
+    confirmations = () -> () -> {};
   }
 
   /**
-   * Creates the operations of a ledger. A refusal says that nothing has happened, which a machine
-   * that has been replaced cannot know, so each is confirmed first.
+   * Creates the operations of a ledger. A machine that has been replaced has stale data until it
+   * notices, so every reply and refusal is confirmed first.
    */
   public SiteOperations(TransactionRunner ledger) {
-    beforeRefusal = ledger::confirmReads;
+    confirmations = ledger::beginReads;
   }
 
   /**
@@ -49,12 +50,16 @@ public final class SiteOperations {
     return add(
         new Operation(type).path(),
         (caller, body) -> {
+          TransactionRunner.Task confirmation = confirmations.get();
+          R reply;
           try {
-            return SiteJson.toTree(handler.handle(caller, SiteJson.readRequest(body, type)));
+            reply = handler.handle(caller, SiteJson.readRequest(body, type));
           } catch (SiteRefusal refusal) {
-            beforeRefusal.run();
+            confirmation.run();
             throw refusal;
           }
+          confirmation.run();
+          return SiteJson.toTree(reply);
         });
   }
 

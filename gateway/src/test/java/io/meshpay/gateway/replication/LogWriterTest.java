@@ -212,6 +212,7 @@ final class LogWriterTest {
     ReplicatedLedger desk = start("desk");
     assertTrue(writer("spare").takeOver());
     LogPosition tail = log.state().tail();
+    assertThrows(LedgerException.class, desk.ledger().transactions().beginReads()::run);
 
     assertThrows(LedgerException.class, () -> book(desk.ledger(), "late", 1));
     assertThrows(LedgerException.class, () -> desk.ledger().find("late0"));
