@@ -43,7 +43,7 @@ final class PeerProbes {
   void probe(Collection<String> peerIds) {
     for (String peerId : peerIds) {
       if (inFlight.add(peerId)) {
-        Thread.ofVirtual().name("raft-probe").start(() -> reconnectIfUnreachable(peerId));
+        Thread.ofPlatform().daemon().name("raft-probe").start(() -> reconnectIfUnreachable(peerId));
       }
     }
   }

@@ -122,7 +122,8 @@ public final class LedgerDatabase {
     // Otherwise the driver runs a query after every insert (CoreStatement.updateGeneratedKeys).
     sqlite.setGetGeneratedKeys(false);
     HikariConfig config = new HikariConfig();
-    config.setDataSource(StatementCachingConnection.source(file.toString(), sqlite));
+    config.setJdbcUrl(StatementCachingDriver.urlOf(file));
+    config.setDataSourceProperties(sqlite.toProperties());
     config.setMaximumPoolSize(1);
     return open(
         config, "INTEGER PRIMARY KEY", null, file.toString(), clockMillis, registry, target);

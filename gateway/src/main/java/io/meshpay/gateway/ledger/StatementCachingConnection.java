@@ -3,12 +3,9 @@ package io.meshpay.gateway.ledger;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.Properties;
 import java.util.SequencedMap;
-import javax.sql.DataSource;
 import org.sqlite.JDBC;
-import org.sqlite.SQLiteConfig;
-import org.sqlite.SQLiteConnection;
-import org.sqlite.SQLiteDataSource;
 import org.sqlite.jdbc4.JDBC4Connection;
 import org.sqlite.jdbc4.JDBC4PreparedStatement;
 
@@ -25,18 +22,8 @@ final class StatementCachingConnection extends JDBC4Connection {
   private final SequencedMap<String, CachedStatement> idle = new LinkedHashMap<>();
 
   /** Opens a database file, or {@code :memory:}. */
-  StatementCachingConnection(String file, SQLiteConfig config) throws SQLException {
-    super(JDBC.PREFIX + file, file, config.toProperties());
-  }
-
-  /** Returns a source of such connections, for a pool. */
-  static DataSource source(String file, SQLiteConfig config) {
-    return new SQLiteDataSource(config) {
-      @Override
-      public SQLiteConnection getConnection(String user, String password) throws SQLException {
-        return new StatementCachingConnection(file, config);
-      }
-    };
+  StatementCachingConnection(String file, Properties settings) throws SQLException {
+    super(JDBC.PREFIX + file, file, settings);
   }
 
   @Override

@@ -37,7 +37,7 @@ final class InMemoryDatabase {
     config.enforceForeignKeys(true);
     config.setGetGeneratedKeys(false);
     config.setTempStore(SQLiteConfig.TempStore.MEMORY);
-    connection = new StatementCachingConnection(":memory:", config);
+    connection = new StatementCachingConnection(":memory:", config.toProperties());
     connection.deserialize("main", image);
     connection.setAutoCommit(false);
   }

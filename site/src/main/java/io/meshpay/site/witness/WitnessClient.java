@@ -111,7 +111,11 @@ public final class WitnessClient implements LedgerLog {
   /** Asks all witnesses at once, and returns the answers. */
   Map<Member, WitnessStatus> statuses() {
     Map<Member, WitnessStatus> statuses = new ConcurrentHashMap<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    // A virtual thread that loads a class keeps its carrier (JEP 491). On two cores, the handshakes
+    // of a starting process can take all carriers while they wait for a lock that is due to
+    // another.
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
       for (Member member : group.members()) {
         // A failure only leaves out its witness.
         var _ =

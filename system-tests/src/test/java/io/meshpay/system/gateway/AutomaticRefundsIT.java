@@ -14,6 +14,7 @@ import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.SaleId;
+import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
@@ -205,7 +206,7 @@ final class AutomaticRefundsIT {
   void aRefundIsPaidAndLoggedOnceAfterACrashAtEachCommit() throws Exception {
     pay(sale(100), 100);
     int round = 0;
-    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+    try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder))) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         UUID sale = sale(10);
         try (Gateway gateway = new Gateway("site")) {

@@ -21,6 +21,7 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Receipt;
@@ -314,7 +315,7 @@ final class CardsIT {
               .cards()
               .register(card.digits()); // This commit precedes only a card's first sale.
     }
-    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+    try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder))) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> sale = sale(card, 10);
         try (CustodySession site = open("site")) {

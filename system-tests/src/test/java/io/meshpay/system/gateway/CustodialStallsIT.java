@@ -23,6 +23,7 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
@@ -169,7 +170,7 @@ final class CustodialStallsIT {
     open("site").close();
     Path wallets = folder.resolve("site/wallets");
     int point = 0;
-    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+    try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder))) {
       // The last rounds stand for restores that put the files back.
       for (int uncrashed = 0; uncrashed < 2; point++) {
         if (!Files.exists(wallets)) {
@@ -301,7 +302,7 @@ final class CustodialStallsIT {
     sell(stall, "50");
     PublicKey wallet = SigningKey.generate().publicKey();
     int round = 0;
-    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+    try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder))) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> request = cups(1, 200, "address", Address.format(wallet));
         clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
@@ -395,7 +396,7 @@ final class CustodialStallsIT {
   void aRefundIsPaidAndRecordedOnceAfterACrashAtEachCommit() throws Exception {
     Order payment = sell(stall, "9");
     int number = 0;
-    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+    try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder))) {
       for (boolean hasCrashed = true; hasCrashed; ) {
         Map<String, ?> request = refund(payment, 10, ++number);
         try (CustodySession site = open("site")) {
@@ -421,7 +422,7 @@ final class CustodialStallsIT {
   @Test
   void aStoredOrderIsFinishedAtTheNextStartWithoutARequest() throws Exception {
     sell(stall, "9");
-    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder);
+    try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder));
         CustodySession site = open("site")) {
       var _ = driver.crashAt(1); // Just after the signed order is committed.
       assertThrows(

@@ -3,6 +3,7 @@ package io.meshpay.system.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Server;
 import io.meshpay.testing.PostgresProcess;
@@ -37,7 +38,7 @@ final class GatewayOperator implements AutoCloseable {
     driver =
         CrashingDriver.install(
             postgres == null
-                ? "jdbc:sqlite:" + ledger
+                ? StatementCachingDriver.urlOf(Path.of(ledger))
                 : ledger.substring(0, ledger.lastIndexOf('/') + 1));
   }
 
