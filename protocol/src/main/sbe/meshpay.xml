@@ -147,6 +147,39 @@
     <data name="path" id="4" type="varDataEncoding"/>
   </sbe:message>
 
+  <sbe:message name="BatchTransferRequest" id="49" description="BATCH_TRANSFER_REQUEST: requests votes on a list of transfers.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <group name="orders" id="3" dimensionType="groupSizeEncoding">
+      <field name="order" id="1" type="TransferOrder"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="BatchConfirmationRequest" id="50" description="BATCH_CONFIRMATION_REQUEST: submits a quorum's signatures on one root.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <field name="leafCount" id="3" type="uint16"/>
+    <field name="root" id="4" type="Hash"/>
+    <group name="signatures" id="5" dimensionType="groupSizeEncoding">
+      <field name="authority" id="1" type="uint16"/>
+      <field name="rootSignature" id="2" type="Signature"/>
+    </group>
+    <group name="orders" id="6" dimensionType="groupSizeEncoding">
+      <field name="order" id="1" type="TransferOrder"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="BatchResponse" id="51" description="BATCH_RESPONSE: one signature for the accepted orders of a batch, and the refusals.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ordersMax" id="2" type="uint16"/>
+    <field name="rootSignature" id="3" type="Signature"/>
+    <group name="refusals" id="4" dimensionType="groupSizeEncoding">
+      <field name="index" id="1" type="uint16"/>
+      <field name="code" id="2" type="uint16"/>
+      <field name="detail" id="3" type="int64"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="WithdrawalRequest" id="5" description="WITHDRAWAL_REQUEST: requests a vote on a withdrawal.">
     <field name="requestId" id="1" type="int64"/>
     <field name="epoch" id="2" type="int64"/>

@@ -40,6 +40,7 @@ import io.meshpay.node.run.VertxSettings;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.pipeline.request.AuxiliaryService;
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.transport.FrameReceiver;
@@ -103,6 +104,8 @@ final class AuthorityAssembly extends Assembly {
     MeshSecurity security = NetworkComponent.security(config, files.committee());
 
     int messageBytesMax = MessageLimits.of(files.committee()).messageBytesMax();
+    int frameBytesMax =
+        Math.max(messageBytesMax, BatchShape.requestBytesMax(files.committee().members().size()));
     Map<AuxiliaryService, MessageHandler> services =
         new EnumMap<>(change.services(storage.isReadOnly(), telemetry));
     StandbyReceiver front =
@@ -113,7 +116,7 @@ final class AuthorityAssembly extends Assembly {
     // connecting.
     MeshServer early =
         startKind == StartKind.WITNESSED
-            ? NetworkComponent.listen(network, config.mesh(), decrypting, messageBytesMax)
+            ? NetworkComponent.listen(network, config.mesh(), decrypting, frameBytesMax)
             : null;
 
     PipelineComponent stages =
@@ -188,7 +191,7 @@ final class AuthorityAssembly extends Assembly {
     MeshServer tcp =
         early != null
             ? early
-            : NetworkComponent.listen(network, config.mesh(), decrypting, messageBytesMax);
+            : NetworkComponent.listen(network, config.mesh(), decrypting, frameBytesMax);
     // At the end of an epoch, one client that does not close its connection must not delay the
     // next.
     steps.add(

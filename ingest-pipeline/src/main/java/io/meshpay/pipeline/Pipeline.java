@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * stage runs on one thread at a time, but not always on the same one. Terms such as "the commit
  * thread" mean the thread that currently runs that stage.
  *
+ * <p>An <em>order batch</em> is a request that concerns many transfers. Each order gets a slot and
+ * is decided like a single request; only hashing, signatures and the response are shared.
+ *
  * <p>The queue is bounded. When it is full, a request is rejected immediately with OVERLOADED.
  * Before that point, the transport applies backpressure: it stops reading from a link that has too
  * many requests in flight.
@@ -51,6 +54,7 @@ public final class Pipeline implements AutoCloseable {
   private final PipelineDriver driver;
   private final Ingress ingress;
   private final int messageBytesMax;
+  private final int batchOrdersMax;
   private final Journal journal;
   private final CommitPort port;
   private final PipelineTasks tasks;
@@ -74,6 +78,7 @@ public final class Pipeline implements AutoCloseable {
     port = state.port();
     timings = machine.timings();
     messageBytesMax = limits.messageBytesMax();
+    batchOrdersMax = port.acceptsOrderBatches() ? limits.batchOrdersMax() : 0;
     stages = new PipelineStages(member, verifier, state, limits, machine, listeners, counters);
     driver = machine.driverFactory().apply(stages.line());
     ingress = new Ingress(driver, counters, timings);
@@ -107,7 +112,8 @@ public final class Pipeline implements AutoCloseable {
    */
   public FrameReceiver receiver(Map<AuxiliaryService, MessageHandler> services) {
     services.values().forEach(handler -> handler.follow(stages.paid()));
-    return new FrameRouter(ingress, services, messageBytesMax, RequestOrigin.CLIENT, counters);
+    return new FrameRouter(
+        ingress, services, messageBytesMax, batchOrdersMax, RequestOrigin.CLIENT, counters);
   }
 
   /**
@@ -115,7 +121,7 @@ public final class Pipeline implements AutoCloseable {
    * clients that fill the ring cannot starve catch-up.
    */
   public FrameReceiver catchUpReceiver() {
-    return new FrameRouter(ingress, Map.of(), messageBytesMax, RequestOrigin.CATCH_UP, counters);
+    return new FrameRouter(ingress, Map.of(), messageBytesMax, 0, RequestOrigin.CATCH_UP, counters);
   }
 
   /**
@@ -125,7 +131,8 @@ public final class Pipeline implements AutoCloseable {
    * part of every later report.
    */
   public FrameReceiver coordinatorReceiver() {
-    return new FrameRouter(ingress, Map.of(), messageBytesMax, RequestOrigin.COORDINATOR, counters);
+    return new FrameRouter(
+        ingress, Map.of(), messageBytesMax, 0, RequestOrigin.COORDINATOR, counters);
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.meshpay.pipeline;
 
+import io.meshpay.pipeline.admission.Ingress;
+import io.meshpay.protocol.batch.BatchShape;
+
 /**
  * Capacity limits and thread counts of a pipeline.
  *
@@ -21,5 +24,13 @@ public record PipelineLimits(
     if (messageBytesMax < 1 || batchSlotsMax < 1 || leavesMax < 1) {
       throw new IllegalArgumentException("limits must be positive");
     }
+  }
+
+  /**
+   * Returns the largest order batch that one signature covers and that the stages handle at once.
+   */
+  public int batchOrdersMax() {
+    int treeMax = Math.min(BatchShape.ORDERS_MAX, leavesMax);
+    return Math.min(treeMax, Math.min(batchSlotsMax, slots / Ingress.SLOTS_PER_UNBATCHED));
   }
 }

@@ -16,6 +16,7 @@ import io.meshpay.pipeline.response.ResponseBatch;
 import io.meshpay.pipeline.response.ResponseWriter;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
 import io.meshpay.pipeline.signature.ExpectedSigners;
+import io.meshpay.pipeline.signature.OrderBatchPrechecker;
 import io.meshpay.pipeline.signature.OwnVoteRoots;
 import io.meshpay.pipeline.signature.QuorumProofVerifier;
 import io.meshpay.pipeline.signature.SignatureBatcher;
@@ -66,10 +67,13 @@ final class PipelineStages {
   }
 
   private VerifyStage verify(Committee committee, SignatureVerifier verifier) {
+    SignatureBatcher checks =
+        new SignatureBatcher(committee, verifier, counters, limits.slots(), ownRoots);
     return new VerifyStage(
         committee,
-        new SignatureBatcher(committee, verifier, counters, limits.slots(), ownRoots),
+        checks,
         new CertificatePrechecker(committee),
+        new OrderBatchPrechecker(committee, checks, limits.slots()),
         new QuorumProofVerifier(committee, verifier, counters),
         timings);
   }

@@ -48,6 +48,16 @@ final class BackpressureWindow {
     received++;
   }
 
+  /** Counts the frame that was just received as several. Event loop only. */
+  void countAs(int frames) {
+    received += frames - 1;
+  }
+
+  /** Returns the current size of the window. Thread-safe. */
+  int framesMax() {
+    return framesMax.getAsInt();
+  }
+
   /** Returns the total number of frames passed to the receiver. Event loop only. */
   long receivedTotal() {
     return received;

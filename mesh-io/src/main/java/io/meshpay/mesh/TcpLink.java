@@ -124,6 +124,16 @@ public final class TcpLink implements CloseableLink {
   }
 
   @Override
+  public int weightMax() {
+    return window.framesMax();
+  }
+
+  @Override
+  public void countAs(int frames) {
+    window.countAs(frames);
+  }
+
+  @Override
   public void allowConcurrentResponses() {
     responders.enable();
   }

@@ -369,6 +369,21 @@ final class AuthorityMetrics {
         "Responses covered by batch signatures.",
         counters,
         PipelineCounters::leavesSigned);
+    count(
+        "order.batches",
+        "Batch requests that were decided, for votes or for executions.",
+        counters,
+        PipelineCounters::orderBatches);
+    count(
+        "orders.batched",
+        "Orders in those batch requests.",
+        counters,
+        PipelineCounters::ordersBatched);
+    count(
+        "order.batches.missing",
+        "Batch confirmations that the sender had to repeat with their orders, which were not cached.",
+        counters,
+        PipelineCounters::orderBatchesMissing);
   }
 
   void addNetwork(MeshNetwork network) {

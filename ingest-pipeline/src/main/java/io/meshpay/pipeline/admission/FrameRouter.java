@@ -2,10 +2,12 @@ package io.meshpay.pipeline.admission;
 
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.request.AuxiliaryService;
+import io.meshpay.pipeline.request.BatchResponseWriter;
 import io.meshpay.pipeline.request.ErrorResponseWriter;
 import io.meshpay.pipeline.request.FrameDestination;
 import io.meshpay.pipeline.request.FrameRoutingTable;
 import io.meshpay.pipeline.request.RequestKind;
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.message.MessageShape;
@@ -32,33 +34,45 @@ public final class FrameRouter implements FrameReceiver {
   private final Map<AuxiliaryService, MessageHandler> services =
       new EnumMap<>(AuxiliaryService.class);
   private final int messageBytesMax;
+  private final int batchOrdersMax;
   private final RequestOrigin origin;
   private final PipelineCounters counters;
   private final ThreadLocal<ErrorResponseWriter> refusals =
       ThreadLocal.withInitial(ErrorResponseWriter::new); // One per event loop.
+  private final ThreadLocal<OrderBatchReader> batches =
+      ThreadLocal.withInitial(OrderBatchReader::new);
+  private final ThreadLocal<BatchResponseWriter> offers =
+      ThreadLocal.withInitial(BatchResponseWriter::new);
 
   /**
    * Creates a router.
    *
    * @param services the available services; messages for any other service are rejected with
    *     UNSUPPORTED
+   * @param batchOrdersMax the largest order batch; 0 to decline batches
    * @param origin who delivers the frames
    */
   public FrameRouter(
       Ingress pipeline,
       Map<AuxiliaryService, MessageHandler> services,
       int messageBytesMax,
+      int batchOrdersMax,
       RequestOrigin origin,
       PipelineCounters counters) {
     this.pipeline = pipeline;
     this.services.putAll(services);
     this.messageBytesMax = messageBytesMax;
+    this.batchOrdersMax = batchOrdersMax;
     this.origin = origin;
     this.counters = counters;
   }
 
   @Override
   public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
+    if (BatchShape.isRequest(Layout.template(buffer, offset, offset + length))) {
+      onBatch(link, buffer, offset, length);
+      return;
+    }
     int bytesMax = Math.min(messageBytesMax, link.messageBytesMax());
     if (length > bytesMax) {
       refuse(link, buffer, offset, length, ErrorCode.MESSAGE_TOO_LARGE, bytesMax);
@@ -85,6 +99,39 @@ public final class FrameRouter implements FrameReceiver {
           refuse(link, buffer, offset, length, ErrorCode.MALFORMED, 0);
       case FrameDestination.Undeliverable.RESPONSE -> drop(link);
     }
+  }
+
+  private void onBatch(Link link, DirectBuffer buffer, int offset, int length) {
+    int template = BatchShape.check(buffer, offset, length);
+    if (template < 0) {
+      refuse(link, buffer, offset, length, ErrorCode.MALFORMED, 0);
+      return;
+    }
+    OrderBatchReader batch = batches.get();
+    batch.wrap(template, buffer, offset, length);
+    int ordersMax = Math.min(batchOrdersMax, link.weightMax());
+    ErrorCode refusal = null;
+    if (ordersMax == 0 || batch.size() > ordersMax) {
+      refusal = ErrorCode.UNSUPPORTED;
+    } else if (batch.slotBytes() > messageBytesMax) {
+      refusal = ErrorCode.MALFORMED; // It has more signatures than the committee has members.
+    } else if (batch.size() == 0) {
+      offerBatches(link, Ingress.requestId(buffer, offset), ordersMax);
+    } else {
+      refusal = pipeline.admit(batch, link, ordersMax);
+    }
+    if (refusal != null) {
+      refuse(link, buffer, offset, length, refusal, 0);
+    }
+  }
+
+  /** Answers an empty batch, with which a client asks whether it may send batches. */
+  private void offerBatches(Link link, long requestId, int ordersMax) {
+    BatchResponseWriter offer = offers.get();
+    var _ = offer.begin(requestId, ordersMax, BatchResponseWriter.NO_SIGNATURE, 0);
+    offer.send(link);
+    link.flush();
+    link.completed(1);
   }
 
   @Override

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * queue is full. A message is copied once, from the transport's buffer into its slot.
  */
 public final class Ingress {
+  /** Batches leave one in this many slots free, so that they cannot starve single requests. */
+  public static final int SLOTS_PER_UNBATCHED = 4;
+
   private final SlotQueue queue;
   private final PipelineCounters counters;
   private final PipelineTimings timings;
@@ -50,7 +53,7 @@ public final class Ingress {
       return ErrorCode.NOT_VOTING;
     }
     long place =
-        queue.hasUnreservedSlot(origin.slotsPerReserved()) ? queue.claim() : SlotQueue.FULL;
+        queue.hasUnreservedSlots(1, origin.slotsPerReserved()) ? queue.claim(1) : SlotQueue.FULL;
     if (place == SlotQueue.FULL) {
       return ErrorCode.OVERLOADED;
     }
@@ -62,8 +65,38 @@ public final class Ingress {
     slot.message.putBytes(0, buffer, offset, length);
     slot.messageBytes = length;
     slot.arrivedNanos = timings.now();
-    queue.publish(place);
-    counters.countAccepted();
+    queue.publish(place, 1);
+    counters.countAccepted(1);
+    return null;
+  }
+
+  /**
+   * Enqueues each order of a well-formed batch request in a slot of its own, or none of them.
+   *
+   * @param ordersMax the largest batch that this link may submit
+   * @return the reason for rejection, or null if the batch was enqueued
+   */
+  @Nullable ErrorCode admit(OrderBatchReader batch, Link link, int ordersMax) {
+    if (!open) {
+      return ErrorCode.NOT_VOTING;
+    }
+    int size = batch.size();
+    long first =
+        queue.hasUnreservedSlots(size, SLOTS_PER_UNBATCHED) ? queue.claim(size) : SlotQueue.FULL;
+    if (first == SlotQueue.FULL) {
+      return ErrorCode.OVERLOADED;
+    }
+    link.countAs(size);
+    long arrivedNanos = timings.now();
+    for (int i = 0; i < size; i++) {
+      Slot slot = queue.slot(first + i);
+      batch.fill(slot, i);
+      slot.link = link;
+      slot.arrivedNanos = arrivedNanos;
+    }
+    queue.slot(first).batchHeader.ordersMax = ordersMax;
+    queue.publish(first, size);
+    counters.countAccepted(size);
     return null;
   }
 
@@ -77,12 +110,12 @@ public final class Ingress {
 
   /** Enqueues a task; returns false if the queue is full. */
   public boolean publish(PipelineTask task) {
-    long place = queue.claim();
+    long place = queue.claim(1);
     if (place == SlotQueue.FULL) {
       return false;
     }
     queue.slot(place).task = task;
-    queue.publish(place);
+    queue.publish(place, 1);
     return true;
   }
 }

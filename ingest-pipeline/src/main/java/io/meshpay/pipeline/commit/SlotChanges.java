@@ -37,6 +37,9 @@ public final class SlotChanges {
       case SETTLEMENT ->
           sink.appendSettlement(slot.message, slot.orderOffset, slot.digest, slot.postings());
       case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION -> {
+        if (slot.isBatched()) {
+          yield sink.appendBatchedExecution(slot.message, slot.digest);
+        }
         int certificate = Slot.CERTIFICATE_OFFSET;
         int bytes = slot.messageBytes - certificate;
         yield sink.appendExecution(slot.message, certificate, bytes, slot.digest, slot.postings());

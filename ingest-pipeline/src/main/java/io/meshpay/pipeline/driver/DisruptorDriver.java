@@ -59,17 +59,17 @@ public final class DisruptorDriver implements PipelineDriver {
   }
 
   @Override
-  public long claim() {
+  public long claim(int count) {
     try {
-      return ring.tryNext();
+      return ring.tryNext(count) - (count - 1);
     } catch (InsufficientCapacityException full) {
       return FULL; // The exception is a constant: it costs neither an allocation nor a stack trace.
     }
   }
 
   @Override
-  public boolean hasUnreservedSlot(int slotsPerReserved) {
-    return ring.hasAvailableCapacity(ring.getBufferSize() / slotsPerReserved + 1);
+  public boolean hasUnreservedSlots(int count, int slotsPerReserved) {
+    return ring.hasAvailableCapacity(ring.getBufferSize() / slotsPerReserved + count);
   }
 
   @Override
@@ -78,8 +78,11 @@ public final class DisruptorDriver implements PipelineDriver {
   }
 
   @Override
-  public void publish(long place) {
-    ring.publish(place);
+  public void publish(long first, int count) {
+    // The stages stop at the first unpublished slot, so descending order makes this atomic.
+    for (long place = first + count - 1; place >= first; place--) {
+      ring.publish(place);
+    }
     scheduler.onPublished();
   }
 

@@ -76,6 +76,7 @@ final class StageGroup {
     if (size == 0) {
       return;
     }
+    size = Slot.withoutPartialBatch(batch, size);
     for (int i = 0; i < stages.size(); i++) { // An iterator would allocate for each batch.
       stages.get(i).handle(batch, size);
     }

@@ -61,6 +61,7 @@ public final class SteppingDriver implements PipelineDriver {
     for (int i = 0; i < size; i++) {
       batch[i] = slot(from + i);
     }
+    size = Slot.withoutPartialBatch(batch, size);
     handle(groups.get(group), size);
     passed[group + 1] = from + size;
     return true;
@@ -95,13 +96,17 @@ public final class SteppingDriver implements PipelineDriver {
   }
 
   @Override
-  public long claim() {
-    return depth() == slots.length ? FULL : claimed++;
+  public long claim(int count) {
+    if (depth() + count > slots.length) {
+      return FULL;
+    }
+    claimed += count;
+    return claimed - count;
   }
 
   @Override
-  public boolean hasUnreservedSlot(int slotsPerReserved) {
-    return slots.length - depth() > slots.length / slotsPerReserved;
+  public boolean hasUnreservedSlots(int count, int slotsPerReserved) {
+    return slots.length - depth() - count >= slots.length / slotsPerReserved;
   }
 
   @Override
@@ -110,12 +115,12 @@ public final class SteppingDriver implements PipelineDriver {
   }
 
   @Override
-  public void publish(long place) {
+  public void publish(long place, int count) {
     if (place != passed[0]) {
       throw new IllegalStateException(
           "slot " + place + " was published out of order, before slot " + passed[0]);
     }
-    passed[0]++;
+    passed[0] += count;
   }
 
   @Override

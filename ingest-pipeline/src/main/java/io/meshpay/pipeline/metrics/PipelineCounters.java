@@ -35,6 +35,9 @@ public final class PipelineCounters {
   private final SingleWriterCounter messages = new SingleWriterCounter();
   private final SingleWriterCounter rootsSigned = new SingleWriterCounter();
   private final SingleWriterCounter leavesSigned = new SingleWriterCounter();
+  private final SingleWriterCounter orderBatches = new SingleWriterCounter();
+  private final SingleWriterCounter ordersBatched = new SingleWriterCounter();
+  private final SingleWriterCounter orderBatchesMissing = new SingleWriterCounter();
   private final SingleWriterCounter[] refused = new SingleWriterCounter[CODES];
 
   public PipelineCounters() {
@@ -140,8 +143,32 @@ public final class PipelineCounters {
     return leavesSigned.get();
   }
 
-  public void countAccepted() {
-    accepted.increment();
+  /** Returns the number of batch requests that were answered with a BATCH_RESPONSE. */
+  public long orderBatches() {
+    return orderBatches.get();
+  }
+
+  /** Returns the number of orders in those requests. */
+  public long ordersBatched() {
+    return ordersBatched.get();
+  }
+
+  /** Returns the number of batch confirmations whose orders had to be requested again. */
+  public long orderBatchesMissing() {
+    return orderBatchesMissing.get();
+  }
+
+  public void countOrderBatch(int orders) {
+    orderBatches.add(1);
+    ordersBatched.add(orders);
+  }
+
+  public void countOrderBatchMissing() {
+    orderBatchesMissing.add(1);
+  }
+
+  public void countAccepted(int requests) {
+    accepted.add(requests);
   }
 
   public void countResponseDropped() {

@@ -6,6 +6,7 @@ import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.journal.format.BatchedCertificate;
 import io.meshpay.state.shard.ShardPostings;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -44,6 +45,19 @@ public final class Slot {
   public int messageBytes;
   public long requestId;
   public @Nullable Link link;
+
+  /**
+   * The number of orders in the request's order batch, or 0 if it was sent alone, and its index
+   * among them; set at admission. They occupy consecutive slots, which every stage handles
+   * together. The message of such a slot is the bare order of a transfer, or the {@link
+   * BatchedCertificate} of a confirmation.
+   */
+  public int batchSize;
+
+  public int batchIndex;
+
+  /** What the orders of a batch share. Valid only in its first slot. */
+  public final OrderBatchHeader batchHeader = new OrderBatchHeader();
 
   /** Whether the coordinator of a committee change delivered the request; set at admission. */
   public boolean isFromCoordinator;
@@ -140,6 +154,16 @@ public final class Slot {
     return sum;
   }
 
+  /** Reduces a positive number of slots so that it does not split an order batch. */
+  public static int withoutPartialBatch(Slot[] slots, int size) {
+    Slot last = slots[size - 1];
+    return last.batchIndex + 1 < last.batchSize ? size - 1 - last.batchIndex : size;
+  }
+
+  public boolean isBatched() {
+    return batchSize > 0;
+  }
+
   public boolean isTask() {
     return task != null;
   }
@@ -169,6 +193,7 @@ public final class Slot {
   /** Resets the slot for reuse and releases its references. */
   public void clear() {
     kind = null;
+    batchSize = 0;
     link = null;
     task = null;
     isFromCoordinator = false;

@@ -9,10 +9,10 @@ public interface SlotQueue {
   long FULL = -1;
 
   /**
-   * Claims the next free position, which the caller owns until it is published; returns {@link
-   * #FULL} if there is none.
+   * Claims consecutive free positions, which the caller owns until they are published. Returns the
+   * first, or {@link #FULL} if there are too few.
    */
-  long claim();
+  long claim(int count);
 
   /**
    * One slot in this many is reserved and unavailable to clients. Catch-up may use half of the
@@ -20,12 +20,12 @@ public interface SlotQueue {
    */
   int SLOTS_PER_RESERVED = 16;
 
-  /** Returns whether a slot is free beyond a reserve of one in {@code slotsPerReserved}. */
-  boolean hasUnreservedSlot(int slotsPerReserved);
+  /** Returns whether slots are free beyond a reserve of one in {@code slotsPerReserved}. */
+  boolean hasUnreservedSlots(int count, int slotsPerReserved);
 
   /** Returns the slot at a claimed position. */
   Slot slot(long place);
 
-  /** Makes a filled slot visible to the stages. */
-  void publish(long place);
+  /** Makes the filled slots of one claim visible to the stages, all at once. */
+  void publish(long first, int count);
 }

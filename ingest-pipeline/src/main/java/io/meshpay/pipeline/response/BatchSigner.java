@@ -65,8 +65,7 @@ public final class BatchSigner {
     tree.build();
     RootBody.putLeafCount(body, 0, leafCount);
     tree.copyRoot(body, RootBody.ROOT_OFFSET);
-    byte[] signature = signer.sign(context.message(domain, body.byteArray())).toBytes();
-    onSigned.accept(body.byteArray(), signature);
+    byte[] signature = sign(body.byteArray(), leafCount);
     for (int leaf = 0; leaf < leafCount; leaf++) {
       Slot slot = slots[leaf];
       if (slot == null) {
@@ -75,7 +74,14 @@ public final class BatchSigner {
       responses.send(slot, signature, leaf, tree);
       slots[leaf] = null;
     }
-    counters.countBatchSigned(leafCount);
     tree.clear();
+  }
+
+  /** Signs a {@link RootBody} in this signer's domain. */
+  byte[] sign(byte[] rootBody, int leafCount) {
+    byte[] signature = signer.sign(context.message(domain, rootBody)).toBytes();
+    onSigned.accept(rootBody, signature);
+    counters.countBatchSigned(leafCount);
+    return signature;
   }
 }

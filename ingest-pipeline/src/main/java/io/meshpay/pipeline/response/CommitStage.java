@@ -106,7 +106,7 @@ public final class CommitStage implements BatchHandler {
   private void reply(Slot[] batch, int size) {
     for (int i = 0; i < size; i++) {
       if (!batch[i].isTask()) {
-        replies.add(batch[i]);
+        replies.add(batch, i);
       }
     }
     replies.send();

@@ -23,6 +23,7 @@ public final class ResponseBatch {
   private final BatchSigner votes;
   private final BatchSigner acknowledgements;
   private final BatchSigner accountInfos;
+  private final OrderBatchResponder orderBatches;
   private final PipelineCounters counters;
 
   /** The link of each run in the batch, and the number of requests in each run. */
@@ -45,13 +46,21 @@ public final class ResponseBatch {
     votes = signers.apply(Domain.VOTE_ROOT);
     acknowledgements = signers.apply(Domain.ACKNOWLEDGEMENT_ROOT);
     accountInfos = signers.apply(Domain.ACCOUNT_INFO_ROOT);
+    orderBatches = new OrderBatchResponder(refusals, counters);
     links = new ArrayList<>(batchSlotsMax);
     messages = new int[batchSlotsMax];
   }
 
-  /** Queues the response to a request. */
-  void add(Slot slot) {
+  /** Queues the response to a request. An order batch is answered at its first slot. */
+  void add(Slot[] batch, int index) {
+    Slot slot = batch[index];
     countForLink(slot.link());
+    if (slot.isBatched()) {
+      if (slot.batchIndex == 0) {
+        orderBatches.respond(batch, index, signerOf(slot));
+      }
+      return;
+    }
     ErrorCode refusal = slot.refusal;
     if (refusal == null) {
       byte[] unsigned = slot.unsignedResponse;

@@ -42,7 +42,7 @@ public final class CertificatePrechecker {
   private final MerkleHasher hasher = new MerkleHasher();
   private final long epoch;
   private final long quorum;
-  private final long[] votingPower;
+  private final QuorumTally tally;
 
   private final OrderDigest orderDigest = new OrderDigest();
   private final VoteCursor vote = new VoteCursor();
@@ -50,7 +50,7 @@ public final class CertificatePrechecker {
   public CertificatePrechecker(Committee committee) {
     epoch = committee.epoch();
     quorum = committee.quorum();
-    votingPower = committee.members().stream().mapToLong(member -> member.votingPower()).toArray();
+    tally = new QuorumTally(committee);
   }
 
   /** Checks the well-formed transfer certificate in a slot's CONFIRMATION_REQUEST. */
@@ -77,7 +77,7 @@ public final class CertificatePrechecker {
       return;
     }
     int order = BLOCK + WithdrawalCertificateDecoder.orderEncodingOffset();
-    if (hasConsistentClaims(slot, proof, order, votes)) {
+    if (hasConsistentClaims(slot, proof, order)) {
       collectSignatures(slot, OrderKind.WITHDRAWAL, order, votes, checks);
     } else {
       slot.refuse(ErrorCode.MALFORMED, 0);
@@ -143,40 +143,22 @@ public final class CertificatePrechecker {
   }
 
   private boolean votersMakeQuorum(Slot slot, int votes) {
-    long power = 0;
-    int previous = -1;
+    tally.start();
     vote.start(slot.message, votes);
     while (vote.next(slot.message)) {
-      int authority = vote.authority;
-      if (authority >= votingPower.length) {
-        slot.refuse(ErrorCode.UNKNOWN_AUTHORITY, authority);
+      if (!tally.add(slot, vote.authority)) {
         return false;
       }
-      if (authority <= previous) {
-        slot.refuse(ErrorCode.VOTES_OUT_OF_ORDER, authority);
-        return false;
-      }
-      previous = authority;
-      power += votingPower[authority];
     }
-    if (power < quorum) {
-      slot.refuse(ErrorCode.TOO_FEW_VOTES, quorum - power);
-      return false;
-    }
-    return true;
+    return tally.isQuorum(slot);
   }
 
   /**
    * Returns whether the voting power, quorum and expiry stated in a withdrawal certificate are
-   * correct.
+   * correct. Its voters must just have been counted.
    */
-  private boolean hasConsistentClaims(Slot slot, int proof, int order, int votes) {
-    long power = 0;
-    vote.start(slot.message, votes);
-    while (vote.next(slot.message)) {
-      power += votingPower[vote.authority];
-    }
-    return readLong(slot, proof + QuorumProofDecoder.votingPowerEncodingOffset()) == power
+  private boolean hasConsistentClaims(Slot slot, int proof, int order) {
+    return readLong(slot, proof + QuorumProofDecoder.votingPowerEncodingOffset()) == tally.power()
         && readLong(slot, proof + QuorumProofDecoder.quorumEncodingOffset()) == quorum
         && readLong(slot, BLOCK + WithdrawalCertificateDecoder.expiresAtMicrosEncodingOffset())
             == readLong(slot, order + WithdrawalOrderDecoder.expiryMicrosEncodingOffset());

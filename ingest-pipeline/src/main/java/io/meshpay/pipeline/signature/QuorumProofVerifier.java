@@ -77,9 +77,7 @@ public final class QuorumProofVerifier {
                     new CertificatePrechecker(signers),
                     new SignatureBatcher(signers, domain, verifier, counters, SLOTS)));
     SignatureBatcher signatures = found.signatures();
-    if (!signatures.hasRoomForMessage()) {
-      signatures.verifyPending();
-    }
+    signatures.makeRoomForMessage();
     if (!used.contains(signatures)) {
       used.add(signatures);
     }

@@ -152,6 +152,13 @@ public final class SignatureBatcher {
     return waiting.hasRoomFor(perMessageMax);
   }
 
+  /** Verifies the collected signatures if those of the next request might not fit. */
+  void makeRoomForMessage() {
+    if (!hasRoomForMessage()) {
+      verifyPending();
+    }
+  }
+
   /** See {@link VerifiedDigestCache#prefetch}. */
   int prefetchOrder(Slot slot) {
     return verifiedOrders.prefetch(slot.digest);
@@ -273,6 +280,12 @@ public final class SignatureBatcher {
       trees.add(slot, vote, rootBody, entry);
     }
     return true;
+  }
+
+  /** Adds an authority's signature, from the slot's message, on a {@link RootBody} of votes. */
+  void addRootSignature(Slot slot, DirectBuffer body, int authority, int signatureOffset) {
+    rootBody.putBytes(0, body, 0, RootBody.BYTES);
+    var _ = addRoot(slot, authority, signatureOffset);
   }
 
   private boolean computeRoot(Slot slot, VoteCursor vote) {

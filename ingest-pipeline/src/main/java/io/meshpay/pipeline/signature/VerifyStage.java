@@ -37,6 +37,7 @@ public final class VerifyStage implements BatchHandler {
 
   private final SignatureBatcher checks;
   private final CertificatePrechecker certificates;
+  private final OrderBatchPrechecker orderBatches;
   private final QuorumProofVerifier evidence;
   private final boolean requiresEpochs;
   private final OrderDigest orderDigest = new OrderDigest();
@@ -55,12 +56,14 @@ public final class VerifyStage implements BatchHandler {
       Committee committee,
       SignatureBatcher checks,
       CertificatePrechecker certificates,
+      OrderBatchPrechecker orderBatches,
       QuorumProofVerifier evidence,
       PipelineTimings timings) {
     epoch = committee.epoch();
     genesisEpoch = committee.genesisEpoch();
     this.checks = checks;
     this.certificates = certificates;
+    this.orderBatches = orderBatches;
     this.evidence = evidence;
     requiresEpochs = committee.requiresEpochs();
     this.timings = timings;
@@ -69,31 +72,48 @@ public final class VerifyStage implements BatchHandler {
   @Override
   public void handle(Slot[] batch, int size) {
     long startedNanos = timings.now();
-    for (int i = 0; i < size; i++) {
-      if (i % Slot.PREFETCH_SLOTS == 0) {
-        prepare(batch, i, size);
-      }
-      if (!batch[i].isTask()) {
-        examine(batch[i]);
+    for (int i = 0; i < size; ) {
+      if (batch[i].isBatched()) {
+        orderBatches.examine(batch, i);
+        i += batch[i].batchSize;
+      } else {
+        i = examineSingles(batch, i, size);
       }
     }
     checks.verifyPending();
     evidence.verifyPending();
     long endedNanos = timings.now();
     for (int i = 0; i < size; i++) {
+      if (batch[i].isBatched() && batch[i].batchIndex == 0) {
+        orderBatches.finish(batch, i);
+      }
       batch[i].verifyStartedNanos = startedNanos;
       batch[i].verifiedNanos = endedNanos;
     }
     timings.verified(size, startedNanos, endedNanos);
   }
 
+  /** Examines a few slots up to the next order batch, and returns the index after them. */
+  private int examineSingles(Slot[] batch, int first, int size) {
+    int end = first + 1;
+    while (end < Math.min(size, first + Slot.PREFETCH_SLOTS) && !batch[end].isBatched()) {
+      end++;
+    }
+    prepare(batch, first, end);
+    for (int i = first; i < end; i++) {
+      if (!batch[i].isTask()) {
+        examine(batch[i]);
+      }
+    }
+    return end;
+  }
+
   /**
    * Computes the digests of the next transfers, and then prefetches their entries in the cache of
    * verified orders in one tight loop. Other requests are rare, and are hashed when examined.
    */
-  private void prepare(Slot[] batch, int first, int size) {
-    int sum = Slot.prefetch(batch, first, size);
-    int end = Math.min(size, first + Slot.PREFETCH_SLOTS);
+  private void prepare(Slot[] batch, int first, int end) {
+    int sum = Slot.prefetch(batch, first, end);
     for (int i = first; i < end; i++) {
       Slot slot = batch[i];
       if (slot.kind == RequestKind.TRANSFER || slot.kind == RequestKind.CONFIRMATION) {
@@ -111,9 +131,7 @@ public final class VerifyStage implements BatchHandler {
   }
 
   private void examine(Slot slot) {
-    if (!checks.hasRoomForMessage()) {
-      checks.verifyPending();
-    }
+    checks.makeRoomForMessage();
     switch (slot.kind()) {
       case TRANSFER -> examineTransfer(slot);
       case CONFIRMATION -> certificates.examineHashed(slot, checks);

@@ -217,14 +217,14 @@ final class DisruptorDriverTest {
   }
 
   private static long publish(DisruptorDriver driver) {
-    long place = driver.claim();
+    long place = driver.claim(1);
     while (place == SlotQueue.FULL) {
       Await.park();
-      place = driver.claim();
+      place = driver.claim(1);
     }
     driver.slot(place).requestId = place;
     driver.slot(place).detail = 0;
-    driver.publish(place);
+    driver.publish(place, 1);
     return place;
   }
 }

@@ -44,6 +44,16 @@ class EncryptedLink implements Link {
   }
 
   @Override
+  public int weightMax() {
+    return link.weightMax();
+  }
+
+  @Override
+  public void countAs(int frames) {
+    link.countAs(frames);
+  }
+
+  @Override
   public void allowConcurrentResponses() {
     link.allowConcurrentResponses();
   }

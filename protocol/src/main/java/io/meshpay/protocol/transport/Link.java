@@ -47,6 +47,22 @@ public interface Link {
   default void allowConcurrentResponses() {}
 
   /**
+   * Returns how many frames in flight {@link #countAs} can currently make of one frame, or 0 if
+   * this link does not support it. Thread-safe.
+   */
+  default int weightMax() {
+    return 0;
+  }
+
+  /**
+   * Counts the frame that is being delivered as several frames in flight, because it holds that
+   * many requests. Each must be reported to {@link #completed}. Call this during the delivery.
+   */
+  default void countAs(int frames) {
+    throw new UnsupportedOperationException("this link counts every frame once");
+  }
+
+  /**
    * Copies a message into the send queue, to be sent at the next {@link #flush()}. The message is
    * dropped and counted if the link is closed, or if the remote side is not reading and its send
    * buffer limit is reached.

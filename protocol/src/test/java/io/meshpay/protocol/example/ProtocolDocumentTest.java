@@ -38,7 +38,7 @@ final class ProtocolDocumentTest {
       Pattern.compile("(?m)^\\| (\\d+) \\| (\\d+)\\+? \\| (\\w+) \\|");
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\n([0-9a-f\\n]+)```");
   private static final String CODECS = "io.meshpay.protocol.sbe.";
-  private static final int DOCUMENTED_LAYOUTS = 54;
+  private static final int DOCUMENTED_LAYOUTS = 57;
   private static final int HEADER_BYTES = 8;
   private static final Path PAGES =
       Path.of(System.getProperty("meshpay.root", "..")).resolve("docs/spec");

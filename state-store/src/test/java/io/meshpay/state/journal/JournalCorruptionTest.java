@@ -310,7 +310,7 @@ class JournalCorruptionTest {
     write(1, 1);
     SegmentHeader newer =
         new SegmentHeader(
-            JournalFormat.VERSION_OF_SHARDS + 1,
+            JournalFormat.VERSION + 1,
             JournalFixture.IDENTITY,
             JournalFixture.SMALL.segmentBytes(),
             1,

@@ -1,5 +1,6 @@
 package io.meshpay.state.journal.format;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.memory.MemoryProfile;
@@ -9,7 +10,9 @@ import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.Signature;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,11 @@ import org.jspecify.annotations.Nullable;
  *       0  its 64 or 32 bytes inline
  *       1  u32 offset of its bytes
  *       2  u32 offset of the transfer order that hashes to it
+ *          form 2, a {@link BatchedCertificate}, over which the CRC is computed instead:
+ *     u32  offset of the order's 172 bytes; or 0 if they follow inline
+ *     u8   leafIndex, u8 leafCount, u16 signature count
+ *     u16  item types as in form 1, first for the whole list of signatures, then for the path nodes
+ *          the items as in form 1
  * </pre>
  *
  * <p>All offsets point backwards within the same segment. Allocation-free and not thread-safe.
@@ -45,6 +53,7 @@ public final class CertificateCompressor {
   static final int FORM_WHOLE = 0;
   static final int FORM_TRANSFER = 1;
 
+  static final int FORM_BATCHED = 2;
   static final int VOTE_BYTES = 10;
   static final int VOTE_ITEMS = 6;
   static final int ITEM_BITS = 2;
@@ -80,6 +89,15 @@ public final class CertificateCompressor {
   private final OffsetCache orders;
   private final RecordChecksum checksum = new RecordChecksum();
   private final ByteBuffer documentBytes;
+
+  /**
+   * The items of earlier batched certificates, and their offsets or 0. The executions of a batch
+   * are consecutive, so an item that is not the latest of its place will not occur again.
+   */
+  private final ExpandableArrayBuffer latestItems = new ExpandableArrayBuffer();
+
+  private final int[] latestOffsets = new int[1 + BatchedCertificate.NODES_MAX];
+  private int latestSignatures;
 
   /** The buffer index of the next byte, and the difference to its segment offset. */
   private int cursor;
@@ -117,6 +135,7 @@ public final class CertificateCompressor {
     signatures.clear();
     nodes.clear();
     orders.clear();
+    Arrays.fill(latestOffsets, 0);
   }
 
   /**
@@ -176,21 +195,81 @@ public final class CertificateCompressor {
     int votes = Layout.groupCount(document, at + DOCUMENT_VOTES - Layout.GROUP_DIMENSION_BYTES);
     into.putShort(cursor, (short) votes, JournalFormat.ORDER);
     prefetch(document, at + DOCUMENT_VOTES, votes, digest);
-    int order = digest == null ? 0 : orders.find(digest, 0);
-    into.putInt(cursor + 2, order, JournalFormat.ORDER);
-    cursor += 6;
-    if (order == 0) {
-      int orderAt = at + CertificateLayout.orderOffset(OrderKind.TRANSFER);
-      if (digest != null) {
-        addTransfer(digest, cursor + toOffset);
-      }
-      into.putBytes(cursor, document, orderAt, TransferOrder.BYTES);
-      cursor += TransferOrder.BYTES;
-    }
+    cursor += Short.BYTES;
+    packOrder(document, at + CertificateLayout.orderOffset(OrderKind.TRANSFER), digest, into);
     int next = at + DOCUMENT_VOTES;
     for (int i = 0; i < votes; i++) {
       next = packVote(document, next, into);
     }
+  }
+
+  private void packOrder(
+      DirectBuffer document, int at, @Nullable DirectBuffer digest, MutableDirectBuffer into) {
+    int order = digest == null ? 0 : orders.find(digest, 0);
+    into.putInt(cursor, order, JournalFormat.ORDER);
+    cursor += Integer.BYTES;
+    if (order == 0) {
+      if (digest != null) {
+        addTransfer(digest, cursor + toOffset);
+      }
+      into.putBytes(cursor, document, at, TransferOrder.BYTES);
+      cursor += TransferOrder.BYTES;
+    }
+  }
+
+  /**
+   * Like {@link #pack}, for the {@link BatchedCertificate} at offset 0. The payload is shorter than
+   * that of the ordinary certificate can be.
+   */
+  public int packBatched(
+      DirectBuffer certificate,
+      DirectBuffer digest,
+      MutableDirectBuffer into,
+      int index,
+      long segmentOffset) {
+    int signatures = BatchedCertificate.signatures(certificate);
+    int length = BatchedCertificate.bytes(signatures);
+    certificate.getBytes(0, documentBytes, 0, length);
+    into.putInt(index, checksum.compute(documentBytes, 0, length), JournalFormat.ORDER);
+    into.putByte(index + FORM, (byte) FORM_BATCHED);
+    cursor = index + PREFIX_BYTES;
+    toOffset = (int) (segmentOffset - index);
+    packOrder(certificate, 0, digest, into);
+    into.putInt(cursor, certificate.getInt(BatchedCertificate.LEAF_INDEX));
+    int types = cursor + Integer.BYTES;
+    cursor = types + Short.BYTES;
+    if (signatures != latestSignatures) {
+      latestSignatures = signatures;
+      latestOffsets[0] = 0;
+    }
+    int items =
+        packLatest(
+            certificate,
+            0,
+            BatchedCertificate.SIGNATURES,
+            length - BatchedCertificate.SIGNATURES,
+            into);
+    for (int i = 0, nodes = BatchedCertificate.nodes(certificate); i < nodes; i++) {
+      int node = BatchedCertificate.PATH + i * Digest.BYTES;
+      int order = i == 0 ? orders.find(certificate, node) : 0;
+      int item =
+          order != 0
+              ? packOffset(order, ITEM_ORDER, into)
+              : packLatest(certificate, 1 + i, node, Digest.BYTES, into);
+      items |= item << ((i + 1) * ITEM_BITS);
+    }
+    into.putShort(types, (short) items, JournalFormat.ORDER);
+    return cursor - index;
+  }
+
+  private int packLatest(
+      DirectBuffer certificate, int place, int at, int bytes, MutableDirectBuffer into) {
+    if (latestOffsets[place] != 0 && ByteRanges.areEqual(latestItems, at, certificate, at, bytes)) {
+      return packOffset(latestOffsets[place], ITEM_BYTES, into);
+    }
+    latestItems.putBytes(at, certificate, at, bytes);
+    latestOffsets[place] = cursor + toOffset;
+    return packOwn(certificate, at, bytes, into);
   }
 
   /** Prefetches for the order and the lowest nodes. Higher nodes were probably just used. */

@@ -1,5 +1,6 @@
 package io.meshpay.state.journal.format;
 
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.merkle.MerklePath;
@@ -14,6 +15,7 @@ import io.meshpay.protocol.value.Signature;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -36,6 +38,9 @@ public final class CertificateDecompressor {
   private final UnsafeBuffer foundOrder = new UnsafeBuffer(new byte[TransferOrder.BYTES]);
   private ByteBuffer documentBytes = ByteBuffer.allocateDirect(0);
   private final UnsafeBuffer document = new UnsafeBuffer(documentBytes);
+
+  /** Holds a {@link BatchedCertificate} while it is expanded. */
+  private final ExpandableArrayBuffer batched = new ExpandableArrayBuffer();
 
   /** The current record, the read cursor, and the number of bytes decoded so far. */
   private DirectBuffer record = document;
@@ -73,15 +78,18 @@ public final class CertificateDecompressor {
       return BAD;
     }
     int crc = from.getInt(FIRST_PAYLOAD_BYTE, JournalFormat.ORDER);
+    int form = from.getByte(FIRST_PAYLOAD_BYTE + CertificateCompressor.FORM);
     boolean isValid =
-        switch (from.getByte(FIRST_PAYLOAD_BYTE + CertificateCompressor.FORM)) {
+        switch (form) {
           case CertificateCompressor.FORM_WHOLE -> copyOwn(recordLength - cursor);
           case CertificateCompressor.FORM_TRANSFER -> unpackTransfer();
+          case CertificateCompressor.FORM_BATCHED -> unpackBatched();
           default -> false;
         };
-    return isValid && cursor == recordLength && checksum.compute(documentBytes, 0, written) == crc
-        ? written
-        : BAD;
+    if (!isValid || cursor != recordLength || checksum.compute(documentBytes, 0, written) != crc) {
+      return BAD;
+    }
+    return form != CertificateCompressor.FORM_BATCHED || expandBatched() ? written : BAD;
   }
 
   /**
@@ -104,10 +112,11 @@ public final class CertificateDecompressor {
       }
       return kind;
     }
-    if (form != CertificateCompressor.FORM_TRANSFER || !has(Short.BYTES + Integer.BYTES)) {
+    if (form == CertificateCompressor.FORM_TRANSFER) {
+      cursor += Short.BYTES;
+    } else if (form != CertificateCompressor.FORM_BATCHED) {
       return OrderKind.NONE;
     }
-    cursor += Short.BYTES;
     if (!readTransferOrder()) {
       return OrderKind.NONE;
     }
@@ -130,17 +139,12 @@ public final class CertificateDecompressor {
   }
 
   private boolean unpackTransfer() throws IOException {
-    if (!has(Short.BYTES + Integer.BYTES)) {
+    if (!has(Short.BYTES)) {
       return false;
     }
     int votes = Layout.unsignedShort(record, cursor);
     cursor += Short.BYTES;
-    putShort(TransferCertificateDecoder.BLOCK_LENGTH);
-    putShort(TransferCertificateDecoder.TEMPLATE_ID);
-    putShort(MessageHeaderDecoder.SCHEMA_ID);
-    putShort(MessageHeaderDecoder.SCHEMA_VERSION);
-    document.putLong(written, epoch, JournalFormat.ORDER);
-    written += Long.BYTES;
+    putHeader();
     if (!readTransferOrder()) {
       return false;
     }
@@ -153,7 +157,68 @@ public final class CertificateDecompressor {
     return isValid;
   }
 
+  private void putHeader() {
+    putShort(TransferCertificateDecoder.BLOCK_LENGTH);
+    putShort(TransferCertificateDecoder.TEMPLATE_ID);
+    putShort(MessageHeaderDecoder.SCHEMA_ID);
+    putShort(MessageHeaderDecoder.SCHEMA_VERSION);
+    document.putLong(written, epoch, JournalFormat.ORDER);
+    written += Long.BYTES;
+  }
+
+  /**
+   * Restores a {@link BatchedCertificate}, whose path precedes the signatures unlike in the record.
+   */
+  private boolean unpackBatched() throws IOException {
+    if (!readTransferOrder() || !copyOwn(Integer.BYTES) || !has(Short.BYTES)) {
+      return false;
+    }
+    int items = Layout.unsignedShort(record, cursor);
+    cursor += Short.BYTES;
+    int nodes = BatchedCertificate.nodes(document);
+    int length = BatchedCertificate.bytes(BatchedCertificate.signatures(document));
+    written = BatchedCertificate.SIGNATURES;
+    boolean isValid = nodes >= 0 && unpackItem(items & ITEM_MASK, length - written);
+    written = BatchedCertificate.PATH;
+    document.setMemory(written, BatchedCertificate.SIGNATURES - written, (byte) 0);
+    isValid = isValid && unpackPath(items, nodes);
+    written = length;
+    return isValid;
+  }
+
+  /** Replaces the restored {@link BatchedCertificate} with the ordinary certificate. */
+  private boolean expandBatched() {
+    if (BatchedCertificate.expandedBytes(document) > document.capacity()) {
+      return false;
+    }
+    int end = written;
+    batched.putBytes(0, document, 0, end);
+    written = 0;
+    putHeader();
+    putBatched(0, TransferOrder.BYTES);
+    putShort(SignedLeaf.BYTES);
+    putShort(BatchedCertificate.signatures(batched));
+    int pathBytes = BatchedCertificate.nodes(batched) * Digest.BYTES;
+    for (int at = BatchedCertificate.SIGNATURES; at < end; at += BatchShape.SIGNATURE_BYTES) {
+      putBatched(at, Short.BYTES);
+      putShort(batched.getByte(BatchedCertificate.LEAF_INDEX));
+      putShort(batched.getByte(BatchedCertificate.LEAF_COUNT));
+      putBatched(at + Short.BYTES, Signature.BYTES);
+      putShort(pathBytes);
+      putBatched(BatchedCertificate.PATH, pathBytes);
+    }
+    return true;
+  }
+
+  private void putBatched(int at, int bytes) {
+    document.putBytes(written, batched, at, bytes);
+    written += bytes;
+  }
+
   private boolean readTransferOrder() throws IOException {
+    if (!has(Integer.BYTES)) {
+      return false;
+    }
     int at = takeInt();
     return at == 0 ? copyOwn(TransferOrder.BYTES) : copyFrom(at, TransferOrder.BYTES);
   }
@@ -174,6 +239,10 @@ public final class CertificateDecompressor {
       return false;
     }
     putShort(nodeCount * Digest.BYTES);
+    return unpackPath(items, nodeCount);
+  }
+
+  private boolean unpackPath(int items, int nodeCount) throws IOException {
     boolean isValid = true;
     for (int i = 1; i <= nodeCount && isValid; i++) {
       isValid =

@@ -86,15 +86,18 @@ public final class JournalFormat {
 
   static final long HEADER_MAGIC = 0x4A79_6150_6873_654DL; // "MeshPayJ"
 
-  /** The format version of new segments of an authority that is not sharded. */
-  public static final int VERSION = 5;
+  /**
+   * The format version of new segments of an authority that is not sharded, and the newest version.
+   */
+  public static final int VERSION = 7;
 
-  /** The format version of a shard's segments, and the newest version. */
+  /** The format version of a shard's segments. */
   public static final int VERSION_OF_SHARDS = 6;
 
   /**
    * The version in which all votes were for transfers. Version 2 has no SETTLEMENT records, version
-   * 3 has at most one per withdrawal, and version 4 has no thaws.
+   * 3 has at most one per withdrawal, version 4 has no thaws, and version 5 has no batched
+   * certificates.
    */
   public static final int VERSION_OF_TRANSFERS = 1;
 

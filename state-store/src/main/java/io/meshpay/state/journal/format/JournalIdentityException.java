@@ -22,6 +22,6 @@ public final class JournalIdentityException extends IOException {
         "%s was made by a newer MeshPay: it has journal format version %d, but this program"
                 .formatted(file, version)
             + " reads only up to version %d. Use the newer MeshPay"
-                .formatted(JournalFormat.VERSION_OF_SHARDS));
+                .formatted(JournalFormat.VERSION));
   }
 }

@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <pre>
  *    0       "MeshPayJ"
- *    8  u32  format version, at most {@link JournalFormat#VERSION_OF_SHARDS}
+ *    8  u32  format version, at most {@link JournalFormat#VERSION}
  *   12  u32  segment length in bytes
  *   16  i64  epoch
  *   24       committee id, 32 bytes
@@ -126,7 +126,7 @@ public record SegmentHeader(
       throw new JournalCorruptException(name, 0, "header checksum mismatch");
     }
     int version = buffer.getInt(JournalFormat.HEADER_VERSION_AT, JournalFormat.ORDER);
-    if (version > JournalFormat.VERSION_OF_SHARDS) {
+    if (version > JournalFormat.VERSION) {
       throw JournalIdentityException.ofNewerVersion(name, version);
     }
     if (version < JournalFormat.VERSION_OF_TRANSFERS) {

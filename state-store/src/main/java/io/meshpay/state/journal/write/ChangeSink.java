@@ -1,6 +1,7 @@
 package io.meshpay.state.journal.write;
 
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.state.journal.format.BatchedCertificate;
 import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.shard.ShardPostings;
 import org.agrona.DirectBuffer;
@@ -20,6 +21,11 @@ public interface ChangeSink {
       int length,
       DirectBuffer knownDigest,
       ShardPostings postings);
+
+  /** Appends the execution of the {@link BatchedCertificate} at offset 0. */
+  default long appendBatchedExecution(DirectBuffer certificate, DirectBuffer knownDigest) {
+    throw new UnsupportedOperationException("batches are not replicated");
+  }
 
   long appendSettlement(
       DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, ShardPostings postings);

@@ -8,6 +8,7 @@ import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.ReadableDisk;
+import io.meshpay.state.journal.format.BatchedCertificate;
 import io.meshpay.state.journal.format.CertificateCompressor;
 import io.meshpay.state.journal.format.CertificateLayout;
 import io.meshpay.state.journal.format.ChangeKind;
@@ -217,6 +218,34 @@ public final class Journal implements ChangeSink, Closeable {
       ShardPostings postings) {
     OrderKind kind = requireCertificate(certificate, certificateOffset, length);
     return append(kind, certificate, certificateOffset, length, knownDigest, postings);
+  }
+
+  /**
+   * Appends the execution of a batched transfer. Readers get the ordinary certificate.
+   *
+   * @throws IllegalArgumentException if the certificate is malformed, or if this is a shard;
+   *     nothing is appended
+   */
+  @Override
+  public long appendBatchedExecution(DirectBuffer certificate, DirectBuffer knownDigest) {
+    int length = BatchedCertificate.expandedBytes(certificate);
+    if (length < 0 || length > JournalFormat.CERTIFICATE_BYTES_MAX || identity.isSharded()) {
+      throw new IllegalArgumentException("cannot append this batched certificate to " + identity);
+    }
+    requireNotFailed();
+    try {
+      GroupCommitBuffer group = segments.group(JournalFormat.executionBytesMax(length), position);
+      int payloadBytes =
+          compressor.packBatched(
+              certificate,
+              knownDigest,
+              group.buffer(),
+              group.payloadIndex(),
+              group.nextOffset() + JournalFormat.RECORD_BYTES);
+      return finishRecord(group, ChangeKind.EXECUTION, payloadBytes, knownDigest);
+    } catch (IOException | RuntimeException e) {
+      throw fail(e);
+    }
   }
 
   private static OrderKind requireCertificate(DirectBuffer certificate, int offset, int length) {
