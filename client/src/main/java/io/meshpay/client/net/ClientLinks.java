@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class ClientLinks implements FlowRunner.Outlet {
   private static final int OUTBOUND_BYTES_MAX = 16 << 20;
 
+  /**
+   * Each batch costs every authority two signatures, which single requests share with up to 63
+   * others. Smaller batches would therefore be slower under load.
+   */
+  private static final int BATCH_ORDERS_MIN = 32;
+
   private final ClientLoop loop;
   private final Context context;
 
@@ -27,6 +33,7 @@ final class ClientLinks implements FlowRunner.Outlet {
   private final RandomGenerator jitter;
   private final AuthorityLink.Events events;
   private final Runnable afterSwitch;
+  private final Runnable flush;
 
   /** Null to use the mesh's links. */
   private @Nullable LinkConnector customConnector;
@@ -35,18 +42,21 @@ final class ClientLinks implements FlowRunner.Outlet {
 
   /**
    * @param afterSwitch runs in a later event loop iteration after each committee change
+   * @param flush see {@link FlowRunner#flush}
    */
   ClientLinks(
       ClientLoop loop,
       ClientOptions options,
       @Nullable LinkConnector customConnector,
       AuthorityLink.Events events,
-      Runnable afterSwitch) {
+      Runnable afterSwitch,
+      Runnable flush) {
     this.loop = loop;
 
     this.customConnector = customConnector;
     this.events = events;
     this.afterSwitch = afterSwitch;
+    this.flush = flush;
     context = loop.context();
     isUdp = options.usesDatagrams();
     jitter = new SplittableRandom(options.random().nextLong());
@@ -81,6 +91,16 @@ final class ClientLinks implements FlowRunner.Outlet {
   @Override
   public void send(int authority, DirectBuffer buffer, int length, boolean overStream) {
     current().send(authority, buffer, length, overStream);
+  }
+
+  @Override
+  public int batchOrdersMin() {
+    return usesMesh() && !isUdp ? BATCH_ORDERS_MIN : Integer.MAX_VALUE;
+  }
+
+  @Override
+  public void scheduleFlush() {
+    context.runOnContext(_ -> flush.run());
   }
 
   @Override

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * An asynchronous client that follows a committee from epoch to epoch. It keeps connections to all
  * authorities, and runs any number of concurrent payments and queries on one event loop.
  *
+ * <p>When many payments start at once, it sends them as batches to the authorities that accept
+ * them.
+ *
  * <p>This class is thread-safe. Listeners are called on the event loop and may start further flows.
  * To use more than one core, open several clients; large numbers of clients should share {@link
  * ClientLoops}.
@@ -68,7 +71,8 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     counters = metrics == null ? new ClientCounters() : metrics.counters();
     long flowSeed = options.random().nextLong();
     links =
-        new ClientLinks(loop, options, customConnector, new LinkEvents(), this::onLaterEpochNodes);
+        new ClientLinks(
+            loop, options, customConnector, new LinkEvents(), this::onLaterEpochNodes, this::flush);
     runner =
         new FlowRunner(
             committee,
@@ -139,6 +143,10 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
         new CommitteeClient(committee, check, options, loop, ownedLoops, connector);
     client.context.runOnContext(now -> client.connect());
     return client;
+  }
+
+  private void flush() {
+    runner.flush();
   }
 
   private void connect() {

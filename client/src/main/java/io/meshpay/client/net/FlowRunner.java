@@ -19,6 +19,7 @@ import io.meshpay.client.flow.ReceiptConfirmationFlow;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.flow.ReceiptQuery;
 import io.meshpay.client.flow.SettlementFlow;
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
@@ -35,6 +36,7 @@ import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.sbe.BatchResponseDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import java.io.IOException;
@@ -86,6 +88,17 @@ public final class FlowRunner implements CommitteeFlows {
 
     /** Skips any reconnection backoff, because the authority is expected back at any moment. */
     default void reconnectNow(int authority) {}
+
+    /**
+     * Returns how many payments must start together to be sent as a batch. By default, none are. An
+     * outlet that overrides this must also implement {@link #scheduleFlush}.
+     */
+    default int batchOrdersMin() {
+      return Integer.MAX_VALUE;
+    }
+
+    /** Arranges a call of {@link FlowRunner#flush} after the events that are already waiting. */
+    default void scheduleFlush() {}
   }
 
   /**
@@ -144,6 +157,7 @@ public final class FlowRunner implements CommitteeFlows {
   private volatile Committee committee;
   private AnswerCheck check;
   private EpochMonitor monitor;
+  private PaymentBatcher batcher;
   private final Succession succession;
   private final LongSupplier microClock;
   private final Outlet outlet;
@@ -194,6 +208,7 @@ public final class FlowRunner implements CommitteeFlows {
     health = setup.isThrifty() ? new AuthorityHealth(committee) : null;
     nextFlow = setup.firstFlow();
     monitor = newMonitor(nextFlow - 1);
+    batcher = new PaymentBatcher(committee, outlet, new Batched());
     resetRetryBudgets();
   }
 
@@ -374,7 +389,16 @@ public final class FlowRunner implements CommitteeFlows {
     }
     counters.flowStarted();
     active.startedMicros = microClock.getAsLong();
-    step(active, active.flow.start(active.startedMicros));
+    List<Effect> effects = active.flow.start(active.startedMicros);
+    boolean isBatched = flows.size() >= outlet.batchOrdersMin() && batcher.offerStart(effects);
+    step(active, isBatched ? List.of() : effects);
+  }
+
+  /** Sends the payments that have started since the last call; see {@link Outlet#scheduleFlush}. */
+  public void flush() {
+    if (rejection == null) {
+      batcher.flush(microClock.getAsLong());
+    }
   }
 
   private static long number(ActiveFlow active) {
@@ -383,6 +407,12 @@ public final class FlowRunner implements CommitteeFlows {
 
   /** Handles an untrusted frame from an authority. */
   public void onFrame(int authority, DirectBuffer frame, int offset, int length) {
+    if (BatchShape.check(frame, offset, length) == BatchResponseDecoder.TEMPLATE_ID) {
+      if (rejection != null || !batcher.onResponse(authority, frame, offset)) {
+        counters.countUnasked();
+      }
+      return;
+    }
     Message message;
     try {
       message = MessageCodec.decode(frame, offset, length);
@@ -394,6 +424,10 @@ public final class FlowRunner implements CommitteeFlows {
       counters.countMalformed();
       return;
     }
+    onResponse(authority, response);
+  }
+
+  private void onResponse(int authority, Message.Response response) {
     ActiveFlow active = flows.get(response.requestId() >>> FLOW_SHIFT);
     if (active == null || !involvesNode(active, authority)) {
       onFrameWithoutFlow(authority, response);
@@ -427,6 +461,11 @@ public final class FlowRunner implements CommitteeFlows {
   }
 
   private void onFrameWithoutFlow(int node, Message.Response response) {
+    if (rejection == null
+        && response instanceof ErrorMessage error
+        && batcher.onError(node, error)) {
+      return;
+    }
     if (rejection != null || !monitor.isAnswer(response)) {
       counters.countUnasked();
       return;
@@ -469,6 +508,7 @@ public final class FlowRunner implements CommitteeFlows {
     health = health == null ? null : new AuthorityHealth(next);
     resetRetryBudgets();
     monitor = newMonitor(nextFlow++);
+    batcher = new PaymentBatcher(next, outlet, new Batched());
     outlet.switchTo(next);
     // All flows are replaced before any listener runs, because a listener may start another flow.
     List<ActiveFlow> running = new ArrayList<>(flows.values());
@@ -550,6 +590,7 @@ public final class FlowRunner implements CommitteeFlows {
   public void onReachable(int authority) {
     long now = microClock.getAsLong();
     monitor.onReachable(authority, now);
+    batcher.onReconnected(authority);
     for (ActiveFlow active : List.copyOf(flows.values())) {
       if (involvesNode(active, authority)) {
         step(active, active.flow.onReachable(authority, now));
@@ -664,6 +705,7 @@ public final class FlowRunner implements CommitteeFlows {
     if (active.flow instanceof PaymentFlow payment) {
       payments.remove(OrderKey.of(payment), active);
       active.unlink();
+      batcher.onEnded(payment.firstRequestId());
     }
     counters.flowEnded();
     return true;
@@ -688,7 +730,7 @@ public final class FlowRunner implements CommitteeFlows {
     } else if (send.isRepeat()
         && !retryBudgets.get(send.authority()).tryAcquire(microClock.getAsLong())) {
       counters.countHeldBack();
-    } else {
+    } else if (!batcher.offer(send)) {
       encode(send.request());
       outlet.send(send.authority(), buffer, encodedLength, send.overStream());
     }
@@ -699,6 +741,31 @@ public final class FlowRunner implements CommitteeFlows {
       encoded = null; // in case encoding fails
       encodedLength = MessageCodec.encode(request, buffer, 0);
       encoded = request;
+    }
+  }
+
+  private final class Batched implements PaymentBatcher.Flows {
+    @Override
+    public long nextFirstRequestId() {
+      return FlowRunner.this.nextFirstRequestId();
+    }
+
+    @Override
+    public void sendSingly(int authority, Message.Request request) {
+      if (flows.containsKey(request.requestId() >>> FLOW_SHIFT)) {
+        encode(request);
+        outlet.send(authority, buffer, encodedLength, false);
+      }
+    }
+
+    @Override
+    public boolean isStopped() {
+      return rejection != null;
+    }
+
+    @Override
+    public void onResponse(int authority, Message.Response response) {
+      FlowRunner.this.onResponse(authority, response);
     }
   }
 

@@ -2,11 +2,13 @@ package io.meshpay.protocol.value;
 
 import io.meshpay.protocol.buffer.Buffers;
 import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** An immutable list of digests, stored contiguously as on the wire. */
 public final class DigestList extends AbstractList<Digest> implements RandomAccess {
@@ -50,6 +52,18 @@ public final class DigestList extends AbstractList<Digest> implements RandomAcce
   @Override
   public int size() {
     return bytes.length / Digest.BYTES;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof DigestList that
+        ? Arrays.equals(bytes, that.bytes)
+        : super.equals(other);
+  }
+
+  @Override
+  public int hashCode() {
+    return super.hashCode();
   }
 
   /** Returns the total length in bytes. */

@@ -1,0 +1,326 @@
+package io.meshpay.client.net;
+
+import io.meshpay.client.flow.Effect;
+import io.meshpay.client.flow.Flow;
+import io.meshpay.protocol.batch.BatchShape;
+import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.sbe.BatchResponseDecoder;
+import io.meshpay.protocol.sbe.MessageHeaderDecoder;
+import io.meshpay.protocol.value.Signature;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the payments that start together as batches (docs/spec/batches.md), for one committee.
+ *
+ * <p>The flows know nothing of this. Their first requests are replaced by a batch, and each batch
+ * response is turned back into single responses. Whatever a batch does not achieve is left to the
+ * flows, whose retries are always single requests.
+ *
+ * <p>Nothing waits for a timer: a batch holds the payments that started before the next {@link
+ * #flush}. It is kept until the last of their flows has ended.
+ */
+final class PaymentBatcher {
+  /** The runner of the flows. */
+  interface Flows {
+    long nextFirstRequestId();
+
+    /** Sends a single request, unless its flow has ended. */
+    void sendSingly(int authority, Message.Request request);
+
+    boolean isStopped();
+
+    void onResponse(int authority, Message.Response response);
+  }
+
+  /** The requests of one batch, whose ids are consecutive. */
+  private static final class Batch {
+    final BatchRequest.Transfers transfers;
+    BatchRequest.@Nullable Confirmations confirmations;
+
+    /** The authorities to which the transfers were sent as a batch. */
+    final BitSet recipients = new BitSet();
+
+    int flows;
+
+    Batch(BatchRequest.Transfers transfers) {
+      this.transfers = transfers;
+      flows = transfers.size();
+    }
+  }
+
+  private final Committee committee;
+  private final int members;
+  private final FlowRunner.Outlet outlet;
+  private final Flows flows;
+  private final BatchSupport support;
+  private final MutableDirectBuffer buffer = Buffers.expandable();
+
+  /** The payments that have started since the last flush, by the first request id of their flow. */
+  private final SequencedMap<Long, TransferRequest> waiting = new LinkedHashMap<>();
+
+  /** The batches by their first request id, and by that of each of their flows. */
+  private final Long2ObjectHashMap<Batch> batches = new Long2ObjectHashMap<>();
+
+  private final Long2ObjectHashMap<Batch> batchOfFlow = new Long2ObjectHashMap<>();
+  private BatchRequest.@Nullable Transfers probe;
+
+  /** Null unless the flows are processing the votes of a batch. */
+  private @Nullable BatchConfirmation collecting;
+
+  PaymentBatcher(Committee committee, FlowRunner.Outlet outlet, Flows flows) {
+    this.committee = committee;
+    this.outlet = outlet;
+    this.flows = flows;
+    members = committee.members().size();
+    support = new BatchSupport(committee);
+  }
+
+  /** Takes over the first effects of a flow, and returns true, if they broadcast a transfer. */
+  boolean offerStart(List<Effect> effects) {
+    if (effects.size() != members
+        || !(effects.getFirst() instanceof Effect.Send first)
+        || !(first.request() instanceof TransferRequest request)) {
+      return false;
+    }
+    if (waiting.isEmpty()) {
+      outlet.scheduleFlush();
+    }
+    waiting.put(firstId(request.requestId()), request);
+    return true;
+  }
+
+  /** Takes over a request, and returns true, if it may become part of a batch confirmation. */
+  boolean offer(Effect.Send send) {
+    return collecting != null
+        && send.request() instanceof ConfirmationRequest request
+        && send.authority() < members
+        && collecting.offer(send.authority(), request);
+  }
+
+  /** Sends the waiting payments. */
+  void flush(long nowMicros) {
+    List<TransferRequest> requests = List.copyOf(waiting.values());
+    waiting.clear();
+    int ordersMin = outlet.batchOrdersMin();
+    int ordersMax = support.quorumOrdersMax();
+    int next = 0;
+    while (Math.min(ordersMax, requests.size() - next) >= ordersMin) {
+      int end = Math.min(next + ordersMax, requests.size());
+      sendTransfers(List.copyOf(requests.subList(next, end)));
+      next = end;
+    }
+    for (TransferRequest request : requests.subList(next, requests.size())) {
+      for (int authority = 0; authority < members; authority++) {
+        flows.sendSingly(authority, request);
+      }
+    }
+    if (requests.size() >= ordersMin) {
+      sendProbes(nowMicros);
+    }
+  }
+
+  private void sendProbes(long nowMicros) {
+    if (probe == null) {
+      probe = new BatchRequest.Transfers(flows.nextFirstRequestId(), committee.epoch(), List.of());
+    }
+    for (int authority = 0; authority < members; authority++) {
+      if (support.tryProbe(authority, nowMicros)) {
+        outlet.send(authority, buffer, probe.encode(buffer), true);
+      }
+    }
+  }
+
+  private void sendTransfers(List<TransferRequest> requests) {
+    var transfers =
+        new BatchRequest.Transfers(flows.nextFirstRequestId(), committee.epoch(), requests);
+    Batch batch = new Batch(transfers);
+    batches.put(transfers.id, batch);
+    requests.forEach(request -> batchOfFlow.put(firstId(request.requestId()), batch));
+    int length = transfers.encode(buffer);
+    for (int authority = 0; authority < members; authority++) {
+      if (support.accepts(authority, transfers.size())) {
+        batch.recipients.set(authority);
+        transfers.awaited.set(authority);
+        outlet.send(authority, buffer, length, true);
+      } else {
+        sendSingly(authority, transfers);
+      }
+    }
+  }
+
+  private void sendSingly(int authority, BatchRequest request) {
+    for (int order = 0; order < request.size(); order++) {
+      flows.sendSingly(authority, request.single(order));
+    }
+  }
+
+  /**
+   * Handles a BATCH_RESPONSE that has passed {@link BatchShape#check}; returns whether it was due.
+   */
+  boolean onResponse(int authority, DirectBuffer frame, int offset) {
+    var response =
+        new BatchResponseDecoder().wrapAndApplyHeader(frame, offset, new MessageHeaderDecoder());
+    BatchRequest request = takeAwaited(authority, response.requestId());
+    if (request == null) {
+      return false;
+    }
+    support.onLimit(authority, response.ordersMax());
+    Signature signature =
+        Signature.read(
+            frame, response.offset() + BatchResponseDecoder.rootSignatureEncodingOffset());
+    long accepted = request.size() == 0 ? 0 : -1L >>> (Long.SIZE - request.size());
+    for (var refusal : response.refusals()) {
+      if (refusal.index() < request.size()) {
+        accepted &= ~(1L << refusal.index());
+        refuse(
+            authority,
+            request.single(refusal.index()),
+            Objects.requireNonNull(ErrorCode.ofNumber(refusal.code())),
+            refusal.detail());
+      }
+    }
+    if (accepted != 0) {
+      onAccepted(authority, request, request.tree(accepted), signature);
+    }
+    return true;
+  }
+
+  private void onAccepted(
+      int authority, BatchRequest request, BatchTree tree, Signature signature) {
+    Batch batch = batches.get(request.id);
+    BatchConfirmation confirmation =
+        batch != null && batch.confirmations == null
+            ? new BatchConfirmation(batch.transfers, tree, members)
+            : null;
+    collecting = confirmation;
+    try {
+      for (int order = 0; order < request.size(); order++) {
+        if (tree.has(order)) {
+          if (confirmation != null) {
+            confirmation.moveTo(order);
+          }
+          flows.onResponse(
+              authority, request.response(order, tree.leaf(order, authority, signature)));
+        }
+      }
+    } finally {
+      collecting = null;
+    }
+    if (batch != null && confirmation != null) {
+      confirm(batch, confirmation);
+    }
+  }
+
+  private void confirm(Batch batch, BatchConfirmation confirmation) {
+    BatchRequest.Confirmations request =
+        flows.isStopped() ? null : confirmation.toBatch(batch.transfers.id + 1);
+    batch.confirmations = request;
+    for (int authority = 0; authority < members; authority++) {
+      List<ConfirmationRequest> singles = confirmation.addressedTo(authority);
+      if (request != null
+          && singles.size() == request.size()
+          && support.accepts(authority, request.size())) {
+        sendConfirmations(
+            authority,
+            request,
+            request.size() < batch.transfers.size() || !batch.recipients.get(authority));
+      } else {
+        for (ConfirmationRequest single : singles) {
+          flows.sendSingly(authority, single);
+        }
+      }
+    }
+  }
+
+  private void sendConfirmations(
+      int authority, BatchRequest.Confirmations request, boolean withOrders) {
+    request.awaited.set(authority);
+    request.sentOrders.set(authority, withOrders);
+    outlet.send(authority, buffer, request.encode(buffer, withOrders), true);
+  }
+
+  /** Handles an error that belongs to no flow; returns whether it answers a batch. */
+  boolean onError(int authority, ErrorMessage error) {
+    BatchRequest request = takeAwaited(authority, error.requestId());
+    if (request == null) {
+      return false;
+    }
+    if (support.onError(authority, error.code())) {
+      sendSingly(authority, request);
+    } else if (error.code() == ErrorCode.MISSING_PREDECESSOR
+        && request instanceof BatchRequest.Confirmations confirmations
+        && !confirmations.sentOrders.get(authority)) {
+      sendConfirmations(authority, confirmations, true);
+    } else {
+      for (int order = 0; order < request.size(); order++) {
+        refuse(authority, request.single(order), error.code(), error.detail());
+      }
+    }
+    return true;
+  }
+
+  private void refuse(int authority, Message.Request single, ErrorCode code, long detail) {
+    if (code == ErrorCode.CONFLICTING_ORDER) {
+      flows.sendSingly(authority, single); // Only that response includes the other order.
+    } else {
+      flows.onResponse(
+          authority, new ErrorMessage(single.requestId(), code, single.templateId(), detail));
+    }
+  }
+
+  /**
+   * Returns the request with this id if the authority has yet to answer it, and marks it answered.
+   */
+  private @Nullable BatchRequest takeAwaited(int authority, long id) {
+    if (authority >= members) {
+      return null;
+    }
+    if (probe != null && id == probe.id) {
+      return probe;
+    }
+    Batch batch = batches.get(firstId(id));
+    BatchRequest request =
+        batch == null ? null : id == batch.transfers.id ? batch.transfers : batch.confirmations;
+    if (request == null || request.id != id || !request.awaited.get(authority)) {
+      return null;
+    }
+    request.awaited.clear(authority);
+    return request;
+  }
+
+  void onReconnected(int authority) {
+    if (authority < members) {
+      support.onReconnected(authority);
+    }
+  }
+
+  /** Releases what is kept for a flow. */
+  void onEnded(long firstRequestId) {
+    if (!waiting.isEmpty()) {
+      waiting.remove(firstRequestId);
+    }
+    Batch batch = batchOfFlow.remove(firstRequestId);
+    if (batch != null && --batch.flows == 0) {
+      batches.remove(batch.transfers.id);
+    }
+  }
+
+  /** Returns the first request id of the flow or batch to which a request belongs. */
+  static long firstId(long requestId) {
+    return requestId & -Flow.REQUEST_IDS;
+  }
+}
