@@ -1,6 +1,7 @@
 package io.meshpay.pipeline;
 
 import io.meshpay.pipeline.metrics.PipelineTimings;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -195,6 +196,11 @@ public final class PipelineFixture implements AutoCloseable {
   Message request(Message message) throws InterruptedException, MalformedMessageException {
     send(message);
     return link.take();
+  }
+
+  /** Returns the certificates that the journal has durably. */
+  List<Certificate> executed() throws IOException {
+    return folder.certificates(TempJournalDirectory.identity(committee), journal.durablePosition());
   }
 
   /** Returns the head of the journal's Merkle tree. */

@@ -23,6 +23,8 @@ final class RecordingLink implements Link {
   private final List<byte[]> unflushed = new ArrayList<>();
   private final BlockingQueue<byte[]> sent = new LinkedBlockingQueue<>();
   private final AtomicInteger completed = new AtomicInteger();
+  private final AtomicInteger added = new AtomicInteger();
+  volatile int weightMax = 1024;
 
   RecordingLink(int messageBytesMax) {
     this.messageBytesMax = messageBytesMax;
@@ -49,6 +51,21 @@ final class RecordingLink implements Link {
   @Override
   public void completed(int frames) {
     completed.addAndGet(frames);
+  }
+
+  @Override
+  public int weightMax() {
+    return weightMax;
+  }
+
+  @Override
+  public void countAs(int frames) {
+    added.addAndGet(frames - 1);
+  }
+
+  /** Returns the number of frames that {@link #countAs} has added. */
+  int added() {
+    return added.get();
   }
 
   /** Returns the number of frames that the receiver has completed. */

@@ -1,8 +1,12 @@
 package io.meshpay.pipeline;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
@@ -13,10 +17,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** A test fixture that opens a journal in a temporary directory of the real file system. */
 public final class TempJournalDirectory {
@@ -71,6 +79,29 @@ public final class TempJournalDirectory {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the certificates in the journal, up to a durable position. */
+  List<Certificate> certificates(JournalIdentity identity, long position) throws IOException {
+    List<byte[]> documents = new ArrayList<>();
+    try (JournalReader reader = JournalReader.open(disk, identity)) {
+      reader.forEach(
+          1,
+          position,
+          record -> {
+            if (record.hasCertificate()) {
+              DirectBuffer certificate = record.certificate();
+              documents.add(new byte[certificate.capacity()]);
+              certificate.getBytes(0, documents.getLast());
+            }
+          });
+    }
+    return documents.stream()
+        .map(
+            bytes ->
+                assertDoesNotThrow(
+                    () -> Certificate.decode(new UnsafeBuffer(bytes), 0, bytes.length)))
+        .toList();
   }
 
   /** Deletes the directory, or defers that until exit if it is still being written to. */

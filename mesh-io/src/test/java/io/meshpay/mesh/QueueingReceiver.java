@@ -23,8 +23,14 @@ final class QueueingReceiver implements FrameReceiver {
   final AtomicLong received = new AtomicLong();
   final AtomicInteger closed = new AtomicInteger();
 
+  /** How many frames in flight each message counts as. */
+  volatile int weight = 1;
+
   @Override
   public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
+    if (weight > 1) {
+      link.countAs(weight);
+    }
     held.add(new Held(link, TestFrames.buffer(TestFrames.bytes(buffer, offset, length))));
     received.incrementAndGet();
   }

@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +33,32 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class TcpBackpressureTest {
   private static final int MESSAGE_BYTES = 1_000;
   private static final MeshLimits LIMITS = MeshLimits.DEFAULT.withFrameBytesMax(4 * 1024);
+
+  @Test
+  void frameThatHoldsSeveralRequestsFillsTheWindowAsTheyWould() throws Exception {
+    try (LoopbackNetworkFixture node = LoopbackNetworkFixture.on(MeshTransport.NIO)) {
+      QueueingReceiver holding = new QueueingReceiver();
+      holding.weight = 25;
+      MeshServer server =
+          Futures.result(
+              node.network.listenTcp(
+                  LoopbackNetworkFixture.ANY_PORT, holding, LIMITS.withFramesUnderWayMax(100)));
+      try (RawTcpClient peer = new RawTcpClient(server.port())) {
+        sendInBackground(peer, 10, new AtomicLong()).join();
+        Await.until(() -> holding.received.get() >= 4);
+        awaitStill(holding.received);
+        assertEquals(4, holding.received.get());
+
+        Link link = holding.held.element().link();
+        assertEquals(100, link.weightMax());
+        link.completed(50);
+        Await.until(() -> holding.received.get() == 6);
+        link.completed(100);
+        Await.until(() -> holding.received.get() == 10);
+        link.completed(100);
+      }
+    }
+  }
 
   @ParameterizedTest
   @EnumSource
