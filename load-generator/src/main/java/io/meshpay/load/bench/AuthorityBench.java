@@ -144,6 +144,9 @@ final class AuthorityBench {
                 samples,
                 System::nanoTime)) {
       samples.start();
+      if (plan.allowsBatches()) {
+        threads.allowBatches();
+      }
       AuthorityLoadTarget loaded =
           new AuthorityLoadTarget(plan, target, orders, disk, threads, verification, progress);
       LoadPhaseRunner.Measurement measured = measure(target, loaded);
@@ -217,6 +220,7 @@ final class AuthorityBench {
         reading.late(),
         reading.dropped(),
         reading.outcomes(LoadOutcomeCodes.REPEATED),
+        reading.batched(),
         LoadOutcomeCodes.failures(reading.recorders()),
         0,
         shortage,

@@ -26,6 +26,12 @@ final class AuthorityBenchOptions {
   private int connections;
 
   @Option(
+      names = "--no-batches",
+      description =
+          "Send every payment singly. By default, a closed loop sends batches of 64 payments where it can.")
+  private boolean isUnbatched;
+
+  @Option(
       names = "--corpus",
       paramLabel = "FILE",
       description =
@@ -76,6 +82,9 @@ final class AuthorityBenchOptions {
     settings.put("accounts", accounts);
     settings.put("authorities", target.authorities());
     settings.put("connections", connections);
+    // A ramp warms up in a closed loop, but measures open loops, which send no batches.
+    boolean allowsBatches = !isUnbatched && load.load() instanceof LoadSpec.Closed;
+    settings.put("batches", allowsBatches);
     settings.put("threads", Math.max(1, load.threads()));
     settings.put("transport", LoadTransport.best().text());
     settings.put("seed", target.seed());
@@ -92,6 +101,7 @@ final class AuthorityBenchOptions {
         payments,
         load,
         connections,
+        allowsBatches,
         corpus,
         verifyOneIn,
         hostile == null ? HostileTrafficMix.NONE : HostileTrafficMix.parse(hostile),

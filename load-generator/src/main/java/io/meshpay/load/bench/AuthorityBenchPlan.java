@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param remote the address of {@code bench serve}; null to start the authority on this machine
  * @param payments how payers and payees are selected
  * @param connections the number of connections to the target, 1 to {@value #CONNECTIONS_MAX}
+ * @param allowsBatches whether payments may be sent in batches
  * @param corpus a file of pre-signed orders, created if missing; null for a temporary file
  * @param verifyOneIn one in this many responses is verified; 0 for none
  * @param hostility the hostile messages sent alongside valid payments during the measurement
@@ -26,6 +27,7 @@ record AuthorityBenchPlan(
     CorpusPlan payments,
     LoadPlan load,
     int connections,
+    boolean allowsBatches,
     @Nullable Path corpus,
     int verifyOneIn,
     HostileTrafficMix hostility,

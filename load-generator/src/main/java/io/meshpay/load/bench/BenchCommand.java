@@ -97,7 +97,7 @@ public final class BenchCommand extends BaseCommand {
         "committee: run the complete payment flow against all authorities, either of a"
             + " running committee (--committee and --wallets) or of a temporary one.",
         "authority: start a single authority and send it an order and a confirmation"
-            + " for each payment. Only this target accepts --remote, --connections, --corpus,"
+            + " for each payment. Only this target accepts --remote, --connections, --no-batches, --corpus,"
             + " --hostile, --verify-one-in and the options that select payers and payees. The"
             + " default target is ${DEFAULT-VALUE}."
       })

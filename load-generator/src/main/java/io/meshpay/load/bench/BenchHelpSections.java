@@ -43,6 +43,7 @@ final class BenchHelpSections {
           new Section(
               "Connections:",
               "connections",
+              "no-batches",
               "clients",
               "web",
               "threads",

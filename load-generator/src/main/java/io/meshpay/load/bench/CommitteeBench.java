@@ -370,6 +370,7 @@ public final class CommitteeBench {
         reading.late(),
         reading.dropped(),
         0,
+        reading.batched(),
         LoadOutcomeCodes.failures(reading.recorders()),
         Threshold.anyLimits(plan.load().thresholds(), Threshold.Metric.FAILED)
             ? Double.POSITIVE_INFINITY

@@ -61,6 +61,11 @@ public final class CorpusCursor {
     return CorpusFormat.VOTES_OFFSET + vote * Signature.BYTES;
   }
 
+  /** Returns the offset of the Merkle root. */
+  public int rootOffset() {
+    return CorpusFormat.ROOT_OFFSET;
+  }
+
   /** Returns the order's leaf index in the Merkle tree. */
   public int leafIndex() {
     return leaf;

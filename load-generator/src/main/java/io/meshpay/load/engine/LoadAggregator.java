@@ -71,6 +71,10 @@ public final class LoadAggregator {
     return recorders.stream().mapToLong(LoadRecorder::dropped).sum();
   }
 
+  public long batched() {
+    return recorders.stream().mapToLong(LoadRecorder::batched).sum();
+  }
+
   /** Returns the number of units with an outcome. */
   public long outcomes(int outcome) {
     return recorders.stream().mapToLong(recorder -> recorder.outcomes(outcome)).sum();

@@ -23,8 +23,9 @@ public final class LoadRecorder {
   private static final int STARTED = OUTCOMES;
   private static final int LATE = OUTCOMES + 1;
   private static final int DROPPED = OUTCOMES + 2;
+  private static final int BATCHED = OUTCOMES + 3;
 
-  private final AtomicLongArray counts = new AtomicLongArray(OUTCOMES + 3);
+  private final AtomicLongArray counts = new AtomicLongArray(OUTCOMES + 4);
   private final Recorder[] rounds;
 
   /**
@@ -40,7 +41,23 @@ public final class LoadRecorder {
 
   /** Records a latency; less than a microsecond counts as zero. */
   public void record(int round, long nanos) {
-    rounds[round].recordValue(Math.clamp(nanos / 1000, 0, MICROS_MAX));
+    rounds[round].recordValue(micros(nanos));
+  }
+
+  /** Records the same latency for several units. */
+  public void record(int round, long nanos, int units) {
+    if (units > 0) { // Even a count of zero would change the maximum.
+      rounds[round].recordValueWithCount(micros(nanos), units);
+    }
+  }
+
+  private static long micros(long nanos) {
+    return Math.clamp(nanos / 1000, 0, MICROS_MAX);
+  }
+
+  /** Counts payments that were confirmed in a batch. */
+  public void countBatched(long payments) {
+    add(BATCHED, payments);
   }
 
   /** Counts an outcome: {@link #DONE}, or a code of the work below {@link #OUTCOMES}. */
@@ -87,6 +104,10 @@ public final class LoadRecorder {
   /** Returns the number of open-loop units that were dropped because too many were waiting. */
   public long dropped() {
     return counts.get(DROPPED);
+  }
+
+  public long batched() {
+    return counts.get(BATCHED);
   }
 
   /** Returns the recorder of one latency, from which the reader takes interval histograms. */

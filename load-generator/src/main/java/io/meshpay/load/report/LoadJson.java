@@ -33,6 +33,7 @@ public final class LoadJson {
     root.put("late", result.late());
     root.put("dropped", result.dropped());
     root.put("repeats", result.repeats());
+    putBatched(root, result.batched(), result.offered());
     ObjectNode errors = root.putObject("errors");
     result.failures().forEach(errors::put);
     ObjectNode latency = root.putObject("latencyMicros");
@@ -124,6 +125,11 @@ public final class LoadJson {
                 putCost(processes.putObject(name), cost);
               });
     }
+  }
+
+  static void putBatched(ObjectNode root, long batched, long offered) {
+    root.put("batched", batched);
+    root.put("batchedPercent", rounded(100.0 * batched / Math.max(1, offered)));
   }
 
   static void putVerdicts(ObjectNode root, List<Threshold.Verdict> verdicts) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param late the payments that started more than a millisecond late
  * @param dropped the payments dropped because too many were waiting
  * @param repeats the requests retried because the target was overloaded
+ * @param batched those of the offered payments that were confirmed in a batch
  * @param failures the failed payments, by outcome
  * @param failureShareMax the highest ratio of failures to payments for a valid result
  * @param shortage what ran out before the end, and what to do about it; null if nothing did
@@ -43,6 +44,7 @@ public record LoadResult(
     long late,
     long dropped,
     long repeats,
+    long batched,
     Map<String, Long> failures,
     double failureShareMax,
     @Nullable String shortage,

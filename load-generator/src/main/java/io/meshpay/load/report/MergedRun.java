@@ -151,6 +151,11 @@ public final class MergedRun {
     return all;
   }
 
+  /** Releases without batches do not write the field. */
+  private long batched() {
+    return parts.stream().mapToLong(part -> part.path("batched").asLong(0)).sum();
+  }
+
   private boolean isEach(String pointer, boolean expected) {
     return parts.stream().allMatch(part -> part.at(pointer).asBoolean(!expected) == expected);
   }
@@ -196,6 +201,7 @@ public final class MergedRun {
     for (String field : List.of("payments", "offered", "late", "dropped", "repeats")) {
       root.put(field, sum(parts, "/" + field));
     }
+    LoadJson.putBatched(root, batched(), totals.offered());
     failures.forEach(root.putObject("errors")::put);
     ObjectNode latency = root.putObject("latencyMicros");
     LatencyJson.put(latency.putObject("order"), latencies.order());
@@ -245,8 +251,10 @@ public final class MergedRun {
     Formatter text = new Formatter(Locale.ROOT);
     text.format("%,.0f payments/s%n", totals.paymentsPerSecond());
     text.format(
-        "  %,d payments in %.1f s, from %d generators%n%n",
+        "  %,d payments in %.1f s, from %d generators%n",
         totals.payments(), totals.nanos() / 1e9, parts.size());
+    TerminalSummary.batched(text, batched(), totals.offered());
+    text.format("%n");
     TerminalSummary.latencies(text, latencies);
     text.format("%n");
     for (JsonNode part : parts) {

@@ -31,6 +31,7 @@ public final class TerminalSummary {
     text.format(
         "  %,d payments in %.1f s, %s%n",
         result.payments(), result.nanos() / 1e9, model(result.model()));
+    batched(text, result.batched(), result.offered());
     worstWindow(text, result);
     openSsl(text, result);
     text.format(
@@ -91,6 +92,10 @@ public final class TerminalSummary {
       text.format("The run failed its checks: these results are invalid.%n");
     }
     return text.toString();
+  }
+
+  static void batched(Formatter text, long batched, long offered) {
+    text.format("  %.1f %% of the payments were batched%n", 100.0 * batched / Math.max(1, offered));
   }
 
   private static void worstWindow(Formatter text, LoadResult result) {

@@ -31,6 +31,10 @@ final class AccountQueues {
     }
   }
 
+  boolean has(int account) {
+    return last.containsKey(account);
+  }
+
   /** Returns whether no earlier payment of the slot's account is left. */
   boolean isFirst(int slot) {
     return isFirst[slot];

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.IntArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Drives the payments of a corpus against a single authority for one load phase: order, vote,
@@ -30,8 +31,10 @@ import org.agrona.collections.IntArrayList;
  * would do. The retry sends the order again, and a correct authority returns the same vote. Any
  * other refusal fails the payment, and its account is not used again. On a cluster, NOT_VOTING and
  * a lost connection are retried too, because another machine takes over.
+ *
+ * <p>If batches are allowed, a {@link BlockBatcher} sends the payments that it can.
  */
-final class CorpusWorkload implements Workload {
+final class CorpusWorkload implements Workload, BlockBatcher.Payments {
   /** The recorder's latency indexes; 0 is the whole payment. */
   static final int ORDER_ROUND = 1;
 
@@ -50,7 +53,6 @@ final class CorpusWorkload implements Workload {
   /** Marks a slot that has no request in flight. */
   private static final long NOT_SENT = Long.MIN_VALUE;
 
-  private static final int CODE_OFFSET = Layout.HEADER_BYTES + ErrorDecoder.codeEncodingOffset();
   private static final int PAYER_OFFSET = TransferOrderDecoder.senderEncodingOffset();
   private static final int READY_QUEUE = 0;
 
@@ -69,6 +71,7 @@ final class CorpusWorkload implements Workload {
   private final SideTraffic sideTraffic;
   private final LoadRecorder recorder;
   private final LoadEngine engine;
+  private final @Nullable BlockBatcher batcher;
   private final boolean[] isChainBusy;
 
   private final AccountQueues waiting;
@@ -111,6 +114,7 @@ final class CorpusWorkload implements Workload {
   }
 
   /**
+   * @param batchSupport null to send every payment singly, as an open loop must
    * @param engine creates the engine that starts these payments
    */
   CorpusWorkload(
@@ -119,6 +123,7 @@ final class CorpusWorkload implements Workload {
       Share share,
       int slots,
       RequestOutbox outbox,
+      @Nullable BatchSupport batchSupport,
       SampledSignatureVerifier samples,
       SideTraffic sideTraffic,
       LoadRecorder recorder,
@@ -149,11 +154,35 @@ final class CorpusWorkload implements Workload {
     isTurnOfChain = new boolean[slots];
     Arrays.fill(sentNanos, NOT_SENT);
     next = accountProgress.next(share.thread());
+    // A block would be split between the threads, or would hold successive payments of a chain.
+    batcher =
+        batchSupport == null || share.threads() > 1 || chains > 0 || slots < BlockBatcher.SLOTS_MIN
+            ? null
+            : new BlockBatcher(
+                corpus,
+                accountProgress,
+                slots,
+                outbox,
+                batchSupport,
+                samples,
+                sideTraffic,
+                recorder,
+                this);
     this.engine = engine.apply(this);
   }
 
   LoadEngine engine() {
     return engine;
+  }
+
+  /** Starts the payments that are due; see {@link LoadEngine#pump}. */
+  long pump(long nowNanos) {
+    long nextNanos = engine.pump(nowNanos);
+    // A closed loop leaves a slot free only after its end.
+    if (batcher != null && engine.freeSlotCount() > 0) {
+      batcher.onLoadEnded(nowNanos);
+    }
+    return nextNanos;
   }
 
   @Override
@@ -167,6 +196,9 @@ final class CorpusWorkload implements Workload {
     connections[slot] = connectionAt(nowNanos);
     hasCertificate[slot] = false;
     refusals[slot] = 0;
+    if (batcher != null) {
+      batcher.onStarting(slot, next);
+    }
     next++;
     accountProgress.setNext(share.thread(), next);
     waiting.add(account, slot);
@@ -236,19 +268,28 @@ final class CorpusWorkload implements Workload {
     }
     isSending = true;
     for (int slot = ready.poll(READY_QUEUE); slot >= 0; slot = ready.poll(READY_QUEUE)) {
+      if (batcher != null && batcher.offer(slot, orders[slot], payers[slot], nowNanos)) {
+        continue;
+      }
       if (!isStarting) {
         engine.resumed(slot, nowNanos);
       }
       if (accountProgress.isStopped(payers[slot])) {
         finish(slot, LoadOutcomeCodes.ACCOUNT_STOPPED, nowNanos);
       } else {
-        sendOrder(slot, nowNanos);
+        sendSingly(slot, false, nowNanos);
       }
     }
     isSending = false;
   }
 
-  private void sendOrder(int slot, long nowNanos) {
+  @Override
+  public boolean isBusy(int account) {
+    return waiting.has(account);
+  }
+
+  @Override
+  public void sendSingly(int slot, boolean isRepeat, long nowNanos) {
     long order = orders[slot];
     cursor.moveTo(order);
     connections[slot] =
@@ -264,7 +305,7 @@ final class CorpusWorkload implements Workload {
         cursor);
     sentNanos[slot] = nowNanos;
     isConfirming[slot] = false;
-    if (refusals[slot] == 0) {
+    if (!isRepeat) {
       sideTraffic.onOrderSent(order, cursor);
     }
   }
@@ -278,6 +319,9 @@ final class CorpusWorkload implements Workload {
     }
     long id =
         response.getLong(offset + ResponseValidator.REQUEST_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    if (batcher != null && batcher.onResponse(id, response, offset, length, nowNanos)) {
+      return;
+    }
     int slot = LoadRequestId.slot(id);
     if (!isInFlight(id, slot)) {
       // The response belongs to a timed-out payment, or to none.
@@ -300,7 +344,10 @@ final class CorpusWorkload implements Workload {
         }
       }
       case ErrorDecoder.TEMPLATE_ID ->
-          onRefusal(slot, Layout.unsignedShort(response, offset + CODE_OFFSET), nowNanos);
+          onRefusal(
+              slot,
+              Layout.unsignedShort(response, offset + ResponseValidator.CODE_OFFSET),
+              nowNanos);
       default -> fail(slot, LoadOutcomeCodes.WRONG_ANSWER, nowNanos);
     }
   }
@@ -340,16 +387,33 @@ final class CorpusWorkload implements Workload {
     sideTraffic.onCertified(orders[slot], frame, frameBytes, cursor);
   }
 
+  @Override
+  public void onCertified(int slot, byte[] signature) {
+    hasCertificate[slot] = true;
+    if (sideTraffic != SideTraffic.NONE) {
+      cursor.moveTo(orders[slot]);
+      DirectBuffer frame = writer.deriveCertificate(cursor, signature);
+      sideTraffic.onCertified(orders[slot], frame, frame.capacity(), cursor);
+    }
+  }
+
   private void onAcknowledgement(
       int slot, DirectBuffer response, int offset, int length, long nowNanos) {
     samples.offer(response, offset, length);
     recorder.record(CONFIRMATION_ROUND, nowNanos - sentNanos[slot]);
+    complete(slot, nowNanos);
+  }
+
+  @Override
+  public void complete(int slot, long nowNanos) {
     acknowledged.addInt(payers[slot]);
+    cursor.moveTo(orders[slot]);
     sideTraffic.onAcknowledged(orders[slot], cursor);
     finish(slot, LoadOutcomeCodes.DONE, nowNanos);
   }
 
-  private void onRefusal(int slot, int code, long nowNanos) {
+  @Override
+  public void onRefusal(int slot, int code, long nowNanos) {
     if (code == ErrorCode.OVERLOADED.number()
         || (code == ErrorCode.NOT_VOTING.number() && outbox.failsOver())) {
       retryLater(slot, nowNanos);
@@ -373,7 +437,8 @@ final class CorpusWorkload implements Workload {
     firstRetryNanos = Math.min(firstRetryNanos, retryNanos[slot]);
   }
 
-  private void fail(int slot, int outcome, long nowNanos) {
+  @Override
+  public void fail(int slot, int outcome, long nowNanos) {
     accountProgress.stop(payers[slot]);
     finish(slot, outcome, nowNanos);
   }
@@ -424,7 +489,7 @@ final class CorpusWorkload implements Workload {
     firstRetryNanos = LoadEngine.NEVER;
     for (int pause = 0; pause < BACKOFF_STEPS; pause++) {
       while (!retries.isEmpty(pause) && retryNanos[retries.first(pause)] <= nowNanos) {
-        sendOrder(retries.poll(pause), nowNanos);
+        sendSingly(retries.poll(pause), true, nowNanos);
       }
       if (!retries.isEmpty(pause)) {
         firstRetryNanos = Math.min(firstRetryNanos, retryNanos[retries.first(pause)]);
@@ -433,8 +498,11 @@ final class CorpusWorkload implements Workload {
     return firstRetryNanos;
   }
 
-  /** Fails the payments that have timed out. Must be called periodically. */
-  void expireTimedOut(long nowNanos) {
+  /** Fails the payments that have timed out, and sends probes. Must be called periodically. */
+  void onHousekeeping(long nowNanos) {
+    if (batcher != null) {
+      batcher.onHousekeeping(nowNanos);
+    }
     for (int slot = 0; slot < sentNanos.length; slot++) {
       if (sentNanos[slot] != NOT_SENT && nowNanos - sentNanos[slot] > TIMEOUT_NANOS) {
         fail(slot, LoadOutcomeCodes.TIMEOUT, nowNanos);
@@ -444,6 +512,9 @@ final class CorpusWorkload implements Workload {
 
   /** Fails all payments in flight on a closed connection, or retries them on a cluster. */
   void onConnectionLost(int connection, long nowNanos) {
+    if (batcher != null) {
+      batcher.onConnectionLost(connection, nowNanos);
+    }
     for (int slot = 0; slot < sentNanos.length; slot++) {
       if (sentNanos[slot] != NOT_SENT && connections[slot] == connection) {
         if (outbox.failsOver()) {

@@ -53,6 +53,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   private final Runnable turn = this::turn;
 
   private @Nullable ClusterRoutes routes;
+  private @Nullable BatchSupport batchSupport;
   private @Nullable CorpusWorkload payments;
   private SideTraffic sideTraffic = SideTraffic.NONE;
   private boolean isTurnWanted;
@@ -144,6 +145,14 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
         });
   }
 
+  /** Returns what is known about batches on the connections. Call it between load phases. */
+  BatchSupport batchSupport() {
+    if (batchSupport == null) {
+      batchSupport = new BatchSupport(this);
+    }
+    return batchSupport;
+  }
+
   /** Runs a load phase; the future completes when nothing is in flight any more. */
   CompletableFuture<@Nullable Void> run(CorpusWorkload workload, SideTraffic hook) {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
@@ -179,7 +188,10 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     }
     if (connection >= connections()) {
       sideTraffic.onResponse(response, length);
-    } else if (payments != null) {
+      return;
+    }
+    boolean isProbe = batchSupport != null && batchSupport.onResponse(connection, response, length);
+    if (!isProbe && payments != null) {
       payments.onResponse(response, 0, length, nowNanos);
     }
   }
@@ -210,10 +222,10 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
 
   private void drive(CorpusWorkload current, long now) {
     current.countAcknowledged();
-    long next = Math.min(current.retry(now), current.engine().pump(now));
+    long next = Math.min(current.retry(now), current.pump(now));
     if (now - housekeepingNanos > PhaseTimer.HOUSEKEEPING_NANOS) {
       housekeepingNanos = now;
-      current.expireTimedOut(now);
+      current.onHousekeeping(now);
       if (routes != null) {
         routes.refresh();
       }

@@ -28,6 +28,8 @@ public final class LoadThreads implements AutoCloseable {
   private final SampledSignatureVerifier samples;
   private final LongSupplier nanoClock;
   private int connections;
+  private boolean isCluster;
+  private boolean allowsBatches;
 
   private LoadThreads(SampledSignatureVerifier samples, LongSupplier nanoClock) {
 
@@ -58,6 +60,7 @@ public final class LoadThreads implements AutoCloseable {
     LoadThreads opened =
         open(transport, targets, threads, connections, sideConnections, samples, nanoClock);
     if (!machines.isEmpty()) {
+      opened.isCluster = true;
       opened.loops.forEach(loop -> loop.routeWithin(committee, authority));
     }
     return opened;
@@ -96,6 +99,11 @@ public final class LoadThreads implements AutoCloseable {
     }
   }
 
+  /** Lets closed loops send batches, except to a cluster, whose shards would split every block. */
+  public void allowBatches() {
+    allowsBatches = !isCluster;
+  }
+
   public int threads() {
     return loops.size();
   }
@@ -132,6 +140,7 @@ public final class LoadThreads implements AutoCloseable {
               new CorpusWorkload.Share(i, loops.size()),
               share.inFlightMax(),
               loop,
+              allowsBatches && model instanceof LoadModel.Closed ? loop.batchSupport() : null,
               samples,
               sideTraffic,
               recorder,

@@ -56,6 +56,11 @@ public final class RequestWriter {
   private final UnsafeBuffer orderTemplate = new UnsafeBuffer(new byte[ORDER_OFFSET]);
   private final UnsafeBuffer certificateTemplate = new UnsafeBuffer(new byte[FIRST_VOTE_OFFSET]);
 
+  /** Holds a certificate that is derived from a batch. */
+  private final UnsafeBuffer derivedFrame;
+
+  private final UnsafeBuffer derivedVote = new UnsafeBuffer(new byte[VOTE_BYTES]);
+
   /**
    * @param otherVotes the number of votes in each certificate in addition to the target's
    */
@@ -72,6 +77,7 @@ public final class RequestWriter {
         .epoch(epoch)
         .votesCount(1 + otherVotes);
     certificateTemplate.putBytes(0, whole, 0, FIRST_VOTE_OFFSET);
+    derivedFrame = new UnsafeBuffer(new byte[certificateFrameBytes(VOTE_BYTES)]);
   }
 
   /**
@@ -115,7 +121,12 @@ public final class RequestWriter {
     int first = FIRST_VOTE_OFFSET + voteBytes;
     for (int i = 0; i < otherVotes; i++) {
       int next = first + i * VOTE_BYTES;
-      putVoteHead(to, next, i, payment);
+      putVoteHead(to, next, 1 + i, payment);
+      to.putBytes(
+          next + SignedLeaf.ROOT_SIGNATURE_OFFSET,
+          corpus,
+          payment.signatureOffset(i),
+          Signature.BYTES);
       if (i == 0) {
         payment.copyPath(to, next + PATH_OFFSET);
       } else {
@@ -125,9 +136,23 @@ public final class RequestWriter {
     return bytes;
   }
 
+  /**
+   * Returns a payment's framed CONFIRMATION_REQUEST, valid until the next call.
+   *
+   * @param signature the target's signature on the root of the payment's block
+   */
+  DirectBuffer deriveCertificate(CorpusCursor payment, byte[] signature) {
+    putVoteHead(derivedVote, 0, ResponseValidator.TARGET, payment);
+    derivedVote.putBytes(SignedLeaf.ROOT_SIGNATURE_OFFSET, signature);
+    payment.copyPath(derivedVote, PATH_OFFSET);
+    putCertificate(derivedFrame, 0, payment, derivedVote, 0, VOTE_BYTES);
+    return derivedFrame;
+  }
+
+  /** Writes a vote except for its signature and the nodes of its path. */
   private static void putVoteHead(
-      MutableDirectBuffer to, int offset, int vote, CorpusCursor payment) {
-    to.putShort(offset + SignedLeaf.AUTHORITY_OFFSET, (short) (1 + vote), ByteOrder.LITTLE_ENDIAN);
+      MutableDirectBuffer to, int offset, int authority, CorpusCursor payment) {
+    to.putShort(offset + SignedLeaf.AUTHORITY_OFFSET, (short) authority, ByteOrder.LITTLE_ENDIAN);
     to.putShort(
         offset + SignedLeaf.LEAF_INDEX_OFFSET,
         (short) payment.leafIndex(),
@@ -136,11 +161,6 @@ public final class RequestWriter {
         offset + SignedLeaf.LEAF_COUNT_OFFSET,
         (short) CorpusCursor.LEAF_COUNT,
         ByteOrder.LITTLE_ENDIAN);
-    to.putBytes(
-        offset + SignedLeaf.ROOT_SIGNATURE_OFFSET,
-        payment.buffer(),
-        payment.signatureOffset(vote),
-        Signature.BYTES);
     to.putShort(
         offset + PATH_LENGTH_OFFSET, (short) CorpusCursor.PATH_BYTES, ByteOrder.LITTLE_ENDIAN);
   }

@@ -7,6 +7,7 @@ import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.merkle.MerklePath;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
+import io.meshpay.protocol.sbe.ErrorDecoder;
 import io.meshpay.protocol.sbe.TransferResponseDecoder;
 import io.meshpay.protocol.value.Digest;
 import org.agrona.DirectBuffer;
@@ -19,6 +20,9 @@ import org.agrona.DirectBuffer;
 public final class ResponseValidator {
   /** The offset of the request id in every response, including refusals. */
   public static final int REQUEST_ID_OFFSET = HEADER_BYTES;
+
+  /** The offset of the code in an ERROR. */
+  static final int CODE_OFFSET = HEADER_BYTES + ErrorDecoder.codeEncodingOffset();
 
   // Votes and acknowledgements have the same layout.
   private static final int BLOCK_BYTES = TransferResponseDecoder.BLOCK_LENGTH;
@@ -35,7 +39,7 @@ public final class ResponseValidator {
   private static final int LONGS_PER_DIGEST = Digest.BYTES / Long.BYTES;
 
   /** The target's index. */
-  private static final int TARGET = 0;
+  static final int TARGET = 0;
 
   static {
     if (BLOCK_BYTES != ConfirmationResponseDecoder.BLOCK_LENGTH) {

@@ -1,18 +1,28 @@
 package io.meshpay.load.target;
 
+import io.meshpay.load.corpus.CorpusCursor;
 import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.LeafHash;
+import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.Verdict;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.merkle.MerkleTree;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.DigestList;
+import io.meshpay.protocol.value.Signature;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,8 +36,11 @@ public final class SampledSignatureVerifier implements AutoCloseable {
   private static final long STOP_MILLIS = 10_000;
 
   private final CertificateCheck check;
+  private final MerkleTree tree = new MerkleTree(CorpusCursor.LEAF_COUNT);
+  private final LeafHash leafHash = new LeafHash();
+  private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[CorpusCursor.PATH_BYTES]);
   private final int oneIn;
-  private final BlockingQueue<byte[]> queue = new ArrayBlockingQueue<>(QUEUE_SAMPLES);
+  private final BlockingQueue<BooleanSupplier> queue = new ArrayBlockingQueue<>(QUEUE_SAMPLES);
   private final AtomicLong good = new AtomicLong();
   private final AtomicLong bad = new AtomicLong();
   private final Thread thread = new Thread(this::run, "sample-check");
@@ -51,21 +64,47 @@ public final class SampledSignatureVerifier implements AutoCloseable {
 
   /** Queues a copy of every n-th vote or acknowledgement. */
   void offer(DirectBuffer answer, int offset, int length) {
-    if (oneIn == 0 || ++counter < oneIn) {
+    if (!isDue(1)) {
       return;
     }
-    counter = 0;
     byte[] copy = new byte[length];
     answer.getBytes(offset, copy);
-    boolean _ = queue.offer(copy);
+    boolean _ = queue.offer(() -> isValid(copy));
+  }
+
+  /**
+   * Like {@link #offer} for a BATCH_RESPONSE, which counts as one response per accepted order.
+   *
+   * @param first the first order of the block
+   * @param accepted a bit for each order of the block
+   */
+  void offerBatch(
+      boolean isVote, byte[] signature, CorpusCursor cursor, long first, long accepted) {
+    if (accepted == 0 || !isDue(Long.bitCount(accepted))) {
+      return;
+    }
+    List<Digest> digests = new ArrayList<>();
+    for (long left = accepted; left != 0; left &= left - 1) {
+      cursor.moveTo(first + Long.numberOfTrailingZeros(left));
+      digests.add(Digest.read(cursor.buffer(), cursor.digestOffset()));
+    }
+    Signature copy = Signature.of(signature);
+    boolean _ = queue.offer(() -> isValid(isVote, digests, copy));
+  }
+
+  private boolean isDue(int responses) {
+    int count = counter + responses;
+    boolean isDue = oneIn > 0 && count >= oneIn;
+    counter = isDue ? count % oneIn : count;
+    return isDue;
   }
 
   private void run() {
     try {
       while (!isStopping || !queue.isEmpty()) {
-        byte[] answer = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-        if (answer != null) {
-          (isValid(answer) ? good : bad).incrementAndGet();
+        BooleanSupplier sample = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (sample != null) {
+          (sample.getAsBoolean() ? good : bad).incrementAndGet();
         }
       }
     } catch (InterruptedException stopped) {
@@ -85,6 +124,21 @@ public final class SampledSignatureVerifier implements AutoCloseable {
     } catch (MalformedMessageException e) {
       return false;
     }
+  }
+
+  /** Derives the signed leaf of a batch's first order, which depends on all the others. */
+  private boolean isValid(boolean isVote, List<Digest> digests, Signature signature) {
+    tree.clear();
+    for (Digest digest : digests) {
+      (isVote ? digest : leafHash.acknowledgement(digest)).copyTo(scratch, 0);
+      tree.addLeaf(scratch, 0);
+    }
+    tree.build();
+    DigestList path = DigestList.read(scratch, 0, tree.copyPath(0, scratch, 0));
+    SignedLeaf leaf = new SignedLeaf(ResponseValidator.TARGET, 0, digests.size(), signature, path);
+    Digest digest = digests.getFirst();
+    return isValid(
+        isVote ? check.checkVote(digest, leaf) : check.checkAcknowledgement(digest, leaf));
   }
 
   private static boolean isValid(Verdict verdict) {

@@ -76,6 +76,7 @@ final class LoadReportTest {
         0,
         0,
         0,
+        payments * 3 / 4,
         failures,
         0.001,
         shortage.isEmpty() ? null : shortage,
@@ -116,6 +117,8 @@ final class LoadReportTest {
     assertEquals("committee of 4", json.get("target").asString());
     assertEquals("closed", json.get("model").asString());
     assertEquals(4000, json.get("payments").asLong());
+    assertEquals(3000, json.get("batched").asLong());
+    assertEquals(75.0, json.get("batchedPercent").asDouble());
     assertEquals(2000.0, json.get("paymentsPerSecond").asDouble());
     for (String phase : List.of("order", "confirmation", "payment")) {
       for (String percentile : List.of("p50", "p90", "p99", "p999", "max")) {

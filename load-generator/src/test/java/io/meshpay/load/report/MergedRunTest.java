@@ -55,6 +55,7 @@ final class MergedRunTest {
             0,
             0,
             0,
+            number == 1 ? 4_950 : 50,
             failures,
             1,
             null,
@@ -103,6 +104,9 @@ final class MergedRunTest {
     assertEquals(10_000, json.path("paymentsPerSecond").asDouble());
     assertEquals(10_000, json.at("/seconds/0/payments").asLong());
     assertEquals(10_003, json.path("offered").asLong());
+    assertEquals(5_000, json.path("batched").asLong());
+    assertEquals(49.99, json.path("batchedPercent").asDouble());
+    assertTrue(run.text(List.of()).contains("50.0 % of the payments were batched"));
     assertEquals(3, json.at("/errors/TIMEOUT").asLong());
     assertEquals("night", json.path("label").asString());
     assertEquals("{\"generators\":2,\"token\":\"USD\"}", json.path("settings").toString());
@@ -117,6 +121,13 @@ final class MergedRunTest {
     assertEquals(
         List.of(true, false),
         run.totals().check(run.thresholds()).stream().map(Threshold.Verdict::isMet).toList());
+  }
+
+  @Test
+  void resultWithoutBatchCountHasNoBatches() throws IOException {
+    Path old = write(folder.resolve("a"), "r", 1, json -> json.remove("batched"));
+    MergedRun run = MergedRun.read(List.of(old, part("b", "r", 2)));
+    assertEquals(50, RunDocument.parse(run.json(NOTE, List.of())).json().path("batched").asLong());
   }
 
   @Test

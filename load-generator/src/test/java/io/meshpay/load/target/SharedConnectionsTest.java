@@ -57,6 +57,7 @@ final class SharedConnectionsTest {
               new CorpusWorkload.Share(0, 1),
               TOGETHER,
               written,
+              null,
               samples,
               SideTraffic.NONE,
               recorder,

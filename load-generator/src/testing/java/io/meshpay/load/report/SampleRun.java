@@ -64,6 +64,7 @@ public final class SampleRun {
         80,
         120,
         340,
+        0,
         FAILURES,
         0,
         null,

@@ -62,6 +62,7 @@ final class MetricsIT {
             null,
             List.of()),
         8,
+        false,
         null,
         100,
         HostileTrafficMix.parse("replay=20,bad-signature=10"),

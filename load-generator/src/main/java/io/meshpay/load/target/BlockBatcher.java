@@ -1,0 +1,368 @@
+package io.meshpay.load.target;
+
+import static io.meshpay.load.corpus.CorpusCursor.LEAF_COUNT;
+
+import io.meshpay.load.corpus.Corpus;
+import io.meshpay.load.corpus.CorpusCursor;
+import io.meshpay.load.engine.LoadRecorder;
+import io.meshpay.protocol.batch.BatchShape;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.sbe.BatchResponseDecoder;
+import io.meshpay.protocol.sbe.ErrorDecoder;
+import io.meshpay.protocol.sbe.MessageHeaderDecoder;
+import io.meshpay.protocol.value.Signature;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the payments of a corpus block as one batch (docs/spec/batches.md), for one closed-loop
+ * phase. The other authorities' signatures in the corpus are on the root of the whole block, so a
+ * batch has all its orders or is not sent. Allocation-free.
+ *
+ * <p>A batch is GATHERING until each of its payments has started and has no earlier payment of its
+ * payer in flight. It is then VOTING, and then CONFIRMING. Anything but the acceptance of all
+ * orders ends the batch, and its payments continue singly. A payment's latency includes the wait
+ * for the rest of its batch.
+ */
+final class BlockBatcher {
+  /** With fewer batches in flight, the target's pipeline stages would wait for each other. */
+  static final int SLOTS_MIN = 4 * LEAF_COUNT;
+
+  /**
+   * A block waits for at most this many payers with a payment in flight. More are a sign of few
+   * accounts, with which most blocks would wait for each other.
+   */
+  private static final int BUSY_PAYERS_MAX = 2;
+
+  /** Sets of a block's orders are bit masks. */
+  private static final long ALL = -1L;
+
+  /** The owner of the payments, which are identified by their slots. */
+  interface Payments {
+    /** Whether an account has a payment in flight or waiting. */
+    boolean isBusy(int account);
+
+    void sendSingly(int slot, boolean isRepeat, long nowNanos);
+
+    void onRefusal(int slot, int code, long nowNanos);
+
+    void complete(int slot, long nowNanos);
+
+    void fail(int slot, int outcome, long nowNanos);
+
+    /** Notes that a payment has a certificate; it stays in its batch. */
+    void onCertified(int slot, byte[] signature);
+  }
+
+  private enum State {
+    FREE,
+    GATHERING,
+    VOTING,
+    CONFIRMING,
+    CONFIRMING_WITH_ORDERS
+  }
+
+  private static final class Batch {
+    final int index;
+    final int[] slots = new int[LEAF_COUNT];
+
+    /** The root signature of the target's last response. */
+    final byte[] signature = new byte[Signature.BYTES];
+
+    State state = State.FREE;
+    long first;
+    int started;
+    long ready;
+    int connection;
+    long sentNanos;
+
+    Batch(int index) {
+      this.index = index;
+    }
+
+    boolean isSent() {
+      return state != State.FREE && state != State.GATHERING;
+    }
+
+    long requestId() {
+      return LoadRequestId.ofBatch(first, index, state != State.VOTING);
+    }
+  }
+
+  private final Payments payments;
+  private final AccountProgress accountProgress;
+  private final BatchSupport support;
+  private final BatchRequestWriter writer;
+  private final CorpusCursor cursor;
+  private final SampledSignatureVerifier samples;
+  private final SideTraffic sideTraffic;
+  private final LoadRecorder recorder;
+  private final Batch[] batches;
+  private final ArrayDeque<Batch> free;
+  private final @Nullable Batch[] batchOfSlot;
+  private final int[] batchesOnConnection;
+
+  /** A connection's even share of the batches. */
+  private final int connectionBatchesMax;
+
+  private final IntHashSet payers = new IntHashSet(2 * LEAF_COUNT);
+  private final int[] codes = new int[LEAF_COUNT];
+  private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+  private final BatchResponseDecoder decoder = new BatchResponseDecoder();
+
+  /** The batch whose payments have not all started. */
+  private @Nullable Batch filling;
+
+  private int lastConnection;
+
+  BlockBatcher(
+      Corpus corpus,
+      AccountProgress accountProgress,
+      int slots,
+      RequestOutbox outbox,
+      BatchSupport support,
+      SampledSignatureVerifier samples,
+      SideTraffic sideTraffic,
+      LoadRecorder recorder,
+      Payments payments) {
+    this.accountProgress = accountProgress;
+    this.support = support;
+    this.samples = samples;
+    this.sideTraffic = sideTraffic;
+    this.recorder = recorder;
+    this.payments = payments;
+    writer = new BatchRequestWriter(corpus, outbox);
+    cursor = new CorpusCursor(corpus);
+    batches = new Batch[slots / LEAF_COUNT + 1];
+    Arrays.setAll(batches, Batch::new);
+    free = new ArrayDeque<>(Arrays.asList(batches));
+    batchOfSlot = new Batch[slots];
+    batchesOnConnection = new int[outbox.connections()];
+    connectionBatchesMax = Math.ceilDiv(slots / LEAF_COUNT, outbox.connections());
+  }
+
+  /** Adds a payment to a batch if possible. Call it before its payer counts as busy. */
+  void onStarting(int slot, long order) {
+    if (order % LEAF_COUNT == 0 && support.isAnyAccepting() && isSuitable(order)) {
+      filling = free.pop();
+      filling.state = State.GATHERING;
+      filling.first = order;
+      filling.started = 0;
+      filling.ready = 0;
+    }
+    Batch batch = filling;
+    if (batch != null) {
+      batchOfSlot[slot] = batch;
+      batch.slots[batch.started++] = slot;
+      if (batch.started == LEAF_COUNT) {
+        filling = null;
+      }
+    }
+  }
+
+  private boolean isSuitable(long first) {
+    payers.clear();
+    int busy = 0;
+    for (int i = 0; i < LEAF_COUNT; i++) {
+      cursor.moveTo(first + i);
+      int payer = cursor.payer();
+      busy += payments.isBusy(payer) ? 1 : 0;
+      // A payer's second order gets a vote only after the first has been executed.
+      if (busy > BUSY_PAYERS_MAX || !payers.add(payer)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Takes over a payment that could be sent now, and returns true, if it is part of a batch. */
+  boolean offer(int slot, long order, int payer, long nowNanos) {
+    Batch batch = batchOfSlot[slot];
+    if (batch == null) {
+      return false;
+    }
+    if (accountProgress.isStopped(payer)) {
+      sendSingly(batch, false, nowNanos);
+      return false;
+    }
+    batch.ready |= 1L << (order - batch.first);
+    if (batch.ready == ALL) {
+      sendTransfers(batch, nowNanos);
+    }
+    return true;
+  }
+
+  /** Gives up a batch that is waiting for payments to start, because none will. */
+  void onLoadEnded(long nowNanos) {
+    if (filling != null) {
+      sendSingly(filling, false, nowNanos);
+    }
+  }
+
+  private void sendTransfers(Batch batch, long nowNanos) {
+    int connection = nextConnection();
+    if (connection < 0) {
+      sendSingly(batch, false, nowNanos);
+      return;
+    }
+    lastConnection = connection;
+    batchesOnConnection[connection]++;
+    batch.connection = connection;
+    batch.state = State.VOTING;
+    batch.sentNanos = nowNanos;
+    writer.sendTransfers(connection, batch.requestId(), batch.first);
+    for (int i = 0; sideTraffic != SideTraffic.NONE && i < LEAF_COUNT; i++) {
+      cursor.moveTo(batch.first + i);
+      sideTraffic.onOrderSent(batch.first + i, cursor);
+    }
+  }
+
+  /**
+   * Returns the last connection until it has its share, so that batches that start together are
+   * sent with one write, and then the least used one; -1 if none accepts batches.
+   */
+  private int nextConnection() {
+    if (support.accepts(lastConnection)
+        && batchesOnConnection[lastConnection] < connectionBatchesMax) {
+      return lastConnection;
+    }
+    int best = -1;
+    for (int connection = 0; connection < batchesOnConnection.length; connection++) {
+      if (support.accepts(connection)
+          && (best < 0 || batchesOnConnection[connection] < batchesOnConnection[best])) {
+        best = connection;
+      }
+    }
+    return best;
+  }
+
+  /** Handles a response, and returns true, if it answers a batch request that is in flight. */
+  boolean onResponse(long id, DirectBuffer response, int offset, int length, long nowNanos) {
+    int index = LoadRequestId.slot(id);
+    if (index >= batches.length || !batches[index].isSent() || batches[index].requestId() != id) {
+      return false;
+    }
+    Batch batch = batches[index];
+    if (Layout.template(response, offset, offset + length) == ErrorDecoder.TEMPLATE_ID) {
+      onError(
+          batch, Layout.unsignedShort(response, offset + ResponseValidator.CODE_OFFSET), nowNanos);
+    } else if (BatchShape.check(response, offset, length) == BatchResponseDecoder.TEMPLATE_ID) {
+      decoder.wrapAndApplyHeader(response, offset, header);
+      onDecided(batch, nowNanos);
+    } else {
+      fail(batch, LoadOutcomeCodes.WRONG_ANSWER, nowNanos);
+    }
+    return true;
+  }
+
+  private void onDecided(Batch batch, long nowNanos) {
+    boolean isVote = batch.state == State.VOTING;
+    decoder.getRootSignature(batch.signature, 0, Signature.BYTES);
+    long accepted = ALL;
+    for (var refusals = decoder.refusals(); refusals.hasNext(); ) {
+      int leaf = refusals.next().index();
+      accepted &= ~(1L << leaf);
+      codes[leaf] = refusals.code();
+    }
+    samples.offerBatch(isVote, batch.signature, cursor, batch.first, accepted);
+    if (isVote && accepted == ALL) {
+      onVotes(batch, nowNanos);
+      return;
+    }
+    if (!isVote) {
+      int count = Long.bitCount(accepted);
+      recorder.record(CorpusWorkload.CONFIRMATION_ROUND, nowNanos - batch.sentNanos, count);
+      recorder.countBatched(count);
+    }
+    end(batch);
+    for (int i = 0; i < LEAF_COUNT; i++) {
+      if ((accepted >>> i & 1) == 0) {
+        payments.onRefusal(batch.slots[i], codes[i], nowNanos);
+      } else if (isVote) {
+        payments.sendSingly(batch.slots[i], true, nowNanos); // The target returns a single vote.
+      } else {
+        payments.complete(batch.slots[i], nowNanos);
+      }
+    }
+  }
+
+  private void onVotes(Batch batch, long nowNanos) {
+    recorder.record(CorpusWorkload.ORDER_ROUND, nowNanos - batch.sentNanos, LEAF_COUNT);
+    batch.state = State.CONFIRMING;
+    batch.sentNanos = nowNanos;
+    writer.sendConfirmation(
+        batch.connection, batch.requestId(), batch.first, batch.signature, false);
+    for (int slot : batch.slots) {
+      payments.onCertified(slot, batch.signature);
+    }
+  }
+
+  private void onError(Batch batch, int code, long nowNanos) {
+    if (code == ErrorCode.MISSING_PREDECESSOR.number() && batch.state == State.CONFIRMING) {
+      batch.state = State.CONFIRMING_WITH_ORDERS;
+      writer.sendConfirmation(
+          batch.connection, batch.requestId(), batch.first, batch.signature, true);
+    } else if (code == ErrorCode.OVERLOADED.number()) {
+      end(batch);
+      for (int slot : batch.slots) {
+        payments.onRefusal(slot, code, nowNanos);
+      }
+    } else {
+      support.onDeclined(batch.connection);
+      sendSingly(batch, true, nowNanos);
+    }
+  }
+
+  /** Fails the batches that have timed out, and sends probes. Must be called periodically. */
+  void onHousekeeping(long nowNanos) {
+    for (Batch batch : batches) {
+      if (batch.isSent() && nowNanos - batch.sentNanos > CorpusWorkload.TIMEOUT_NANOS) {
+        fail(batch, LoadOutcomeCodes.TIMEOUT, nowNanos);
+      }
+    }
+    support.probe(writer);
+  }
+
+  void onConnectionLost(int connection, long nowNanos) {
+    for (Batch batch : batches) {
+      if (batch.isSent() && batch.connection == connection) {
+        fail(batch, LoadOutcomeCodes.CONNECTION_LOST, nowNanos);
+      }
+    }
+  }
+
+  /** Ends a batch. Those of its payments that are not ready are sent singly once they are. */
+  private void sendSingly(Batch batch, boolean isRepeat, long nowNanos) {
+    end(batch);
+    for (int i = 0; i < LEAF_COUNT; i++) {
+      if ((batch.ready >>> i & 1) == 1) {
+        payments.sendSingly(batch.slots[i], isRepeat, nowNanos);
+      }
+    }
+  }
+
+  private void fail(Batch batch, int outcome, long nowNanos) {
+    end(batch);
+    for (int slot : batch.slots) {
+      payments.fail(slot, outcome, nowNanos);
+    }
+  }
+
+  /** Frees a batch. Its slots stay readable until the next payment starts. */
+  private void end(Batch batch) {
+    if (batch.isSent()) {
+      batchesOnConnection[batch.connection]--;
+    } else if (batch.started < LEAF_COUNT) {
+      filling = null;
+    }
+    for (int i = 0; i < batch.started; i++) {
+      batchOfSlot[batch.slots[i]] = null;
+    }
+    batch.state = State.FREE;
+    free.push(batch);
+  }
+}
