@@ -215,7 +215,7 @@ final class BlockBatcher {
     batch.state = State.VOTING;
     batch.sentNanos = nowNanos;
     writer.sendTransfers(connection, batch.requestId(), batch.first);
-    for (int i = 0; sideTraffic != SideTraffic.NONE && i < LEAF_COUNT; i++) {
+    for (int i = 0; sideTraffic.isObserving() && i < LEAF_COUNT; i++) {
       cursor.moveTo(batch.first + i);
       sideTraffic.onOrderSent(batch.first + i, cursor);
     }

@@ -390,7 +390,7 @@ final class CorpusWorkload implements Workload, BlockBatcher.Payments {
   @Override
   public void onCertified(int slot, byte[] signature) {
     hasCertificate[slot] = true;
-    if (sideTraffic != SideTraffic.NONE) {
+    if (sideTraffic.isObserving()) {
       cursor.moveTo(orders[slot]);
       DirectBuffer frame = writer.deriveCertificate(cursor, signature);
       sideTraffic.onCertified(orders[slot], frame, frame.capacity(), cursor);

@@ -28,7 +28,17 @@ public interface SideTraffic {
         public boolean isWaiting() {
           return false;
         }
+
+        @Override
+        public boolean isObserving() {
+          return false;
+        }
       };
+
+  /** Whether the hook uses the payment steps. If not, a batch need not derive them. */
+  default boolean isObserving() {
+    return true;
+  }
 
   /** Called after an order was sent. */
   void onOrderSent(long order, CorpusCursor payment);
