@@ -13,6 +13,7 @@ public final class ClientCounters {
   private final LongAdder unsent = new LongAdder();
   private final LongAdder heldBack = new LongAdder();
   private final LongAdder refusedFlows = new LongAdder();
+  private final LongAdder batched = new LongAdder();
   private final LongAdder flows = new LongAdder();
 
   /** Creates counters that start at zero. */
@@ -53,6 +54,15 @@ public final class ClientCounters {
   /** Returns the number of payments and queries in flight, including background deliveries. */
   public long flows() {
     return flows.sum();
+  }
+
+  /** Returns the number of payments whose certificates were submitted in a batch. */
+  public long batched() {
+    return batched.sum();
+  }
+
+  void countBatched(int payments) {
+    batched.add(payments);
   }
 
   void countConnected() {

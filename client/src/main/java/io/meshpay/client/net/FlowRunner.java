@@ -759,6 +759,11 @@ public final class FlowRunner implements CommitteeFlows {
     }
 
     @Override
+    public void countBatched(int payments) {
+      counters.countBatched(payments);
+    }
+
+    @Override
     public boolean isStopped() {
       return rejection != null;
     }

@@ -43,6 +43,8 @@ final class PaymentBatcher {
 
     boolean isStopped();
 
+    void countBatched(int payments);
+
     void onResponse(int authority, Message.Response response);
   }
 
@@ -243,6 +245,9 @@ final class PaymentBatcher {
           flows.sendSingly(authority, single);
         }
       }
+    }
+    if (request != null && !request.awaited.isEmpty()) {
+      flows.countBatched(request.size());
     }
   }
 
