@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,13 +233,21 @@ final class LoadClientPool implements AutoCloseable {
 
   /** Returns the number of connections established so far. */
   long connected() {
+    return sum(ClientCounters::connected) - connectedBefore;
+  }
+
+  /** Returns a counter of the payments that were confirmed in a batch. */
+  long batched() {
+    return sum(ClientCounters::batched);
+  }
+
+  private long sum(ToLongFunction<ClientCounters> counter) {
     return groups.stream()
-            .flatMap(group -> group.clients.stream())
-            .map(CommitteeClient::counters)
-            .distinct() // Clients with metrics share their counters.
-            .mapToLong(ClientCounters::connected)
-            .sum()
-        - connectedBefore;
+        .flatMap(group -> group.clients.stream())
+        .map(CommitteeClient::counters)
+        .distinct() // Clients with metrics share their counters.
+        .mapToLong(counter)
+        .sum();
   }
 
   /** Counts WebSockets and not links, because a slow response makes a client ask a gateway too. */

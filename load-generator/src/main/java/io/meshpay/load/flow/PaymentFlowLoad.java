@@ -217,6 +217,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       LoadModel model, long durationNanos, long sampleIntervalNanos, LoadSampleListener listener)
       throws CommandFailure, InterruptedException {
     requirePayers();
+    long batchedBefore = clients.batched();
     long begin = nanoClock.getAsLong() + LoadPhaseMonitor.START_DELAY_NANOS;
     List<FlowWorkload> running = new ArrayList<>();
     List<LoadPhaseMonitor.ThreadPhase> parts = new ArrayList<>();
@@ -249,6 +250,8 @@ public final class PaymentFlowLoad implements AutoCloseable {
         new LoadPhaseMonitor(
                 parts, begin, durationNanos, drainNanos, sampleIntervalNanos, nanoClock)
             .await(FlowWorkload.ROUNDS, listener);
+    // The clients count for all threads, which have stopped writing to their recorders.
+    parts.getFirst().recorder().countBatched(clients.batched() - batchedBefore);
     shortage =
         running.stream()
             .map(FlowWorkload::shortage)
