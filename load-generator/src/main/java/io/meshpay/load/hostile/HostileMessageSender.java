@@ -60,7 +60,11 @@ public final class HostileMessageSender implements SideTraffic {
   private final int[] free = new int[SLOTS];
   private int freeCount = SLOTS;
   private int nextConnection;
-  private boolean isReplayOfCertificate;
+
+  /**
+   * Owed separately from replayed orders, because a batch sends many orders before a certificate.
+   */
+  private double owedCertificates;
 
   /**
    * @param conflictingOrders the orders for double spends; null for none
@@ -80,6 +84,7 @@ public final class HostileMessageSender implements SideTraffic {
     for (AttackKind attack : AttackKind.values()) {
       shares[attack.ordinal()] = hostility.share(attack);
     }
+    shares[REPLAY] /= 2; // The other half replays certificates.
     for (int i = 0; i < SLOTS; i++) {
       free[i] = i;
       orders[i] = -1;
@@ -99,16 +104,16 @@ public final class HostileMessageSender implements SideTraffic {
     while (isOwed(GARBAGE)) {
       putGarbage(order);
     }
-    if (!isReplayOfCertificate && isOwed(REPLAY)) {
-      isReplayOfCertificate = true;
+    while (isOwed(REPLAY)) {
       putOrder(REPLAY, order, payment);
     }
   }
 
   @Override
   public void onCertified(long order, DirectBuffer frame, int bytes, CorpusCursor payment) {
-    if (isReplayOfCertificate && isOwed(REPLAY)) {
-      isReplayOfCertificate = false;
+    owedCertificates += shares[REPLAY];
+    while (owedCertificates >= 1 && freeCount > 0) {
+      owedCertificates--;
       MutableDirectBuffer copy = outbox.reserve(connection(), bytes);
       copy.putBytes(0, frame, 0, bytes);
       copy.putLong(FRAME_REQUEST_ID_OFFSET, open(REPLAY, order), ByteOrder.LITTLE_ENDIAN);
