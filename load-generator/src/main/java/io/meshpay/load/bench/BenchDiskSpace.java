@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Refuses a load test of a single authority whose orders and journal would not fit on the disk. */
 final class BenchDiskSpace {
-  /** The journal's 400 bytes and the history index's 112, as in docs/load/performance.md. */
+  /** The journal's 400 bytes and the history index's 112. Batched payments take less. */
   private static final int PAYMENT_BYTES = 512;
 
   private static final double BYTES_PER_GIGABYTE = 1e9;

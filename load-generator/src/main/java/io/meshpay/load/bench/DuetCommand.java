@@ -48,8 +48,10 @@ import picocli.CommandLine.Parameters;
           + " unsuitable; 2 usage error; 130 interrupted."
     })
 final class DuetCommand extends BaseCommand {
-  /** The orders to sign per single-signature verification: about twice the rate of one core. */
-  private static final double ORDERS_PER_VERIFICATION = 4;
+  /**
+   * The orders to sign per single-signature verification: about twice one core's rate with batches.
+   */
+  private static final double ORDERS_PER_VERIFICATION = 5.5;
 
   /** Allows for one side being ready before the other. */
   private static final double START_SECONDS = 10;

@@ -184,6 +184,21 @@ final class AuthorityBenchIT {
     }
   }
 
+  @Test
+  void batchesPassStateCheckBesideHostileMessages() {
+    JsonNode json =
+        json(
+            Commands.run(
+                "bench --target=authority --accounts=10000 --in-flight=256 --duration=2 --warmup=1 --json=-"
+                    + " --hostile=double-spend=5,replay=20,stale=5",
+                CommitteeBuilder.BENCH_TUNING));
+    assertTrue(json.path("batched").asLong() > 0, json.toString());
+    assertEquals(10_000, json.at("/check/accountsRead").asInt());
+    // Replays keep their share, except for rounding. Any wrong response fails the command.
+    long replays = json.at("/hostile/replay/sent").asLong();
+    assertTrue(replays >= json.path("offered").asLong() / 5 - 2, json.toString());
+  }
+
   /** Runs both at once; payments must be unaffected. */
   @Test
   void slowReadersAndChurnDoNotAffectPayments() {
