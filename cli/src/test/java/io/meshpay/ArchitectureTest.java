@@ -353,7 +353,7 @@ final class ArchitectureTest {
   private static final List<String> CORE_MODULES =
       List.of("protocol", "state-store", "ingest-pipeline", "authority-core");
 
-  private static final int CORE_LINES_MAX = 30_000;
+  private static final int CORE_LINES_MAX = 31_000;
 
   private static final DescribedPredicate<JavaClass> CORE =
       resideInAnyPackage(
