@@ -70,7 +70,7 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "NAME|FILE",
       defaultValue = "all",
       description =
-          "Set of faults to inject: all, attacks, calm, cluster, crashes, disks, epochs, event, gateways,"
+          "Set of faults to inject: all, attacks, batches, calm, cluster, crashes, disks, epochs, event, gateways,"
               + " network, offline or overload. Alternatively, a TOML file with the keys authorities,"
               + " wallets, payments, real_signatures and troubles (the faults, such as"
               + " \"loss, kill\").")
@@ -99,7 +99,8 @@ public final class SimulateCommand implements Callable<Integer> {
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
               + " client-flood, full-account-map, recycled-cent, committee-change, two-operators,"
               + " coordinator-kill, two-openings, change-crash, disk-loss, new-member-loss,"
-              + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links, duplicate-orders, withdrawal-conflict and two-devices. A cluster also"
+              + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links, duplicate-orders, withdrawal-conflict,"
+              + " two-devices, batch-sender, lying-sender and older-member. A cluster also"
               + " has failover, deposed-leader, failed-proposal, late-commit, handover,"
               + " abandoned-votes and replica-copy. An event has mistakes, bank-failure, late-statements, desk-loss and log-outage. See docs/reference/simulator.md.")
   private @Nullable String faults;

@@ -6,6 +6,7 @@ import io.meshpay.protocol.value.Digest;
 import io.meshpay.simulator.cluster.ClusterSimulation;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.event.EventSimulation;
+import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.ChangeCounts;
@@ -15,6 +16,7 @@ import io.meshpay.simulator.world.FinalStateChecker;
 import io.meshpay.simulator.world.Scenario;
 import io.meshpay.simulator.world.SimulatedWorld;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** One deterministic simulation run, fully determined by its scenario and seed. */
@@ -26,10 +28,17 @@ final class Simulation {
    * @param payments the number of certified transfers
    * @param micros the simulated duration
    * @param changes what the run has exercised of committee changes
+   * @param batches what it has exercised of batches
    * @param state the final state digest of all honest authorities
    */
   record Outcome(
-      long digest, long events, int payments, long micros, Digest state, ChangeCounts changes) {}
+      long digest,
+      long events,
+      int payments,
+      long micros,
+      Digest state,
+      ChangeCounts changes,
+      Map<BatchEvent, Long> batches) {}
 
   /**
    * How long after the faults stop every wallet must have finished, with the default number of
@@ -71,7 +80,8 @@ final class Simulation {
         cluster.payments(),
         scheduler.nowMicros(),
         state,
-        ChangeCounts.NONE);
+        ChangeCounts.NONE,
+        Map.of());
   }
 
   private Outcome runEvent() throws IOException {
@@ -84,7 +94,8 @@ final class Simulation {
         event.payments(),
         scheduler.nowMicros(),
         money,
-        ChangeCounts.NONE);
+        ChangeCounts.NONE,
+        Map.of());
   }
 
   private static int payments(SimulatedWorld world) {
@@ -136,7 +147,8 @@ final class Simulation {
             payments(world),
             world.scheduler().nowMicros(),
             state,
-            ChangeCounts.of(world));
+            ChangeCounts.of(world),
+            world.checker().batches().counts());
       } finally {
         world.stop();
       }

@@ -2,6 +2,7 @@ package io.meshpay.simulator;
 
 import io.meshpay.simulator.SimulationRunner.FailedRun;
 import io.meshpay.simulator.engine.SignatureMode;
+import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.Scenario;
 import java.util.List;
@@ -37,7 +38,7 @@ record SimulationReport(
             count(runs.runs(), "run"),
             firstSeed,
             count(runs.payments(), "payment"),
-            describe(runs.changes()),
+            describe(runs.changes()) + describeBatches(),
             count(runs.events(), "event"),
             seconds,
             scenario.signatures() == SignatureMode.QUICK ? ", with simulated signatures" : ""));
@@ -73,6 +74,11 @@ record SimulationReport(
             count(counts.thaws(), "thaw"));
   }
 
+  private String describeBatches() {
+    long confirmed = runs.count(BatchEvent.CONFIRMED);
+    return confirmed == 0 ? "" : count(confirmed, "batch acknowledgement") + ", ";
+  }
+
   private static String count(long number, String what) {
     return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
   }
@@ -86,6 +92,10 @@ record SimulationReport(
     root.put("carriedOrders", runs.changes().carriedOrders());
     root.put("conflictingCarriedOrders", runs.changes().conflictingOrders());
     root.put("thaws", runs.changes().thaws());
+    ObjectNode batches = root.putObject("batches");
+    for (BatchEvent event : BatchEvent.values()) {
+      batches.put(event.name(), runs.count(event));
+    }
     root.put("events", runs.events());
     root.put("seconds", seconds);
     root.put("signatures", scenario.signatures() == SignatureMode.REAL ? "ed25519" : "simulated");

@@ -1,12 +1,15 @@
 package io.meshpay.simulator;
 
 import io.meshpay.command.ProgressReporter;
+import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Scenario;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -31,6 +34,7 @@ final class SimulationRunner {
   private long events;
   private long payments;
   private ChangeCounts changes = ChangeCounts.NONE;
+  private final Map<BatchEvent, Long> batches = new EnumMap<>(BatchEvent.class);
 
   SimulationRunner(Scenario scenario, ProgressReporter progress) {
     this.scenario = scenario;
@@ -93,6 +97,7 @@ final class SimulationRunner {
     events += outcome.events();
     payments += outcome.payments();
     changes = changes.plus(outcome.changes());
+    outcome.batches().forEach((event, count) -> batches.merge(event, count, Long::sum));
   }
 
   private synchronized void add(FailedRun run) {
@@ -110,6 +115,10 @@ final class SimulationRunner {
 
   synchronized ChangeCounts changes() {
     return changes;
+  }
+
+  synchronized long count(BatchEvent event) {
+    return batches.getOrDefault(event, 0L);
   }
 
   synchronized long payments() {

@@ -1,6 +1,7 @@
 package io.meshpay.simulator;
 
 import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.core.lifecycle.LedgerHost;
 import io.meshpay.core.lifecycle.Lifecycle;
@@ -20,8 +21,14 @@ import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
+import io.meshpay.pipeline.request.RequestKind;
+import io.meshpay.pipeline.request.Slot;
+import io.meshpay.pipeline.response.BatchSigner;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.merkle.MerkleTree;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
@@ -41,8 +48,12 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +100,47 @@ public final class BuggyReplacements {
       MethodHandles.privateLookupIn(Lifecycle.class, MethodHandles.lookup())
           .findVirtual(Lifecycle.class, "recordLastId", MethodType.methodType(void.class))
           .invoke(lifecycle);
+    }
+  }
+
+  /** Signs the root of the whole request for votes. */
+  public static DirectBuffer signAllOrders(Object responder, Slot head, BatchSigner signer)
+      throws ReflectiveOperationException {
+    return head.kind == RequestKind.TRANSFER
+        ? new UnsafeBuffer(
+            (byte[])
+                callHidden(signer, "sign", head.batchHeader.rootBody.byteArray(), head.batchSize))
+        : (DirectBuffer) callHidden(responder, "sign", head, signer);
+  }
+
+  public static void finishUnlessBadVote(Object prechecker, Slot[] slots, int first)
+      throws ReflectiveOperationException {
+    if (slots[first].refusal != ErrorCode.BAD_VOTE) {
+      callHidden(prechecker, "finish", slots, first);
+    }
+  }
+
+  private static Object callHidden(Object callee, String name, Object... arguments)
+      throws ReflectiveOperationException {
+    Method method =
+        Arrays.stream(callee.getClass().getDeclaredMethods())
+            .filter(each -> each.getName().equals(name))
+            .findFirst()
+            .orElseThrow();
+    method.setAccessible(true);
+    return method.invoke(callee, arguments);
+  }
+
+  public static int copyFirstPath(
+      MerkleTree tree, int index, MutableDirectBuffer into, int offset) {
+    return tree.copyPath(0, into, offset);
+  }
+
+  public static void ignoreFailedWrite(PaymentListener listener, Certificate certificate) {
+    try {
+      listener.onCertified(certificate);
+    } catch (IOException _) {
+      // This is the bug.
     }
   }
 
@@ -173,7 +225,7 @@ public final class BuggyReplacements {
     return true;
   }
 
-  public static boolean yes(Object callee, int first) {
+  public static boolean yes(Object callee, int first, int second) {
     return true;
   }
 

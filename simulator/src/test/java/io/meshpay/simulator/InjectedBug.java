@@ -4,6 +4,7 @@ import io.meshpay.authority.history.HistoryQueue;
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.PeerInbox;
 import io.meshpay.client.flow.AnswerCheck;
+import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.wallet.WalletStorage;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.log.ReplicaStateMachine;
@@ -29,9 +30,11 @@ import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
+import io.meshpay.pipeline.signature.OrderBatchPrechecker;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.protocol.merkle.MerkleTree;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableDisk;
@@ -156,7 +159,7 @@ enum InjectedBug {
       new Patch(HistoryQueue.class.getName(), FairQueue.class, "offerReserved", "offerShared"),
       new Patch(HistoryQueue.class.getName(), FairQueue.class, "offer", "offerShared")),
   CLIENTS_TAKE_EVERY_PIPELINE_SLOT(
-      "client-flood", new Patch("", SlotQueue.class, "hasUnreservedSlot", "yes")),
+      "client-flood", new Patch("", SlotQueue.class, "hasUnreservedSlots", "yes")),
   THE_ACCOUNT_MAP_HAS_NO_RESERVE(
       "full-account-map",
       new Patch("", EntryReservations.class, "hasRoomForTransfer", "hasAnyRoom")),
@@ -278,6 +281,22 @@ enum InjectedBug {
   AN_OFFLINE_PAYER_SPENDS_ITS_BALANCE_AGAIN(
       InjectedBugSearch.OFFLINE,
       new Patch("", "io.meshpay.simulator.world.OfflinePayer", "outstandingAmount", "zero")),
+  A_BATCH_IS_SIGNED_DESPITE_A_REFUSAL(
+      InjectedBugSearch.BATCHES,
+      new Patch("", "io.meshpay.pipeline.response.OrderBatchResponder", "sign", "signAllOrders")),
+  A_BAD_ROOT_SIGNATURE_REFUSES_ONLY_THE_FIRST_ORDER(
+      InjectedBugSearch.BATCHES,
+      new Patch("", OrderBatchPrechecker.class, "finish", "finishUnlessBadVote")),
+  A_BATCH_IS_JOURNALED_WITH_ONE_PATH(
+      InjectedBugSearch.BATCHES,
+      new Patch(
+          "io.meshpay.pipeline.signature.OrderBatchCache$Entry",
+          MerkleTree.class,
+          "copyPath",
+          "copyFirstPath")),
+  A_BATCH_IS_CONFIRMED_ALTHOUGH_A_WRITE_FAILED(
+      InjectedBugSearch.BATCHES,
+      new Patch("", PaymentListener.class, "onCertified", "ignoreFailedWrite")),
   AN_OLD_RETURN_ERASES_A_LATER_PAYOUT(
       InjectedBugSearch.EVENT, new Patch("", Payouts.class, "book", "bookForLatestAttempt")),
   RESERVING_A_PAYOUT_IGNORES_ITS_HOLD(
@@ -341,6 +360,10 @@ enum InjectedBug {
   InjectedBug(String faults, Patch... patches) {
     this.faults = faults;
     this.patches = List.of(patches);
+  }
+
+  boolean needsBatches() {
+    return faults.equals(InjectedBugSearch.BATCHES);
   }
 
   boolean needsCluster() {

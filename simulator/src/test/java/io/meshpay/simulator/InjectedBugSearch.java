@@ -19,6 +19,9 @@ public final class InjectedBugSearch {
   /** Stands for all faults of the offline scenario. */
   static final String OFFLINE = "offline";
 
+  /** Stands for all faults of the batch scenario. */
+  static final String BATCHES = "batches";
+
   /** Stands for all faults of the event scenario. */
   static final String EVENT = "event";
 
@@ -43,6 +46,7 @@ public final class InjectedBugSearch {
         switch (faultNames) {
           case "" -> withoutChanges();
           case CLUSTER -> Scenario.CLUSTER;
+          case BATCHES -> Scenario.BATCHES;
           case EVENT -> Scenario.EVENT;
           case OFFLINE -> Scenario.OFFLINE;
           default -> Scenario.ALL.with(Scenario.troubles(faultNames));

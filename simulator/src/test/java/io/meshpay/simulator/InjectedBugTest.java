@@ -26,11 +26,15 @@ final class InjectedBugTest {
 
   static Stream<InjectedBug> bugsWithoutChanges() {
     return Arrays.stream(InjectedBug.values())
-        .filter(bug -> !bug.needsChanges() && !bug.needsCluster());
+        .filter(bug -> !bug.needsChanges() && !bug.needsCluster() && !bug.needsBatches());
   }
 
   static Stream<InjectedBug> bugsInClusters() {
     return Arrays.stream(InjectedBug.values()).filter(InjectedBug::needsCluster);
+  }
+
+  static Stream<InjectedBug> bugsInBatches() {
+    return Arrays.stream(InjectedBug.values()).filter(InjectedBug::needsBatches);
   }
 
   static Stream<InjectedBug> bugsInChanges() {
@@ -46,6 +50,12 @@ final class InjectedBugTest {
   @ParameterizedTest
   @MethodSource("bugsInClusters")
   void simulatorDetectsInjectedBugInClusters(InjectedBug bug) throws Exception {
+    assertDetected(bug);
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugsInBatches")
+  void simulatorDetectsInjectedBugInBatches(InjectedBug bug) throws Exception {
     assertDetected(bug);
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.simulator.engine.SignatureMode;
+import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Fault;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +35,8 @@ final class SimulationTest {
 
   private static final int SCENARIO_RUNS_MIN = 2;
 
-  /** How often a batch of runs with changes is repeated until it has met the rarer cases. */
-  private static final int CHANGE_BATCHES_MAX = 100;
+  /** How often a group of runs is repeated until it has met the rarer cases. */
+  private static final int GROUPS_MAX = 100;
 
   private static final int OLD_COPY_RUNS_MAX = 500;
 
@@ -72,8 +74,7 @@ final class SimulationTest {
     SplittableRandom seeds = Seed.splittable();
     ChangeCounts counts = ChangeCounts.NONE;
     int batches = 0;
-    while (batches < CHANGE_BATCHES_MAX
-        && (counts.conflictingOrders() == 0 || counts.thaws() == 0)) {
+    while (batches < GROUPS_MAX && (counts.conflictingOrders() == 0 || counts.thaws() == 0)) {
       counts = counts.plus(holds(Scenario.EPOCHS, RUNS / 15, seeds).changes());
       batches++;
     }
@@ -81,6 +82,17 @@ final class SimulationTest {
     assertTrue(counts.changes() >= (long) batches * (RUNS / 15), counts.toString());
     assertTrue(counts.conflictingOrders() > 0, counts.toString());
     assertTrue(counts.thaws() > 0, counts.toString());
+  }
+
+  @Test
+  void invariantsHoldWithBatches() throws Exception {
+    SplittableRandom seeds = Seed.splittable();
+    Set<BatchEvent> missing = EnumSet.allOf(BatchEvent.class);
+    for (int round = 0; round < GROUPS_MAX && !missing.isEmpty(); round++) {
+      SimulationRunner runs = holds(Scenario.BATCHES, RUNS / 4, seeds);
+      missing.removeIf(event -> runs.count(event) > 0);
+    }
+    assertEquals(Set.of(), missing, "these situations never occurred");
   }
 
   @Test
@@ -158,6 +170,7 @@ final class SimulationTest {
     assertEquals(first, run(Scenario.ALL, seed));
     assertNotEquals(first.digest(), run(Scenario.ALL, seed + 1).digest());
     assertEquals(run(Scenario.EPOCHS, seed), run(Scenario.EPOCHS, seed));
+    assertEquals(run(Scenario.BATCHES, seed), run(Scenario.BATCHES, seed));
     assertEquals(run(Scenario.CLUSTER, seed), run(Scenario.CLUSTER, seed));
     assertEquals(run(Scenario.EVENT, seed), run(Scenario.EVENT, seed));
   }

@@ -11,6 +11,8 @@ import io.meshpay.core.change.opening.Report;
 import io.meshpay.pipeline.request.FrameDestination;
 import io.meshpay.pipeline.request.FrameRoutingTable;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
@@ -87,6 +89,17 @@ public final class SimulatorMessages {
     }
   }
 
+  /** Returns the error for a single or batch request, or null if the bytes are neither. */
+  public static @Nullable ErrorMessage refusal(byte[] bytes, ErrorCode code) {
+    if (BatchMessage.decodeOrNull(bytes) instanceof BatchMessage.Request batch) {
+      int template = Layout.template(new UnsafeBuffer(bytes), 0, bytes.length);
+      return new ErrorMessage(batch.requestId(), code, template, 0);
+    }
+    return decodeOrNull(bytes) instanceof Message.Request request
+        ? new ErrorMessage(request.requestId(), code, request.templateId(), 0)
+        : null;
+  }
+
   /** Returns whether untrusted bytes are a response message. */
   public static boolean isResponse(byte[] bytes) {
     return FrameRoutingTable.destination(new UnsafeBuffer(bytes), 0, bytes.length)
@@ -145,6 +158,10 @@ public final class SimulatorMessages {
   }
 
   public static String describe(byte[] bytes) {
+    BatchMessage batch = BatchMessage.decodeOrNull(bytes);
+    if (batch != null) {
+      return batch.describe();
+    }
     try {
       return describe(MessageCodec.decode(new UnsafeBuffer(bytes), 0, bytes.length));
     } catch (MalformedMessageException e) {

@@ -9,6 +9,9 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.HistoryResponse;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
@@ -19,6 +22,7 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.BatchMessage;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
 import io.meshpay.state.rules.AccountView;
@@ -195,7 +199,17 @@ public final class EpochChecker {
     if (accounts == null) {
       return;
     }
-    switch (InvariantChecker.decode(response)) {
+    if (BatchMessage.decodeOrNull(response) instanceof BatchMessage.Response batch) {
+      all.batches()
+          .expand(batch, authority, check)
+          .forEach(each -> observe(authority, accounts, each));
+    } else {
+      observe(authority, accounts, InvariantChecker.decode(response));
+    }
+  }
+
+  private void observe(int authority, Map<PublicKey, Acknowledged> accounts, Message response) {
+    switch (response) {
       case TransferResponse answer -> voted(authority, accounts, answer.orderDigest());
       case WithdrawalResponse answer -> voted(authority, accounts, answer.orderDigest());
       case ConfirmationResponse answer when all.withdrawals().isReceipt(answer.orderDigest()) -> {
@@ -204,6 +218,10 @@ public final class EpochChecker {
       }
       case ConfirmationResponse answer -> executed(authority, accounts, answer.orderDigest());
       case AccountInfoResponse _ -> requireNotStopped(authority, "signs account information");
+      case SyncResponse page ->
+          page.certificates().forEach(each -> all.requireValid(name(authority), each));
+      case HistoryResponse page ->
+          page.payments().forEach(each -> all.requireValid(name(authority), each.certificate()));
       case ErrorMessage refusal
           when refusal.code() == ErrorCode.ACCOUNTS_FULL
               && refusal.requestTemplateId() == WithdrawalRequestDecoder.TEMPLATE_ID ->

@@ -19,6 +19,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.BatchMessage;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,6 +58,7 @@ public final class InvariantChecker {
 
   private final List<Order> promised = new ArrayList<>();
   private final WithdrawalChecker withdrawals = new WithdrawalChecker(epochs);
+  private final BatchChecker batches = new BatchChecker(this);
   private Consumer<WithdrawalCertificate> withdrawalListener = _ -> {};
 
   /** Cached because the next request is usually the same, sent to another authority. */
@@ -79,7 +81,7 @@ public final class InvariantChecker {
   }
 
   /** Returns the certificates with one sequence number; only a thaw allows more than one. */
-  List<Certificate> certificates(OrderNumber number) {
+  public List<Certificate> certificates(OrderNumber number) {
     return certificates.getOrDefault(number, List.of());
   }
 
@@ -120,6 +122,10 @@ public final class InvariantChecker {
       return;
     }
     lastRequest = request;
+    if (BatchMessage.decodeOrNull(request) instanceof BatchMessage.Request batch) {
+      batches.onRequest(batch);
+      return;
+    }
     switch (decode(request)) {
       case TransferRequest asked -> signed(asked.order());
       case WithdrawalRequest asked -> signed(asked.order());
@@ -150,7 +156,17 @@ public final class InvariantChecker {
     }
   }
 
-  private boolean isValid(Certificate certificate) {
+  /** Checks a certificate that an honest authority has read from its journal. */
+  public void requireValid(String authority, Certificate stored) {
+    if (!isValid(stored)) {
+      throw Invariant.VALID_CERTIFICATE.violation(
+          authority
+              + " has an invalid certificate of "
+              + SimulatorMessages.describe(stored.order()));
+    }
+  }
+
+  boolean isValid(Certificate certificate) {
     return epochs.stream().anyMatch(epoch -> epoch.isCertificate(certificate));
   }
 
@@ -216,6 +232,10 @@ public final class InvariantChecker {
 
   public WithdrawalChecker withdrawals() {
     return withdrawals;
+  }
+
+  public BatchChecker batches() {
+    return batches;
   }
 
   static Message decode(byte[] message) {

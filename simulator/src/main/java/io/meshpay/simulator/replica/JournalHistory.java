@@ -122,6 +122,12 @@ public final class JournalHistory {
     }
   }
 
+  /** Returns every certificate that a journal still has. */
+  public static List<Certificate> certificates(SimulatedAuthorityStorage storage)
+      throws IOException {
+    return scan(storage, -1, _ -> true).stream().map(ExecutedPayment::certificate).toList();
+  }
+
   private static boolean isPruned(SimulatedAuthorityStorage storage) throws IOException {
     try (JournalReader reader = storage.openReader()) {
       return reader.firstPosition() > 1;

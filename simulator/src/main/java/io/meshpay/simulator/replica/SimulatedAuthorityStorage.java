@@ -21,6 +21,10 @@ import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.SegmentName;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
+import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.journal.write.JournalEnvironment;
+import io.meshpay.state.journal.write.JournalExpectation;
+import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.TokenSet;
@@ -126,6 +130,21 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   }
 
   @Override
+  public Journal openJournal(JournalExpectation expectation, boolean isReadOnly)
+      throws IOException {
+    if (isReadOnly || machine.segmentScale() == 1) {
+      return super.openJournal(expectation, isReadOnly);
+    }
+    int bytes = JournalSettings.bytesMin(certificateBytesMax);
+    return Journal.open(
+        new JournalEnvironment(rebuilder().journal(), () -> 0, random::nextLong, Runnable::run),
+        identity,
+        new JournalSettings(
+            machine.segmentScale() * bytes, bytes, journalSync(), certificateBytesMax),
+        expectation);
+  }
+
+  @Override
   public void deleteAccounts() {
     hasVoted = false; // The key's epoch is over.
   }
@@ -165,6 +184,7 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   public SimulatedAuthorityStorage copy(boolean losesPower) {
     SimulatedMachine other = new SimulatedMachine(machine.image().files(), random.split());
     other.journalSync(journalSync());
+    other.segmentScale(machine.segmentScale());
     if (losesPower) {
       other.files().crash();
     }

@@ -42,13 +42,19 @@ public record SimulatedGenesis(
   /** The accounts of the phones that pay without a connection. */
   public static final List<SigningKey> OFFLINE_PAYERS = keys('o', 2);
 
+  /** The accounts whose orders the honest sender of batches submits. */
+  public static final List<SigningKey> BATCH_PAYERS = keys('b', 6);
+
+  /** The accounts of the Byzantine sender of batches. */
+  public static final List<SigningKey> EQUIVOCATING_BATCH_PAYERS = keys('e', 4);
+
   /** The most gateways that a committee has, including those that changes add. */
   public static final int GATEWAYS_MAX = 4;
 
   private static final List<SigningKey> LATER_GATEWAYS = keys('g', GATEWAYS_MAX - 1);
 
   private record Size(
-      int authorities, int wallets, boolean isCrowded, int dormant, boolean hasOfflinePayers) {}
+      int authorities, int wallets, boolean isCrowded, int dormant, List<SigningKey> otherPayers) {}
 
   private static final Map<Size, SimulatedGenesis> CACHE = new ConcurrentHashMap<>();
   private static final int CROWDED_FREE_ENTRIES = 2;
@@ -60,7 +66,7 @@ public record SimulatedGenesis(
 
   public static SimulatedGenesis of(int authorities, int wallets) {
     return CACHE.computeIfAbsent(
-        new Size(authorities, wallets, false, 0, false), SimulatedGenesis::create);
+        new Size(authorities, wallets, false, 0, List.of()), SimulatedGenesis::create);
   }
 
   /**
@@ -69,19 +75,20 @@ public record SimulatedGenesis(
    */
   public SimulatedGenesis crowded() {
     return CACHE.computeIfAbsent(
-        new Size(members.size(), wallets.size(), true, 0, false), SimulatedGenesis::create);
+        new Size(members.size(), wallets.size(), true, 0, List.of()), SimulatedGenesis::create);
   }
 
   /** Returns a setup of the same size with dormant accounts, which have one unit of token 1. */
   public SimulatedGenesis withDormant(int accounts) {
     return CACHE.computeIfAbsent(
-        new Size(members.size(), wallets.size(), false, accounts, false), SimulatedGenesis::create);
+        new Size(members.size(), wallets.size(), false, accounts, List.of()),
+        SimulatedGenesis::create);
   }
 
-  /** Returns a setup of the same size in which the offline payers have funds. */
-  public SimulatedGenesis withOfflinePayers() {
+  /** Returns a setup of the same size in which these payers have funds in token 1. */
+  public SimulatedGenesis withPayers(List<SigningKey> payers) {
     return CACHE.computeIfAbsent(
-        new Size(members.size(), wallets.size(), false, 0, true), SimulatedGenesis::create);
+        new Size(members.size(), wallets.size(), false, 0, payers), SimulatedGenesis::create);
   }
 
   /** Returns the key of a dormant account. */
@@ -96,7 +103,9 @@ public record SimulatedGenesis(
 
   /** Returns whether an account's owner may sign several orders with one sequence number. */
   public boolean mayEquivocate(PublicKey account) {
-    return account.equals(doubleSpender.publicKey()) || account.equals(SHARED_ACCOUNT.publicKey());
+    return account.equals(doubleSpender.publicKey())
+        || account.equals(SHARED_ACCOUNT.publicKey())
+        || EQUIVOCATING_BATCH_PAYERS.stream().map(SigningKey::publicKey).anyMatch(account::equals);
   }
 
   /** Returns the capacity of each authority's account map. */
@@ -124,9 +133,7 @@ public record SimulatedGenesis(
         balances.add(new OpeningBalance(wallet.publicKey(), token.id(), FUNDS));
       }
     }
-    if (size.hasOfflinePayers) {
-      OFFLINE_PAYERS.forEach(key -> balances.add(new OpeningBalance(key.publicKey(), 1, FUNDS)));
-    }
+    size.otherPayers.forEach(key -> balances.add(new OpeningBalance(key.publicKey(), 1, FUNDS)));
     int dormant = size.dormant;
     if (size.isCrowded) {
       // Ordinary transfers may use 80% of the map, and the two gateways have entries, too.

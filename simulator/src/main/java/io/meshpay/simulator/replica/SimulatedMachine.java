@@ -44,6 +44,7 @@ public final class SimulatedMachine {
   private final SimulatedDiskTree files;
   private final SplittableRandom random;
   private JournalSync journalSync = JournalSync.COMMIT;
+  private int segmentScale = 1;
   private boolean takesCopies;
   private int crashesLeft;
   private int generation;
@@ -86,6 +87,17 @@ public final class SimulatedMachine {
   /** Sets the fsync mode of the next starts. */
   public void journalSync(JournalSync mode) {
     journalSync = mode;
+  }
+
+  int segmentScale() {
+    return segmentScale;
+  }
+
+  /**
+   * Makes new journal segments a multiple of the smallest, which admits about two changes at once.
+   */
+  public void segmentScale(int times) {
+    segmentScale = times;
   }
 
   /** Lets up to this many of the next starts, stops and switches crash. */

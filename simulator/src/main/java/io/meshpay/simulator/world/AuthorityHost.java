@@ -1,5 +1,7 @@
 package io.meshpay.simulator.world;
 
+import static java.util.Objects.requireNonNull;
+
 import io.meshpay.core.change.codec.BlobId;
 import io.meshpay.core.change.message.Answer;
 import io.meshpay.core.change.plan.ChangePlan;
@@ -17,9 +19,11 @@ import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.simulator.engine.BatchMessage;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.replica.JournalHistory;
 import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
@@ -62,6 +66,9 @@ final class AuthorityHost implements Node {
   /** The factor by which this disk is slower than normal. */
   private int diskSlowdown = 1;
 
+  /** Whether it answers batches as a release that does not know them, until the faults stop. */
+  private boolean isOlderRelease;
+
   AuthorityHost(SimulatedWorld world, String name, int id, Endpoint endpoint) {
     this.world = world;
     this.name = name;
@@ -71,6 +78,10 @@ final class AuthorityHost implements Node {
     clock = world.scheduler().new Clock();
     machine = new SimulatedMachine(random.split());
     machine.allowCrashes(world.has(Fault.LIFECYCLE_CRASH) ? random.nextInt(2) : 0);
+    if (world.has(Fault.BATCH_SENDER)) {
+      machine.segmentScale(
+          2 + random.nextInt(2)); // A whole batch must fit, but runs still roll over.
+    }
     if (world.has(Fault.CORRUPT_COMMIT)) {
       machine.journalSync(JournalSync.COMMIT_AND_MARK);
     }
@@ -193,6 +204,10 @@ final class AuthorityHost implements Node {
   /** Multiplies the duration of every later fsync by {@code times}. */
   void slowDisk(int times) {
     diskSlowdown = times;
+  }
+
+  void runOlderRelease() {
+    isOlderRelease = true;
   }
 
   int diskSlowdown() {
@@ -348,6 +363,14 @@ final class AuthorityHost implements Node {
 
   @Override
   public void receive(Node from, byte[] message) {
+    if (isOlderRelease
+        && isRunning
+        && world.isInFaultPhase()
+        && BatchMessage.decodeOrNull(message) instanceof BatchMessage.Request) {
+      world.checker().batches().count(BatchEvent.UNKNOWN_MESSAGE);
+      send(from, requireNonNull(SimulatorMessages.refusal(message, ErrorCode.MALFORMED)));
+      return;
+    }
     ByzantineAuthority byzantine = current == null ? null : current.byzantine();
     if (changes == null) {
       // Without a change, a Byzantine member runs no production code.
@@ -425,10 +448,9 @@ final class AuthorityHost implements Node {
 
   /** A standby or retired machine votes for nothing; no client asks it for history. */
   private void serveAsNonMember(Node from, byte[] message) {
-    if (SimulatorMessages.decodeOrNull(message) instanceof Message.Request request) {
-      send(
-          from,
-          new ErrorMessage(request.requestId(), ErrorCode.NOT_VOTING, request.templateId(), 0));
+    ErrorMessage error = SimulatorMessages.refusal(message, ErrorCode.NOT_VOTING);
+    if (error != null) {
+      send(from, error);
     }
   }
 

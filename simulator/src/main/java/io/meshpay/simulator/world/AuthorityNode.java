@@ -15,6 +15,7 @@ import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.PipelineLimits;
 import io.meshpay.pipeline.commit.LocalCommit;
 import io.meshpay.pipeline.request.SlotQueue;
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.Message;
@@ -52,6 +53,10 @@ final class AuthorityNode {
   private static final int SLOTS = 8;
   private static final int BATCH_SLOTS_MAX = 4;
   private static final int LEAVES_MAX = 2;
+
+  /** In runs with batches, this replaces both of the limits above. */
+  private static final int BATCH_ORDERS_MAX = 6;
+
   private static final int RESPONSES_PER_DURABILITY_CHECK = 200;
   private static final int RESPONSES_PER_CORRUPTION = 50;
 
@@ -322,15 +327,12 @@ final class AuthorityNode {
   }
 
   private Incarnation open(Lifecycle lifecycle) throws IOException {
-    // Only a ring of this size or more reserves a slot for the authority's own tasks.
-    int slots = world.has(Fault.CLIENT_FLOOD) ? SlotQueue.SLOTS_PER_RESERVED : SLOTS;
     SteppedPipeline opened =
         SteppedPipeline.open(
             storage.recover(lifecycle),
             new AuthorityIdentity(epoch.committee(), index, signer),
             world.scenario().signatures().verifier(),
-            new PipelineLimits(
-                slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean()),
+            limits(),
             host.clock()::epochMicros,
             new FailureListeners(broken -> onDiskFailure(), failure -> {}),
             LocalCommit::new);
@@ -353,6 +355,24 @@ final class AuthorityNode {
             () -> isCurrentIncarnation(peers),
             this::planTurn);
     return new Incarnation(world, this, lifecycle, opened, history, peers, random);
+  }
+
+  private PipelineLimits limits() {
+    // Only a ring of this size or more reserves a slot for the authority's own tasks.
+    int reserving = SlotQueue.SLOTS_PER_RESERVED;
+    boolean isFlooded = world.has(Fault.CLIENT_FLOOD);
+    if (!world.has(Fault.BATCH_SENDER)) {
+      return new PipelineLimits(
+          isFlooded ? reserving : SLOTS,
+          messageBytesMax,
+          BATCH_SLOTS_MAX,
+          LEAVES_MAX,
+          random.nextBoolean());
+    }
+    // The smaller ring takes batches of four and remembers one, so members differ in their limits.
+    int slots = isFlooded || random.nextBoolean() ? reserving : 2 * reserving;
+    return new PipelineLimits(
+        slots, messageBytesMax, BATCH_ORDERS_MAX, BATCH_ORDERS_MAX, random.nextBoolean());
   }
 
   /** Returns whether {@code peers} belongs to the currently running process. */
@@ -416,7 +436,7 @@ final class AuthorityNode {
 
   private Link newLink(Node to) {
     return new SimulatedResponseLink(
-        messageBytesMax,
+        Math.max(messageBytesMax, BatchShape.requestBytesMax(epoch.members().size())),
         response -> {
           epoch.checker().onResponse(index, response);
           world.network().send(host, to, response);

@@ -1,5 +1,8 @@
 package io.meshpay.simulator.world;
 
+import static java.util.Objects.requireNonNull;
+
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.certificate.LeafHash;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.Committee;
@@ -42,15 +45,19 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
+import io.meshpay.simulator.engine.BatchMessage;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -130,6 +137,11 @@ final class ByzantineAuthority {
    * a plausible state. Returns whether that code gets the message, too.
    */
   boolean receiveOrPass(Node from, byte[] message) {
+    if (BatchMessage.decodeOrNull(message) instanceof BatchMessage.Request batch
+        && random.nextInt(4) != 0) {
+      receive(from, message);
+      return batch instanceof BatchMessage.Confirmation;
+    }
     Message decoded = SimulatorMessages.decodeOrNull(message);
     boolean isFromAccomplice = from instanceof AuthorityHost other && other.isByzantine();
     if (decoded == null
@@ -174,11 +186,26 @@ final class ByzantineAuthority {
 
   private void replay(Node to, int times) {
     for (int i = 0; i < times && !sentResponses.isEmpty(); i++) {
-      world.network().send(host, to, sentResponses.get(random.nextInt(sentResponses.size())));
+      byte[] response = sentResponses.get(random.nextInt(sentResponses.size()));
+      // An authority answers a batch response with an error, which would start the next flood.
+      if (!(to instanceof AuthorityHost) || SimulatorMessages.isResponse(response)) {
+        world.network().send(host, to, response);
+      }
     }
   }
 
   private void answer(Node from, byte[] bytes, Behaviour behaviour) {
+    if (BatchMessage.decodeOrNull(bytes) instanceof BatchMessage.Request batch) {
+      world.checker().batches().count(BatchEvent.BYZANTINE_RESPONSE);
+      boolean isError = behaviour == Behaviour.REFUSAL && random.nextBoolean();
+      respond(
+          from,
+          isError
+              ? SimulatorMessages.encode(
+                  requireNonNull(SimulatorMessages.refusal(bytes, anyCode())))
+              : answerBatch(batch, behaviour).encode());
+      return;
+    }
     Message message;
     try {
       message = MessageCodec.decode(new UnsafeBuffer(bytes), 0, bytes.length);
@@ -194,12 +221,44 @@ final class ByzantineAuthority {
         world.network().send(host, from, SimulatorMessages.encode(accusePayer(behaviour)));
       }
     } else if (message instanceof Message.Request request) {
-      byte[] answer =
+      respond(
+          from,
           SimulatorMessages.encode(
-              behaviour == Behaviour.REFUSAL ? refusal(request) : acceptAll(request, behaviour));
-      sentResponses.add(answer);
-      world.network().send(host, from, answer);
+              behaviour == Behaviour.REFUSAL ? refusal(request) : acceptAll(request, behaviour)));
     }
+  }
+
+  private void respond(Node to, byte[] response) {
+    sentResponses.add(response);
+    world.network().send(host, to, response);
+  }
+
+  /**
+   * Refuses any orders, also some that the batch does not have, and states any limit. Only {@link
+   * Behaviour#ACCEPT_ALL} and {@link Behaviour#REFUSAL} sign the orders that remain.
+   */
+  private BatchMessage answerBatch(BatchMessage.Request request, Behaviour behaviour) {
+    SortedMap<Integer, ErrorCode> refusals = new TreeMap<>();
+    while (behaviour != Behaviour.ACCEPT_ALL && random.nextInt(3) != 0) {
+      refusals.put(random.nextInt(request.size() + 1), anyCode());
+    }
+    List<TransferOrder> asked = world.checker().batches().ordersOf(request);
+    orders.addAll(asked);
+    List<TransferOrder> signed =
+        switch (behaviour) {
+          case WRONG_SIGNATURE -> List.of();
+          case FORGED_PATH -> asked.stream().filter(_ -> random.nextBoolean()).toList();
+          default -> BatchMessage.accepted(asked, refusals);
+        };
+    Domain domain =
+        request instanceof BatchMessage.Transfers ? Domain.VOTE_ROOT : Domain.ACKNOWLEDGEMENT_ROOT;
+    List<Digest> leaves =
+        signed.isEmpty() ? List.of(committee.id()) : BatchMessage.leaves(request, signed);
+    return new BatchMessage.Response(
+        request.requestId(),
+        random.nextInt(4) == 0 ? random.nextInt(8) : BatchShape.ORDERS_MAX,
+        sign(domain, leaves).getFirst().rootSignature(),
+        refusals);
   }
 
   /** Accuses a payer of equivocation with a proof that is forged or, by chance, genuine. */
@@ -244,9 +303,13 @@ final class ByzantineAuthority {
   }
 
   private Message refusal(Message.Request request) {
+    return new ErrorMessage(
+        request.requestId(), anyCode(), request.templateId(), random.nextInt(5));
+  }
+
+  private ErrorCode anyCode() {
     ErrorCode[] codes = ErrorCode.values();
-    ErrorCode code = codes[random.nextInt(codes.length)];
-    return new ErrorMessage(request.requestId(), code, request.templateId(), random.nextInt(5));
+    return codes[random.nextInt(codes.length)];
   }
 
   private Message acceptAll(Message.Request request, Behaviour behaviour) {

@@ -56,7 +56,8 @@ final class ChangeSchedule {
     SplittableRandom random = world.seededRandom().streamFor("schedule");
     // Fewer changes are likelier, because a run's cost grows with each.
     int drawn = 1 + Math.min(random.nextInt(CHANGES_MAX), random.nextInt(CHANGES_MAX));
-    count = world.has(Fault.COMMITTEE_CHANGE) ? drawn : 0;
+    int wanted = world.scenario().kind() == Scenario.Kind.BATCHES ? 1 : drawn;
+    count = world.has(Fault.COMMITTEE_CHANGE) ? wanted : 0;
     allowsThawsFromGenesis = count == 0 ? world.has(Fault.TWO_DEVICES) : random.nextBoolean();
   }
 

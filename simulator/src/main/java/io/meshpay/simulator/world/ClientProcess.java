@@ -14,6 +14,7 @@ import io.meshpay.protocol.crypto.VerifiedSignatures;
 import io.meshpay.simulator.engine.SimulatedThread;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,6 +34,7 @@ final class ClientProcess implements SimulatedThread.Observer {
   }
 
   private final SimulatedWorld world;
+  private final @Nullable BiConsumer<Node, byte[]> batchSink;
   private final Node node;
   private final FlowRunner runner;
   private final SimulatedThread thread;
@@ -44,6 +46,8 @@ final class ClientProcess implements SimulatedThread.Observer {
    * @param committee the contents of the committee file
    * @param onExit receives what the program threw, or null if it returned; not called after {@link
    *     #end}
+   * @param batchSink if not null, the process sends batches, and gives all its requests to this
+   *     instead of to the network
    */
   ClientProcess(
       SimulatedWorld world,
@@ -51,7 +55,9 @@ final class ClientProcess implements SimulatedThread.Observer {
       Committee committee,
       SplittableRandom random,
       Program program,
-      Consumer<@Nullable Throwable> onExit) {
+      Consumer<@Nullable Throwable> onExit,
+      @Nullable BiConsumer<Node, byte[]> batchSink) {
+    this.batchSink = batchSink;
     this.world = world;
     this.node = node;
     this.onExit = onExit;
@@ -64,8 +70,8 @@ final class ClientProcess implements SimulatedThread.Observer {
             committee,
             AnswerCheck.of(check),
             new FlowRunner.Setup(world.scheduler()::nowMicros, random.nextLong())
-                .withThrift(random.nextBoolean()),
-            this::send);
+                .withThrift(batchSink == null && random.nextBoolean()),
+            new Outlet());
     runner.onCommitteeChange(world.changes()::checkLink);
     thread =
         new SimulatedThread(world.scheduler(), person -> program.run(person, calls(person)), this);
@@ -100,12 +106,30 @@ final class ClientProcess implements SimulatedThread.Observer {
     thread.end();
   }
 
-  private void send(int node, DirectBuffer buffer, int length, boolean overStream) {
-    if (!isEnded) {
-      byte[] message = new byte[length];
-      buffer.getBytes(0, message);
-      world.checker().onRequest(message);
-      world.network().send(this.node, world.topology().nodeAt(runner.committee(), node), message);
+  private final class Outlet implements FlowRunner.Outlet {
+    @Override
+    public void send(int index, DirectBuffer buffer, int length, boolean overStream) {
+      if (!isEnded) {
+        byte[] message = new byte[length];
+        buffer.getBytes(0, message);
+        world.checker().onRequest(message);
+        Node to = world.topology().nodeAt(runner.committee(), index);
+        if (batchSink == null) {
+          world.network().send(node, to, message);
+        } else {
+          batchSink.accept(to, message);
+        }
+      }
+    }
+
+    @Override
+    public int batchOrdersMin() {
+      return batchSink == null ? Integer.MAX_VALUE : 2;
+    }
+
+    @Override
+    public void scheduleFlush() {
+      world.scheduler().after(0, () -> step(runner::flush));
     }
   }
 

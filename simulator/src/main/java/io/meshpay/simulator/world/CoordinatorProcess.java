@@ -79,7 +79,13 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
     Committee base = epoch.committee();
     process =
         new ClientProcess(
-            world, this, base, random, (running, _) -> apply(running, base, plan), this::onExit);
+            world,
+            this,
+            base,
+            random,
+            (running, _) -> apply(running, base, plan),
+            this::onExit,
+            null);
   }
 
   @Override

@@ -149,11 +149,12 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       world.repeatDuringFaultPhase(random, () -> world.anyWallet(random, WalletNode::kill));
-      List<OfflineDevice> devices = world.offlineDevices();
+      List<ClientNode> devices = world.clients();
       if (!devices.isEmpty()) {
         world.repeatDuringFaultPhase(
             random, () -> devices.get(random.nextInt(devices.size())).kill());
       }
+      world.duringBatches(random, () -> world.withSender(ClientNode::kill));
     }
   },
 
@@ -433,6 +434,42 @@ public enum Fault {
     }
   },
 
+  /** An honest client sends its payments as batches. */
+  BATCH_SENDER(Fault.COSTLY) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      world.withSender(BatchSender::followChanges);
+    }
+  },
+  /** A second sender's batches conflict, and its confirmations are false. */
+  LYING_SENDER {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      world.withSender(
+          sender -> {
+            LyingBatchSender liar = new LyingBatchSender(world, random.split());
+            sender.alsoSubmit(liar::anyOrder);
+            world.repeatDuringFaultPhase(random, liar::attack);
+            world.duringBatches(random, liar::attack);
+            world.changes().aroundEveryChange(random, liar::attack);
+          });
+    }
+  },
+  /** One member does not know batches. */
+  OLDER_MEMBER(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      // If it begins late, the sender still relies on the answer of the member's earlier process.
+      world.withSender(
+          _ ->
+              world
+                  .scheduler()
+                  .after(
+                      SeededRandom.logUniform(1, world.pauseMicrosMax(), random),
+                      () -> world.anyHost(random, AuthorityHost::runOlderRelease)));
+    }
+  },
+
   // The following faults exist only in a cluster.
 
   /** A shard holds an election, which its leader may win again. */
@@ -487,11 +524,12 @@ public enum Fault {
     return rarity;
   }
 
-  /** Hits a random machine repeatedly during the fault phase, and once during every change. */
+  /** Hits a random machine throughout the fault phase, during batches and once in every change. */
   private static void hitHosts(
       SimulatedWorld world, SplittableRandom random, Consumer<AuthorityHost> fault) {
     Runnable hit = () -> world.anyHost(random, fault);
     world.repeatDuringFaultPhase(random, hit);
+    world.duringBatches(random, hit);
     world
         .changes()
         .beforeEveryChange(() -> world.scheduler().after(ChangeSchedule.raceMicros(random), hit));

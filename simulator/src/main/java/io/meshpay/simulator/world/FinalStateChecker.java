@@ -21,6 +21,7 @@ import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
 import io.meshpay.simulator.invariant.ReferenceLedger;
+import io.meshpay.simulator.replica.JournalHistory;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
@@ -78,6 +79,9 @@ public final class FinalStateChecker {
       Ledger ledger = authority.drainAndGetLedger();
       AccountView view = new AccountView(authority.storage().tokens());
       model.requireEqual(authority.name(), ledger, view, Invariant.SAME_STATE);
+      for (Certificate stored : JournalHistory.certificates(authority.storage())) {
+        world.checker().requireValid(authority.name(), stored);
+      }
       checkEquivocators(authority);
       checkIdempotency(authority, ledger, certificates);
       digests.add(StateRebuilder.digestOf(ledger));

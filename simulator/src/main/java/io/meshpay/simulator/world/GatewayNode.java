@@ -213,7 +213,7 @@ final class GatewayNode implements Node {
     if (process != null || !isMember()) {
       return;
     }
-    process = new ClientProcess(world, this, committee, random, this::serve, this::onExit);
+    process = new ClientProcess(world, this, committee, random, this::serve, this::onExit, null);
     process.onCommitteeChange(next -> committee = next);
     process.start();
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * "Paying without a connection" in docs/spec/client-rules.md. The real wallet is written in
  * TypeScript, so this class models the rule; its fields are what that wallet stores.
  */
-final class OfflinePayer extends OfflineDevice {
+final class OfflinePayer extends ClientNode {
   private static final int TOKEN = 1;
   private static final int SALES_PER_PLANNED_PAYMENT = 2;
 

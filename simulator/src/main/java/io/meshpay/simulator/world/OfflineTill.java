@@ -10,7 +10,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** A till that submits the orders that it scans, and asks for earlier ones if they are missing. */
-final class OfflineTill extends OfflineDevice {
+final class OfflineTill extends ClientNode {
   private record Scan(OfflinePayer payer, TransferOrder order, boolean isRepeated) {}
 
   private final Deque<Scan> scans = new ArrayDeque<>();

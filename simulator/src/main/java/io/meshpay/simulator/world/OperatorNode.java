@@ -67,6 +67,10 @@ final class OperatorNode implements Node {
     if (isBusy || world.changes().areComplete() || (index > 0 && !mayMisbehave())) {
       return;
     }
+    if (world.awaitsFirstBatch()) {
+      attemptAfter(world.pauseMicros(PAUSE_MICROS, random));
+      return;
+    }
     SimulatedEpoch base = world.epoch();
     ChangePlan current = plan;
     if (current == null

@@ -39,6 +39,8 @@ public record Scenario(
     EPOCHS,
     /** A committee with phones that pay without a connection, and tills that submit for them. */
     OFFLINE,
+    /** A committee with a sender of batches in every run. */
+    BATCHES,
     /** One authority with shards and replicas. */
     CLUSTER,
     /** A site with its desk, stalls and bank. */
@@ -62,8 +64,9 @@ public record Scenario(
             Fault.LOG_OUTAGE);
       }
       if (this != CLUSTER) {
-        Set<Fault> faults = EnumSet.range(Fault.LOSS, Fault.TWO_DEVICES);
-        if (this == OFFLINE) {
+        Set<Fault> faults =
+            EnumSet.range(Fault.LOSS, this == OFFLINE ? Fault.TWO_DEVICES : Fault.OLDER_MEMBER);
+        if (this == OFFLINE || this == BATCHES) {
           faults.remove(Fault.FULL_ACCOUNT_MAP); // It needs a genesis of its own.
         }
         return faults;
@@ -122,6 +125,19 @@ public record Scenario(
           SignatureMode.QUICK,
           Kind.OFFLINE);
 
+  /** The scenario of batches, with the faults that can meet them. */
+  public static final Scenario BATCHES =
+      new Scenario(
+          4,
+          1,
+          1,
+          troubles(
+              "loss, repetition, delay, partition, power-cut, kill, disk-failure, slow-disk,"
+                  + " full-disk, wallet-kill, wallet-disk, faulty-authorities, transient-errors,"
+                  + " pruned-segments, committee-change, lying-sender, older-member"),
+          SignatureMode.QUICK,
+          Kind.BATCHES);
+
   private static final Map<String, Scenario> NAMED =
       new TreeMap<>(
           Map.of(
@@ -175,6 +191,7 @@ public record Scenario(
               CALM.with(EnumSet.of(Fault.FAULTY_AUTHORITIES, Fault.THIEF, Fault.LOSS))));
 
   static {
+    NAMED.put("batches", BATCHES);
     NAMED.put("event", EVENT);
     NAMED.put("offline", OFFLINE); // Map.of takes at most ten entries.
   }
@@ -192,9 +209,12 @@ public record Scenario(
                 + fault.option()
                 + (kind != Kind.COMMITTEE && kind != Kind.EPOCHS
                     ? " does not apply to "
-                        + (kind == Kind.CLUSTER
-                            ? "a cluster"
-                            : kind == Kind.EVENT ? "an event" : "offline payers")
+                        + switch (kind) {
+                          case CLUSTER -> "a cluster";
+                          case EVENT -> "an event";
+                          case BATCHES -> "batches";
+                          default -> "offline payers";
+                        }
                         + "; expected one of "
                         + possible.stream().map(Fault::option).collect(Collectors.joining(", "))
                     : " requires --scenario "
@@ -277,6 +297,11 @@ public record Scenario(
     }
     if (kind == Kind.EPOCHS) {
       faults.put(Fault.COMMITTEE_CHANGE, seededRandom.streamFor("changes"));
+    } else if (kind == Kind.BATCHES) {
+      faults.put(Fault.BATCH_SENDER, seededRandom.streamFor("batches"));
+    }
+    if (faults.containsKey(Fault.FULL_ACCOUNT_MAP)) {
+      faults.remove(Fault.BATCH_SENDER); // Each needs a genesis of its own.
     }
     return faults;
   }
@@ -295,15 +320,16 @@ public record Scenario(
 
   /** Returns the command-line options that select this scenario. */
   public String options() {
+    String name = kind.name().toLowerCase(Locale.ROOT);
     String names = troubles.stream().map(Fault::option).collect(Collectors.joining(","));
     return String.format(
         Locale.ROOT,
         "%s--authorities %d --wallets %d --payments %d%s%s",
-        kind == Kind.COMMITTEE ? "" : "--scenario " + kind.name().toLowerCase(Locale.ROOT) + " ",
+        kind == Kind.COMMITTEE ? "" : "--scenario " + name + " ",
         authorities,
         wallets,
         payments,
-        troubles.equals(kind == Kind.OFFLINE ? OFFLINE.troubles : kind.faults())
+        troubles.equals(kind == Kind.COMMITTEE ? ALL.troubles : named(name).troubles)
             ? ""
             : " --faults " + (names.isEmpty() ? "none" : names),
         signatures == SignatureMode.REAL ? " --real-signatures" : "");

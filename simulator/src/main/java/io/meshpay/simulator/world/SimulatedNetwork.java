@@ -124,18 +124,22 @@ final class SimulatedNetwork {
   }
 
   private void arrive(Node from, Node to, byte[] message) {
-    boolean isUnlucky = SeededRandom.oneIn(refusedOneIn, random);
-    if ((isUnlucky || (refusedType != null && from instanceof AuthorityHost))
-        && SimulatorMessages.decodeOrNull(message) instanceof Message.Request request
-        && (isUnlucky || request.getClass() == refusedType)) {
+    boolean isRefused =
+        SeededRandom.oneIn(refusedOneIn, random)
+            || (refusedType != null
+                && from instanceof AuthorityHost
+                && refusedType.isInstance(SimulatorMessages.decodeOrNull(message)));
+    ErrorMessage error =
+        isRefused ? SimulatorMessages.refusal(message, ErrorCode.OVERLOADED) : null;
+    if (error == null) {
+      to.receive(from, message);
+    } else {
       ErrorCode code = random.nextBoolean() ? ErrorCode.OVERLOADED : ErrorCode.NOT_VOTING;
       send(
           to,
           from,
           SimulatorMessages.encode(
-              new ErrorMessage(request.requestId(), code, request.templateId(), 0)));
-    } else {
-      to.receive(from, message);
+              new ErrorMessage(error.requestId(), code, error.requestTemplateId(), 0)));
     }
   }
 }

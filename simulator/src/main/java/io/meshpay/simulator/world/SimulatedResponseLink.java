@@ -1,5 +1,6 @@
 package io.meshpay.simulator.world;
 
+import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.transport.Link;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,15 @@ final class SimulatedResponseLink implements Link {
   public int messageBytesMax() {
     return messageBytesMax;
   }
+
+  @Override
+  public int weightMax() {
+    return BatchShape.ORDERS_MAX;
+  }
+
+  /** The simulated network has no backpressure. */
+  @Override
+  public void countAs(int frames) {}
 
   @Override
   public void send(DirectBuffer buffer, int offset, int length) {

@@ -35,7 +35,10 @@ public final class SimulatedWorld {
   private static final long FAULT_PHASE_MICROS_MIN = TimeUnit.SECONDS.toMicros(5);
   private static final long FAULT_PHASE_MICROS_MAX = TimeUnit.MINUTES.toMicros(2);
 
-  /** Runs with changes are shorter, because stopped members and waiting clients poll for links. */
+  /**
+   * Runs with changes are shorter, because stopped members and waiting clients poll for links. So
+   * are those of the batch scenario.
+   */
   private static final int CHANGE_PHASE_DIVISOR = 6;
 
   private static final long CALM_PAUSE_MICROS_MAX = TimeUnit.SECONDS.toMicros(2);
@@ -44,6 +47,7 @@ public final class SimulatedWorld {
   private static final int FAULT_INTERVALS_MIN = 4;
 
   private static final long PAUSE_MICROS = TimeUnit.MILLISECONDS.toMicros(5);
+  private static final long BATCH_MICROS = TimeUnit.MILLISECONDS.toMicros(8);
   private static final long CONNECTING_MICROS_MAX = TimeUnit.SECONDS.toMicros(1);
 
   /** The maximum and minimum number of heartbeats during the fault phase. */
@@ -77,7 +81,8 @@ public final class SimulatedWorld {
 
   private final List<GatewayNode> gateways = new ArrayList<>();
 
-  private final List<OfflineDevice> offlineDevices = new ArrayList<>();
+  private final List<ClientNode> clients = new ArrayList<>();
+  private final @Nullable BatchSender sender;
 
   /** The faults of this run, each with its own random stream. */
   private final Map<Fault, SplittableRandom> faults;
@@ -93,7 +98,16 @@ public final class SimulatedWorld {
     faults = scenario.faults(seededRandom);
     changes = new ChangeSchedule(this);
     boolean isOffline = scenario.kind() == Scenario.Kind.OFFLINE;
-    SimulatedGenesis funded = isOffline ? genesis.withOfflinePayers() : genesis;
+    SimulatedGenesis funded = genesis;
+    if (isOffline) {
+      funded = genesis.withPayers(SimulatedGenesis.OFFLINE_PAYERS);
+    } else if (has(Fault.BATCH_SENDER)) {
+      funded =
+          genesis.withPayers(
+              Stream.of(SimulatedGenesis.BATCH_PAYERS, SimulatedGenesis.EQUIVOCATING_BATCH_PAYERS)
+                  .flatMap(List::stream)
+                  .toList());
+    }
     SimulatedGenesis sized = has(Fault.FULL_ACCOUNT_MAP) ? genesis.crowded() : funded;
     this.genesis = changes.allowsThawsFromGenesis() ? sized.withEpochs() : sized;
     keys = new SimulatedKeys(genesis.members());
@@ -101,9 +115,10 @@ public final class SimulatedWorld {
     long durationMicros =
         SeededRandom.logUniform(
             FAULT_PHASE_MICROS_MIN, FAULT_PHASE_MICROS_MAX, seededRandom.streamFor("duration"));
-    faultPhaseMicros = changes.count() > 0 ? durationMicros / CHANGE_PHASE_DIVISOR : durationMicros;
-    // A run with changes outlasts its short fault phase, so it gets slower heartbeats.
-    long beatsMicros = changes.count() > 0 ? 3 * faultPhaseMicros : faultPhaseMicros;
+    boolean isShort = changes.count() > 0 || scenario.kind() == Scenario.Kind.BATCHES;
+    faultPhaseMicros = isShort ? durationMicros / CHANGE_PHASE_DIVISOR : durationMicros;
+    // Such a run outlasts its short fault phase, so it gets slower heartbeats.
+    long beatsMicros = isShort ? 3 * faultPhaseMicros : faultPhaseMicros;
     long slowestMicros = Math.min(faultPhaseMicros / BEATS_MIN, BEAT_MICROS_MAX);
     peerSettings =
         PeerSettings.of(
@@ -130,11 +145,13 @@ public final class SimulatedWorld {
     if (isOffline) {
       List<OfflineTill> tills =
           IntStream.range(0, Topology.TILLS).mapToObj(i -> new OfflineTill(this, i)).toList();
-      offlineDevices.addAll(tills);
+      clients.addAll(tills);
       for (int i = 0; i < SimulatedGenesis.OFFLINE_PAYERS.size(); i++) {
-        offlineDevices.add(new OfflinePayer(this, i, tills));
+        clients.add(new OfflinePayer(this, i, tills));
       }
     }
+    sender = has(Fault.BATCH_SENDER) ? new BatchSender(this) : null;
+    withSender(clients::add);
     SimulatedGatewayLedger shared = new SimulatedGatewayLedger(this);
     // The gateways that a change may add exist from the start, but do not run.
     int machines =
@@ -241,8 +258,34 @@ public final class SimulatedWorld {
     return wallets;
   }
 
-  List<OfflineDevice> offlineDevices() {
-    return offlineDevices;
+  List<ClientNode> clients() {
+    return clients;
+  }
+
+  /** Applies an action to the honest sender of batches, if this run has one. */
+  void withSender(Consumer<BatchSender> action) {
+    if (sender != null) {
+      action.accept(sender);
+    }
+  }
+
+  /** Returns whether a change would be too early for the batch scenario. */
+  boolean awaitsFirstBatch() {
+    return scenario.kind() == Scenario.Kind.BATCHES
+        && sender != null
+        && !sender.hasConfirmedBatch();
+  }
+
+  /** Runs an action while some of the batches of the fault phase are in flight. */
+  void duringBatches(SplittableRandom random, Runnable action) {
+    withSender(
+        each ->
+            each.onBatch(
+                () -> {
+                  if (isInFaultPhase() && SeededRandom.oneIn(3, random)) {
+                    scheduler.after(random.nextLong(BATCH_MICROS), action);
+                  }
+                }));
   }
 
   PeerSettings peerSettings() {
@@ -259,7 +302,7 @@ public final class SimulatedWorld {
     topology.hosts().forEach(AuthorityHost::start);
     wallets.forEach(WalletNode::start);
     gateways.forEach(GatewayNode::start);
-    offlineDevices.forEach(OfflineDevice::start);
+    clients.forEach(ClientNode::start);
     faults.forEach(
         (fault, random) -> {
           trace.log("troubles", fault.name());
@@ -300,7 +343,7 @@ public final class SimulatedWorld {
   boolean isIdle() {
     return !isInFaultPhase()
         && wallets.stream().allMatch(wallet -> wallet.owner().hasFinished())
-        && offlineDevices.stream().allMatch(OfflineDevice::hasFinished)
+        && clients.stream().allMatch(ClientNode::hasFinished)
         && changes.areComplete()
         && epoch().isReady()
         && gateways.stream().allMatch(GatewayNode::isIdle)
@@ -358,7 +401,7 @@ public final class SimulatedWorld {
     Stream<Node> busy =
         gateways.stream().filter(gateway -> !gateway.isIdle()).map(Node.class::cast);
     Stream<Node> offline =
-        offlineDevices.stream().filter(device -> !device.hasFinished()).map(Node.class::cast);
+        clients.stream().filter(device -> !device.hasFinished()).map(Node.class::cast);
     List<String> names =
         Stream.of(waiting, offline, away, busy).flatMap(nodes -> nodes).map(Node::name).toList();
     return (names.isEmpty() ? "the authorities still differ " : names + " have not finished ")
@@ -370,7 +413,7 @@ public final class SimulatedWorld {
   public void stop() {
     wallets.forEach(WalletNode::end);
     gateways.forEach(GatewayNode::end);
-    offlineDevices.forEach(OfflineDevice::end);
+    clients.forEach(ClientNode::end);
     changes.stop();
   }
 
@@ -395,13 +438,22 @@ public final class SimulatedWorld {
         SeededRandom.logUniform(PAUSE_MICROS, pauseMicrosMax(), random),
         () -> {
           if (isInFaultPhase()) {
-            // With changes, faults are half as frequent, or few changes would complete among them.
-            if (changes.count() == 0 || random.nextBoolean()) {
+            if (strikes(random)) {
               what.run();
             }
             repeatDuringFaultPhase(random, what);
           }
         });
+  }
+
+  /**
+   * With changes, faults are half as frequent, or few changes would complete among them. The batch
+   * scenario is mostly idle, and aims its faults {@linkplain #duringBatches at the batches}.
+   */
+  private boolean strikes(SplittableRandom random) {
+    return scenario.kind() == Scenario.Kind.BATCHES
+        ? SeededRandom.oneIn(4, random)
+        : changes.count() == 0 || random.nextBoolean();
   }
 
   /** Applies an action to a random machine, if that machine is up. */
@@ -434,17 +486,26 @@ public final class SimulatedWorld {
     what.accept(clocks.get(random.nextInt(clocks.size())));
   }
 
-  /** Notifies each wallet, after a random reconnect delay, that an authority is reachable. */
+  /**
+   * Notifies each wallet and the batch sender, after a random reconnect delay, that an authority is
+   * reachable.
+   */
   void reachable(AuthorityHost authority) {
-    for (WalletNode wallet : wallets) {
-      scheduler.after(
-          SeededRandom.logUniform(1, CONNECTING_MICROS_MAX, connections),
-          () -> {
-            if (network.connects(wallet, authority)) {
-              wallet.onReachable(authority);
-            }
-          });
+    wallets.forEach(wallet -> reconnect(wallet, authority, wallet::onReachable));
+    // The sender forgets a member's batch limit at each reconnection, and the first start is none.
+    if (scheduler.nowMicros() > 0) {
+      withSender(each -> reconnect(each, authority, each::onReachable));
     }
+  }
+
+  private void reconnect(Node client, AuthorityHost authority, Consumer<AuthorityHost> listener) {
+    scheduler.after(
+        SeededRandom.logUniform(1, CONNECTING_MICROS_MAX, connections),
+        () -> {
+          if (network.connects(client, authority)) {
+            listener.accept(authority);
+          }
+        });
   }
 
   void reachableAgain() {

@@ -64,10 +64,15 @@ final class Topology {
     return tillId(TILLS) + index;
   }
 
+  /** Returns the node number of the batch sender, which no run has together with tills. */
+  int senderId() {
+    return tillId(0);
+  }
+
   int nodes() {
     return world.scenario().kind() == Scenario.Kind.OFFLINE
         ? phoneId(SimulatedGenesis.OFFLINE_PAYERS.size())
-        : attackerId() + 1;
+        : (world.has(Fault.BATCH_SENDER) ? senderId() : attackerId()) + 1;
   }
 
   /** Returns every machine that has ever been set up. */

@@ -114,7 +114,7 @@ final class WalletNode implements Node {
 
   void start() {
     if (process == null && !isAsleep) {
-      process = new ClientProcess(world, this, committee, random, this::run, this::onExit);
+      process = new ClientProcess(world, this, committee, random, this::run, this::onExit, null);
       process.onCommitteeChange(next -> committee = next);
       process.start();
     }

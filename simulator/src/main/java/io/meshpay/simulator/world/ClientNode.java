@@ -3,6 +3,7 @@ package io.meshpay.simulator.world;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.committee.Committee;
@@ -16,10 +17,11 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A phone or till of the offline scenario: a client process that faults can kill. */
-abstract sealed class OfflineDevice implements Node permits OfflinePayer, OfflineTill {
+/** A machine that submits signed orders without a wallet, in a process that faults can kill. */
+abstract sealed class ClientNode implements Node permits BatchSender, OfflinePayer, OfflineTill {
   private static final long PAUSE_MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(1);
   private static final long SUBMISSION_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 
@@ -30,7 +32,7 @@ abstract sealed class OfflineDevice implements Node permits OfflinePayer, Offlin
   private Committee committee;
   private @Nullable ClientProcess process;
 
-  OfflineDevice(SimulatedWorld world, String name, int id) {
+  ClientNode(SimulatedWorld world, String name, int id) {
     this.world = world;
     this.name = name;
     this.id = id;
@@ -47,6 +49,23 @@ abstract sealed class OfflineDevice implements Node permits OfflinePayer, Offlin
   /** Discards what the process has not stored. */
   void onKilled() {}
 
+  /** See {@link ClientProcess#ClientProcess}. */
+  @Nullable BiConsumer<Node, byte[]> batchSink() {
+    return null;
+  }
+
+  /** Returns the event loop of the running process. */
+  CommitteeFlows flows() {
+    return Objects.requireNonNull(process).flows();
+  }
+
+  /** Signals that an authority is reachable again. */
+  void onReachable(AuthorityHost authority) {
+    if (process != null) {
+      process.reaches(authority);
+    }
+  }
+
   @Override
   public String name() {
     return name;
@@ -58,7 +77,8 @@ abstract sealed class OfflineDevice implements Node permits OfflinePayer, Offlin
   }
 
   void start() {
-    process = new ClientProcess(world, this, committee, random, this::run, this::onExit);
+    process =
+        new ClientProcess(world, this, committee, random, this::run, this::onExit, batchSink());
     process.onCommitteeChange(next -> committee = next);
     process.start();
   }
@@ -122,9 +142,7 @@ abstract sealed class OfflineDevice implements Node permits OfflinePayer, Offlin
             outcome.completeExceptionally(cause);
           }
         };
-    Objects.requireNonNull(process)
-        .flows()
-        .pay(order, Evidence.NONE, FlowSettings.DEFAULT, listener);
+    flows().pay(order, Evidence.NONE, FlowSettings.DEFAULT, listener);
     thread.await(outcome, SUBMISSION_MILLIS_MAX);
     if (world.trace().isEnabled()) {
       trace(
