@@ -3,11 +3,13 @@ package io.meshpay.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.testing.Seed;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,12 @@ final class InjectedBugTest {
   private static final int FIRST_RUNS = 50;
 
   private static final BugInjectingClassLoader PRODUCT = new BugInjectingClassLoader();
+
+  /** The connection pool is not patched, and so does not see the patched copy of this driver. */
+  @BeforeAll
+  static void registerDriver() throws ClassNotFoundException {
+    Class.forName(StatementCachingDriver.class.getName());
+  }
 
   static Stream<InjectedBug> bugsWithoutChanges() {
     return Arrays.stream(InjectedBug.values())

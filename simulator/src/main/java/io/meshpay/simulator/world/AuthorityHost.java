@@ -79,8 +79,9 @@ final class AuthorityHost implements Node {
     machine = new SimulatedMachine(random.split());
     machine.allowCrashes(world.has(Fault.LIFECYCLE_CRASH) ? random.nextInt(2) : 0);
     if (world.has(Fault.BATCH_SENDER)) {
+      // A whole batch must fit, but runs must still fill segments.
       machine.segmentScale(
-          2 + random.nextInt(2)); // A whole batch must fit, but runs still roll over.
+          Math.clamp(world.scenario().authorities() / 2, 2, 4) + random.nextInt(2));
     }
     if (world.has(Fault.CORRUPT_COMMIT)) {
       machine.journalSync(JournalSync.COMMIT_AND_MARK);

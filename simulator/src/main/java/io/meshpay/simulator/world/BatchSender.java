@@ -52,6 +52,7 @@ final class BatchSender extends ClientNode implements Evidence {
    */
   private static final int ROUNDS_UNTIL_BATCH = 2;
 
+  private static final int EXTRA_ROUNDS = 4;
   private static final long OUTCOME_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 
   private record Sent(Node to, long requestId) {}
@@ -75,6 +76,7 @@ final class BatchSender extends ClientNode implements Evidence {
   /** Null while the process is dead. */
   private @Nullable SimulatedThread running;
 
+  /** Negative during the extra rounds in which it tries to confirm a batch. */
   private int roundsLeft;
 
   BatchSender(SimulatedWorld world) {
@@ -97,7 +99,7 @@ final class BatchSender extends ClientNode implements Evidence {
   }
 
   private void addRounds(int rounds, long delayMicros) {
-    roundsLeft += rounds;
+    roundsLeft = Math.max(0, roundsLeft) + rounds;
     world
         .scheduler()
         .after(
@@ -119,14 +121,17 @@ final class BatchSender extends ClientNode implements Evidence {
     batchListeners.add(action);
   }
 
-  boolean hasConfirmedBatch() {
-    return !confirmedInBatch.isEmpty();
+  /**
+   * Returns whether it has confirmed a batch, or has tried long enough. It must be able to send one
+   * after the faults have stopped, but the members' trees may always differ.
+   */
+  boolean hasBatched() {
+    return !confirmedInBatch.isEmpty() || (!batched.isEmpty() && roundsLeft <= -EXTRA_ROUNDS);
   }
 
-  /** Faults may prevent all batches, but one must succeed when they have stopped. */
   @Override
   boolean hasFinished() {
-    return roundsLeft == 0 && unconfirmed.isEmpty() && hasConfirmedBatch();
+    return roundsLeft <= 0 && unconfirmed.isEmpty() && hasBatched();
   }
 
   @Override
@@ -139,7 +144,7 @@ final class BatchSender extends ClientNode implements Evidence {
     running = thread;
     if (hasFinished()) {
       thread.sleepUntilWoken();
-    } else if (roundsLeft == 0 && unconfirmed.isEmpty()) {
+    } else if (roundsLeft <= 0 && unconfirmed.isEmpty()) {
       thread.sleepUntilWoken(Math.max(pauseMicros(), -world.microsSinceFaultPhase()));
     } else {
       thread.sleepUntilWoken(pauseMicros());
@@ -160,7 +165,7 @@ final class BatchSender extends ClientNode implements Evidence {
 
   /** A payer's second order is refused until the first is executed. */
   private void signRound() {
-    roundsLeft = Math.max(0, roundsLeft - 1);
+    roundsLeft--;
     List<SigningKey> payers = new ArrayList<>(SimulatedGenesis.BATCH_PAYERS);
     Collections.shuffle(payers, random);
     if (SeededRandom.oneIn(3, random)) {

@@ -271,9 +271,7 @@ public final class SimulatedWorld {
 
   /** Returns whether a change would be too early for the batch scenario. */
   boolean awaitsFirstBatch() {
-    return scenario.kind() == Scenario.Kind.BATCHES
-        && sender != null
-        && !sender.hasConfirmedBatch();
+    return scenario.kind() == Scenario.Kind.BATCHES && sender != null && !sender.hasBatched();
   }
 
   /** Runs an action while some of the batches of the fault phase are in flight. */
