@@ -236,8 +236,8 @@ final class OrderBatchTest {
             List.of(quorum.get(0), quorum.get(1), stranger), ErrorCode.UNKNOWN_AUTHORITY,
             List.of(quorum.get(0), quorum.get(1), foreign), ErrorCode.BAD_VOTE,
             List.of(quorum.get(0), quorum.get(1), acknowledgement), ErrorCode.BAD_VOTE);
+    var _ = vote(orders);
     for (Map.Entry<List<SignedLeaf>, ErrorCode> each : cases.entrySet()) {
-      var _ = vote(orders);
       assertAllRefused(
           each.getValue(), BatchMessages.confirmation(1, orders, each.getKey(), List.of()));
       assertAllRefused(
@@ -249,6 +249,8 @@ final class OrderBatchTest {
     assertError(
         ErrorCode.MALFORMED,
         BatchMessages.confirmation(1, orders, Collections.nCopies(100, foreign), orders));
+    assertEquals(
+        Map.of(), ask(confirmation(orders, false)).refusals(), "the orders are still cached");
   }
 
   @Test
@@ -290,6 +292,16 @@ final class OrderBatchTest {
     running.link.weightMax = 0;
     assertError(ErrorCode.UNSUPPORTED, BatchMessages.transfers(1, List.of()));
     assertEquals(0, running.pipeline.durablePosition());
+  }
+
+  @Test
+  void responseIsDropped() throws Exception {
+    running.send(BatchMessages.transfers(1, List.of()));
+    running.send(running.link.takeBytes());
+
+    assertEquals(1, running.pipeline.counters().responsesDropped());
+    assertEquals(2, running.link.completed());
+    assertEquals(0, running.link.waiting());
   }
 
   @Test

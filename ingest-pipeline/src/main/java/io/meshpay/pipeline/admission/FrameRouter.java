@@ -11,6 +11,7 @@ import io.meshpay.protocol.batch.BatchShape;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.message.MessageShape;
+import io.meshpay.protocol.sbe.BatchResponseDecoder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
 import io.meshpay.protocol.sbe.GossipDecoder;
 import io.meshpay.protocol.sbe.HeartbeatDecoder;
@@ -69,7 +70,7 @@ public final class FrameRouter implements FrameReceiver {
 
   @Override
   public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
-    if (BatchShape.isRequest(Layout.template(buffer, offset, offset + length))) {
+    if (BatchShape.isBatch(Layout.template(buffer, offset, offset + length))) {
       onBatch(link, buffer, offset, length);
       return;
     }
@@ -105,6 +106,10 @@ public final class FrameRouter implements FrameReceiver {
     int template = BatchShape.check(buffer, offset, length);
     if (template < 0) {
       refuse(link, buffer, offset, length, ErrorCode.MALFORMED, 0);
+      return;
+    }
+    if (template == BatchResponseDecoder.TEMPLATE_ID) {
+      drop(link);
       return;
     }
     OrderBatchReader batch = batches.get();

@@ -75,6 +75,7 @@ public final class OrderBatchPrechecker {
         return;
       }
     }
+    cache.remove(slots[first].batchHeader.rootBody);
   }
 
   private static void spreadRefusal(Slot[] slots, int first, Slot refused) {
@@ -136,7 +137,7 @@ public final class OrderBatchPrechecker {
   private boolean deriveCertificates(Slot[] slots, int first) {
     Slot head = slots[first];
     OrderBatchHeader header = head.batchHeader;
-    OrderBatchCache.Entry orders = cache.take(header.rootBody);
+    OrderBatchCache.Entry orders = cache.find(header.rootBody);
     if (header.orders == OrderBatchHeader.Orders.PRESENT) {
       orders = hashBrought(slots, first);
       if (!orders.hasRoot(header.rootBody)) {

@@ -44,10 +44,11 @@ public final class BatchShape {
         + ORDERS_MAX * TransferOrder.BYTES;
   }
 
-  /** Returns whether a template id is that of a batch request. */
-  public static boolean isRequest(int template) {
+  /** Returns whether a template id is that of a batch message. */
+  public static boolean isBatch(int template) {
     return template == BatchTransferRequestDecoder.TEMPLATE_ID
-        || template == BatchConfirmationRequestDecoder.TEMPLATE_ID;
+        || template == BatchConfirmationRequestDecoder.TEMPLATE_ID
+        || template == BatchResponseDecoder.TEMPLATE_ID;
   }
 
   /**
