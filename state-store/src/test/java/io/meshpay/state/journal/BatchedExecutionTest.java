@@ -11,8 +11,10 @@ import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.disk.ReadableFile;
 import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.format.BatchedCertificate;
 import io.meshpay.state.journal.format.JournalCorruptException;
@@ -26,7 +28,9 @@ import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.rules.AllocationAssertions;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -38,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BatchedExecutionTest {
-  private final SplittableRandom random = Seed.splittable();
+  private SplittableRandom random = Seed.splittable();
   private final SimulatedDisk disk = new SimulatedDisk(random);
   private final List<Certificate> expected = new ArrayList<>();
 
@@ -142,6 +146,25 @@ final class BatchedExecutionTest {
       assertTrue(reader.endedPosition() > 0, "the journal has several segments");
     }
     assertEquals(expected, read);
+  }
+
+  /** Every later version must be able to read these bytes. */
+  @Test
+  void segmentMatchesGoldenHash() throws IOException {
+    random = new SplittableRandom(7);
+    try (Journal journal = open()) {
+      append(journal, batch(13, 3), 0.8);
+    }
+
+    MessageDigest sha256 = Digest.newSha256();
+    try (ReadableFile file = disk.openToRead(SegmentName.of(1))) {
+      byte[] segment = new byte[(int) file.length()];
+      file.readFully(ByteBuffer.wrap(segment), 0);
+      sha256.update(segment);
+    }
+    assertEquals(
+        "b53529ebda85fddaabdd83dec04202d889f4ffe8f4e12071c5fb2c62d93f6589",
+        Digest.finish(sha256).toHex());
   }
 
   @Test

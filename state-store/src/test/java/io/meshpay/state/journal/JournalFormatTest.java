@@ -17,6 +17,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class JournalFormatTest {
   void headerHoldsIdentityAndPosition() throws IOException {
     assertEquals(
         HexFormat.of().formatHex("MeshPayJ".getBytes(StandardCharsets.US_ASCII)), hex(0, 8));
-    assertEquals("05000000" + "00000200" + "0700000000000000", hex(8, 16));
+    assertEquals("07000000" + "00000200" + "0700000000000000", hex(8, 16));
     assertEquals(JournalFixture.IDENTITY.committeeId().toHex(), hex(24, 32));
     assertEquals(JournalFixture.IDENTITY.authority().toHex(), hex(56, 32));
     assertEquals("0100000000000000" + "0100000000000000", hex(88, 16));
@@ -117,7 +118,12 @@ class JournalFormatTest {
   }
 
   @Test
-  void segmentMatchesGoldenHash() throws NoSuchAlgorithmException {
+  void segmentWithoutBatchesDiffersFromVersion5OnlyInItsVersion() throws NoSuchAlgorithmException {
+    UnsafeBuffer buffer = new UnsafeBuffer(segment);
+    buffer.putInt(8, 5, JournalFormat.ORDER);
+    CRC32C crc = new CRC32C();
+    crc.update(segment, 0, JournalFormat.HEADER_CRC_AT);
+    buffer.putInt(JournalFormat.HEADER_CRC_AT, (int) crc.getValue(), JournalFormat.ORDER);
     assertEquals(
         "3b80ecf72a558bfefc724e1f9cedc806e384ae4cbfd6a6cb344032781d4b4355", sha256(segment));
   }
