@@ -145,8 +145,8 @@ final class OrderBatchTest {
       assertEquals(single.state(), running.state());
       assertEquals(single.treeHead(), running.treeHead());
     }
-    assertEquals(2 * orders.size(), running.link.completed());
-    assertEquals(2 * orders.size() - 2, running.link.added());
+    assertEquals(2 * 16, running.link.completed(), "a small batch counts as 16 requests");
+    assertEquals(2 * 16 - 2, running.link.added());
     assertEquals(orders.size() + 2, running.pipeline.counters().signaturesVerified());
   }
 
@@ -284,10 +284,12 @@ final class OrderBatchTest {
   }
 
   @Test
-  void emptyBatchReportsTheLimitOfItsLink() throws Exception {
+  void batchBeyondTheLimitOfThePipelineOrTheLinkIsDeclined() throws Exception {
     assertEquals(new BatchMessages.Response(ORDERS_MAX, ZERO, Map.of()), vote(List.of()));
-    running.link.weightMax = 6;
-    assertEquals(6, vote(List.of()).ordersMax());
+    assertError(
+        ErrorCode.UNSUPPORTED,
+        BatchMessages.transfers(1, Collections.nCopies(ORDERS_MAX + 1, orders.getFirst())));
+    running.link.weightMax = ORDERS_MAX - 1;
     assertError(ErrorCode.UNSUPPORTED, BatchMessages.transfers(1, orders));
     running.link.weightMax = 0;
     assertError(ErrorCode.UNSUPPORTED, BatchMessages.transfers(1, List.of()));

@@ -13,14 +13,19 @@ import java.util.Arrays;
 final class BatchSupport {
   private static final long PROBE_PERIOD_MICROS = 1_000_000;
 
+  /** How many confirmations include their orders after an authority has lacked those of one. */
+  private static final int CONFIRMATIONS_WITH_ORDERS = 64;
+
   private final Committee committee;
   private final int[] ordersMax;
   private final long[] probeAtMicros;
+  private final int[] ordersWanted;
 
   BatchSupport(Committee committee) {
     this.committee = committee;
     ordersMax = new int[committee.members().size()];
     probeAtMicros = new long[ordersMax.length];
+    ordersWanted = new int[ordersMax.length];
     Arrays.fill(probeAtMicros, Long.MIN_VALUE);
   }
 
@@ -59,6 +64,18 @@ final class BatchSupport {
 
   void onLimit(int authority, int orders) {
     ordersMax[authority] = orders;
+  }
+
+  /** Notes that an authority's cache is too small for its load, and will probably miss again. */
+  void onOrdersMissing(int authority) {
+    ordersWanted[authority] = CONFIRMATIONS_WITH_ORDERS;
+  }
+
+  /** Returns whether this confirmation should include its orders, to save a round trip. */
+  boolean takeOrdersWanted(int authority) {
+    boolean isWanted = ordersWanted[authority] > 0;
+    ordersWanted[authority] -= isWanted ? 1 : 0;
+    return isWanted;
   }
 
   /** Returns whether an error declines batches as such, and if so, stops sending them. */

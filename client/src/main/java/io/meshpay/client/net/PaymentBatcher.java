@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * flows, whose retries are always single requests.
  *
  * <p>Nothing waits for a timer: a batch holds the payments that started before the next {@link
- * #flush}. It is kept until the last of their flows has ended.
+ * #flush}. It is kept until the last of their flows has ended, or until it is the oldest of too
+ * many.
  */
 final class PaymentBatcher {
   /** The runner of the flows. */
@@ -64,6 +65,14 @@ final class PaymentBatcher {
     }
   }
 
+  /**
+   * Beyond this many batches, one is kept for every {@link #FLOWS_PER_KEPT_BATCH} flows. A faulty
+   * member could otherwise make each background delivery hold a whole batch in memory.
+   */
+  private static final int BATCHES_ALWAYS_KEPT = 64;
+
+  private static final int FLOWS_PER_KEPT_BATCH = 16;
+
   private final Committee committee;
   private final int members;
   private final FlowRunner.Outlet outlet;
@@ -75,7 +84,7 @@ final class PaymentBatcher {
   private final SequencedMap<Long, TransferRequest> waiting = new LinkedHashMap<>();
 
   /** The batches by their first request id, and by that of each of their flows. */
-  private final Long2ObjectHashMap<Batch> batches = new Long2ObjectHashMap<>();
+  private final SequencedMap<Long, Batch> batches = new LinkedHashMap<>();
 
   private final Long2ObjectHashMap<Batch> batchOfFlow = new Long2ObjectHashMap<>();
   private BatchRequest.@Nullable Transfers probe;
@@ -152,6 +161,12 @@ final class PaymentBatcher {
     Batch batch = new Batch(transfers);
     batches.put(transfers.id, batch);
     requests.forEach(request -> batchOfFlow.put(firstId(request.requestId()), batch));
+    while (batches.size() > BATCHES_ALWAYS_KEPT + batchOfFlow.size() / FLOWS_PER_KEPT_BATCH) {
+      BatchRequest oldest = batches.pollFirstEntry().getValue().transfers;
+      for (int order = 0; order < oldest.size(); order++) {
+        batchOfFlow.remove(firstId(oldest.single(order).requestId()));
+      }
+    }
     int length = transfers.encode(buffer);
     for (int authority = 0; authority < members; authority++) {
       if (support.accepts(authority, transfers.size())) {
@@ -239,7 +254,9 @@ final class PaymentBatcher {
         sendConfirmations(
             authority,
             request,
-            request.size() < batch.transfers.size() || !batch.recipients.get(authority));
+            request.size() < batch.transfers.size()
+                || !batch.recipients.get(authority)
+                || support.takeOrdersWanted(authority));
       } else {
         for (ConfirmationRequest single : singles) {
           flows.sendSingly(authority, single);
@@ -264,11 +281,13 @@ final class PaymentBatcher {
     if (request == null) {
       return false;
     }
-    if (support.onError(authority, error.code())) {
+    // A queue that is too full for a batch still has room for single requests.
+    if (support.onError(authority, error.code()) || error.code() == ErrorCode.OVERLOADED) {
       sendSingly(authority, request);
     } else if (error.code() == ErrorCode.MISSING_PREDECESSOR
         && request instanceof BatchRequest.Confirmations confirmations
         && !confirmations.sentOrders.get(authority)) {
+      support.onOrdersMissing(authority);
       sendConfirmations(authority, confirmations, true);
     } else {
       for (int order = 0; order < request.size(); order++) {

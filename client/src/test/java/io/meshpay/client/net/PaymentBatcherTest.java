@@ -45,6 +45,8 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks what a runner sends for a batch. The simulator runs the same code against real pipelines.
@@ -59,11 +61,12 @@ final class PaymentBatcherTest implements FlowRunner.Outlet {
   private record Sent(int authority, int template, long id, int bytes) {}
 
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
+  private final ClientCounters counters = new ClientCounters();
   private final FlowRunner runner =
       new FlowRunner(
           committee.committee(),
           AnswerCheck.of(committee.certificateCheck()),
-          new FlowRunner.Setup(() -> 0, 1),
+          new FlowRunner.Setup(() -> 0, counters, _ -> {}, 1000, 1, false),
           this);
   private final List<Sent> sent = new ArrayList<>();
   private final List<PaymentOutcome> outcomes = new ArrayList<>();
@@ -278,14 +281,34 @@ final class PaymentBatcherTest implements FlowRunner.Outlet {
 
     assertEquals(List.of(CONFIRMATIONS), templates(3));
     assertTrue(sent.getLast().bytes > PAYMENTS * TransferOrder.BYTES);
+
+    answer(pay(PAYMENTS), Map.of(), 0, 1, 2);
+    assertEquals(
+        List.of(false, false, false, true),
+        sent.stream().map(each -> each.bytes > PAYMENTS * TransferOrder.BYTES).toList(),
+        "the next confirmation includes them for that authority");
   }
 
   @Test
-  void declinedBatchIsSentSinglyAtOnce() {
+  void oldestOfTooManyBatchesIsForgotten() {
+    List<TransferOrder> oldest = sendBatch();
+    Sent request = sent.getLast();
+    for (int i = 0; i < 90; i++) {
+      var _ = pay(3);
+    }
+
+    deliver(0, answer(request, oldest, Map.of(), 0));
+
+    assertEquals(1, counters.unasked());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNSUPPORTED", "OVERLOADED"})
+  void declinedBatchIsSentSinglyAtOnce(ErrorCode code) {
     var _ = sendBatch();
     long id = sent.getLast().id;
     sent.clear();
-    refuse(1, id, ErrorCode.UNSUPPORTED);
+    refuse(1, id, code);
     assertEquals(Collections.nCopies(PAYMENTS, TRANSFER), templates(1));
   }
 

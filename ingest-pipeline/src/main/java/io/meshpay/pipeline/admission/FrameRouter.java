@@ -31,6 +31,12 @@ import org.agrona.DirectBuffer;
 public final class FrameRouter implements FrameReceiver {
   private static final int REQUEST_ID_END = MessageShape.REQUEST_ID_OFFSET + Long.BYTES;
 
+  /**
+   * A batch needs a signature of its own, so even the smallest counts as this many requests in
+   * flight. Otherwise one sender could queue thousands of signatures ahead of everyone's responses.
+   */
+  private static final int BATCH_WEIGHT_MIN = 16;
+
   private final Ingress pipeline;
   private final Map<AuxiliaryService, MessageHandler> services =
       new EnumMap<>(AuxiliaryService.class);
@@ -115,15 +121,16 @@ public final class FrameRouter implements FrameReceiver {
     OrderBatchReader batch = batches.get();
     batch.wrap(template, buffer, offset, length);
     int ordersMax = Math.min(batchOrdersMax, link.weightMax());
+    int weight = Math.max(batch.size(), Math.min(BATCH_WEIGHT_MIN, batchOrdersMax));
     ErrorCode refusal = null;
-    if (ordersMax == 0 || batch.size() > ordersMax) {
+    if (ordersMax == 0 || weight > ordersMax) {
       refusal = ErrorCode.UNSUPPORTED;
     } else if (batch.slotBytes() > messageBytesMax) {
       refusal = ErrorCode.MALFORMED; // It has more signatures than the committee has members.
     } else if (batch.size() == 0) {
       offerBatches(link, Ingress.requestId(buffer, offset), ordersMax);
     } else {
-      refusal = pipeline.admit(batch, link, ordersMax);
+      refusal = pipeline.admit(batch, link, ordersMax, weight);
     }
     if (refusal != null) {
       refuse(link, buffer, offset, length, refusal, 0);

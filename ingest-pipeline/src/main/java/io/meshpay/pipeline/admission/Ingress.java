@@ -74,9 +74,10 @@ public final class Ingress {
    * Enqueues each order of a well-formed batch request in a slot of its own, or none of them.
    *
    * @param ordersMax the largest batch that this link may submit
+   * @param weight the number of requests that it counts as on the link, at least its size
    * @return the reason for rejection, or null if the batch was enqueued
    */
-  @Nullable ErrorCode admit(OrderBatchReader batch, Link link, int ordersMax) {
+  @Nullable ErrorCode admit(OrderBatchReader batch, Link link, int ordersMax, int weight) {
     if (!open) {
       return ErrorCode.NOT_VOTING;
     }
@@ -86,7 +87,7 @@ public final class Ingress {
     if (first == SlotQueue.FULL) {
       return ErrorCode.OVERLOADED;
     }
-    link.countAs(size);
+    link.countAs(weight);
     long arrivedNanos = timings.now();
     for (int i = 0; i < size; i++) {
       Slot slot = queue.slot(first + i);
@@ -95,6 +96,7 @@ public final class Ingress {
       slot.arrivedNanos = arrivedNanos;
     }
     queue.slot(first).batchHeader.ordersMax = ordersMax;
+    queue.slot(first).batchHeader.weight = weight;
     queue.publish(first, size);
     counters.countAccepted(size);
     return null;

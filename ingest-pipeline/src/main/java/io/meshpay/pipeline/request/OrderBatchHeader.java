@@ -24,6 +24,9 @@ public final class OrderBatchHeader {
   public long epoch;
   public Orders orders = Orders.PRESENT;
 
+  /** The number of requests in flight that the batch counts as on its link. */
+  public int weight;
+
   /** The largest batch that the sender may submit, which the response reports. */
   public int ordersMax;
 }

@@ -54,13 +54,14 @@ public final class ResponseBatch {
   /** Queues the response to a request. An order batch is answered at its first slot. */
   void add(Slot[] batch, int index) {
     Slot slot = batch[index];
-    countForLink(slot.link());
     if (slot.isBatched()) {
       if (slot.batchIndex == 0) {
+        countForLink(slot.link(), slot.batchHeader.weight);
         orderBatches.respond(batch, index, signerOf(slot));
       }
       return;
     }
+    countForLink(slot.link(), 1);
     ErrorCode refusal = slot.refusal;
     if (refusal == null) {
       byte[] unsigned = slot.unsignedResponse;
@@ -102,14 +103,14 @@ public final class ResponseBatch {
     };
   }
 
-  private void countForLink(Link link) {
+  private void countForLink(Link link, int requests) {
     int last = links.size() - 1;
     if (last >= 0 && links.get(last).equals(link)) {
-      messages[last]++;
+      messages[last] += requests;
       return;
     }
     links.add(link);
-    messages[last + 1] = 1;
+    messages[last + 1] = requests;
   }
 
   /** Signs and sends the queued responses. */

@@ -50,7 +50,9 @@ class JournalFuzzTest {
     int segmentBytes = JournalSettings.SEGMENT_BYTES_MIN;
     SegmentHeader header =
         new SegmentHeader(
-            1 + random.nextInt(JournalFormat.VERSION),
+            random.nextBoolean()
+                ? JournalFormat.VERSION
+                : 1 + random.nextInt(JournalFormat.VERSION_OF_SHARDS - 1),
             JournalFixture.IDENTITY,
             segmentBytes,
             1,
