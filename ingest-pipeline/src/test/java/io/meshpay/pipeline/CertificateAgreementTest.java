@@ -10,6 +10,7 @@ import io.meshpay.pipeline.request.FrameRoutingTable;
 import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
+import io.meshpay.pipeline.signature.OrderBatchPrechecker;
 import io.meshpay.pipeline.signature.QuorumProofVerifier;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.pipeline.signature.VerifyStage;
@@ -75,11 +76,14 @@ final class CertificateAgreementTest {
         new io.meshpay.state.rules.LedgerVerdict();
 
     Authority(TestCommittee committee, SignatureVerifier verifier) {
+      SignatureBatcher checks =
+          new SignatureBatcher(committee.committee(), verifier, new PipelineCounters());
       stage =
           new VerifyStage(
               committee.committee(),
-              new SignatureBatcher(committee.committee(), verifier, new PipelineCounters()),
+              checks,
               new CertificatePrechecker(committee.committee()),
+              new OrderBatchPrechecker(committee.committee(), checks, 16),
               new QuorumProofVerifier(committee.committee(), verifier, new PipelineCounters()),
               new PipelineTimings(() -> 0, false));
     }
