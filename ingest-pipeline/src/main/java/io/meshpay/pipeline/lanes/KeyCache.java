@@ -15,7 +15,9 @@ import java.nio.ByteOrder;
  *
  * <p>Slots are grouped in sets of eight. Each key has a primary and a secondary set. It is placed
  * in the secondary set only if the primary set is full and the secondary set has an empty slot.
- * (With a single set per key, one key in twenty finds its set full at 75 % occupancy.)
+ * (With a single set per key, one key in twenty finds its set full at 75 % occupancy.) If both are
+ * full, one of their keys moves to its own secondary set. Few keys need that, but each key without
+ * a table makes a whole group of eight build tables.
  *
  * <p>Any key may take an empty slot, but only a key that has been seen before may evict another, so
  * one-time keys evict nothing. An admission filter with one word per slot remembers the keys that
@@ -55,6 +57,7 @@ final class KeyCache {
   private final byte[] hands;
   private final int[] doorkeeper;
   private int used;
+  private final byte[] cachedKey = new byte[KEY_BYTES];
 
   private final long[] hashes = new long[SignatureChunk.ENTRIES_MAX];
   private final int[] likelyIndexes = new int[SignatureChunk.ENTRIES_MAX];
@@ -145,7 +148,7 @@ final class KeyCache {
   /** Returns whether a key is not cached and an empty slot is available for it. */
   boolean hasFreeSlotFor(byte[] bytes, int offset) {
     long hash = hash(bytes, offset);
-    return (hasEmptySlot(set(hash)) || hasEmptySlot(otherSet(hash)))
+    return (hasEmptySlot(set(hash)) || hasEmptySlot(otherSet(hash)) || movableSlot(hash) >= 0)
         && slot(hash, bytes, offset) < 0;
   }
 
@@ -164,6 +167,11 @@ final class KeyCache {
     if (!hasEmptySlot(set) && hasEmptySlot(otherSet(hash))) {
       set = otherSet(hash);
     }
+    int vacated = hasEmptySlot(set) ? -1 : movableSlot(hash);
+    if (vacated >= 0) {
+      moveToSecondarySet(vacated);
+      return put(vacated, used++, hash, bytes, offset);
+    }
     int slot = set * WAYS + hands[set];
     long entry = entry(slot);
     boolean isEmpty = entry == EMPTY;
@@ -175,7 +183,37 @@ final class KeyCache {
       setEntry(slot, entry - 1);
       return -1;
     }
-    int index = isEmpty ? used++ : storageIndex(entry);
+    return put(slot, isEmpty ? used++ : storageIndex(entry), hash, bytes, offset);
+  }
+
+  /**
+   * Returns a slot in a hash's two full sets whose key could move to its secondary set, or −1. A
+   * nearly full cache is not searched, so that a flood of new keys stays cheap.
+   */
+  private int movableSlot(long hash) {
+    for (int i = 0; i < 2 * WAYS && used < slots() - slots() / WAYS; i++) {
+      int slot = (i < WAYS ? set(hash) : otherSet(hash)) * WAYS + i % WAYS;
+      // A key that is already in its secondary set finds that set full.
+      if (hasEmptySlot(otherSet(cachedHash(slot)))) {
+        return slot;
+      }
+    }
+    return -1;
+  }
+
+  private void moveToSecondarySet(int slot) {
+    int set = otherSet(cachedHash(slot));
+    setEntry(set * WAYS + hands[set], entry(slot));
+    hands[set] = (byte) ((hands[set] + 1) % WAYS);
+  }
+
+  private long cachedHash(int slot) {
+    long key = (long) storageIndex(entry(slot)) * KEY_BYTES;
+    MemorySegment.copy(keys, JAVA_BYTE, key, cachedKey, 0, KEY_BYTES);
+    return hash(cachedKey, 0);
+  }
+
+  private int put(int slot, int index, long hash, byte[] bytes, int offset) {
     setEntry(slot, hash << Integer.SIZE | (long) index << COUNT_BITS | 1);
     MemorySegment.copy(bytes, offset, keys, JAVA_BYTE, (long) index * KEY_BYTES, KEY_BYTES);
     return index;

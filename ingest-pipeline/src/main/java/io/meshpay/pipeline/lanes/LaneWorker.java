@@ -39,7 +39,8 @@ final class LaneWorker {
   private final TableRows rows;
   private final KeyTableBuilder keyTable;
   private final DoubleScalarMultiplier groupVerifier;
-  private final MessageDigest sha512;
+  private MessageDigest sha512 = newSha512();
+  private long groupsHashed;
   private final ScalarReducer scalars = new ScalarReducer();
 
   private final int results;
@@ -86,8 +87,11 @@ final class LaneWorker {
     inverseOfZ = field.allocate(1);
     x = field.allocate(1);
     y = field.allocate(1);
+  }
+
+  private static MessageDigest newSha512() {
     try {
-      sha512 = MessageDigest.getInstance("SHA-512");
+      return MessageDigest.getInstance("SHA-512");
     } catch (NoSuchAlgorithmException everyJvmHasIt) {
       throw new IllegalStateException(everyJvmHasIt);
     }
@@ -95,6 +99,11 @@ final class LaneWorker {
 
   /** Builds a group's missing tables and computes its S B − k A. */
   void compute(SignatureChunk chunk, int group) {
+    // An instance that has run before its intrinsic was compiled clears 640 unused bytes for every
+    // later hash (sun.security.provider.SHA5.implReset in OpenJDK 25). A new one does not.
+    if (Long.bitCount(++groupsHashed) == 1) {
+      sha512 = newSha512();
+    }
     int withoutTable = chunk.lanesWithoutTable(group);
     invalidKeys[groupCount] = withoutTable > 0 ? buildTables(chunk, group, withoutTable) : 0;
     for (int lane = 0; lane < LANES; lane++) {

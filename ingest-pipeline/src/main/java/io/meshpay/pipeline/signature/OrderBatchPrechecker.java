@@ -103,7 +103,7 @@ public final class OrderBatchPrechecker {
     }
     prefetchSink = sum;
     for (int i = first; i < end; i++) {
-      checks.makeRoomForMessage();
+      checks.makeRoomForSignature();
       checks.addPayer(slots[i], OrderKind.TRANSFER);
     }
   }

@@ -159,6 +159,13 @@ public final class SignatureBatcher {
     }
   }
 
+  /** Like {@link #makeRoomForMessage} for one signature, so that the verifier gets full groups. */
+  void makeRoomForSignature() {
+    if (!waiting.hasRoomFor(1)) {
+      verifyPending();
+    }
+  }
+
   /** See {@link VerifiedDigestCache#prefetch}. */
   int prefetchOrder(Slot slot) {
     return verifiedOrders.prefetch(slot.digest);

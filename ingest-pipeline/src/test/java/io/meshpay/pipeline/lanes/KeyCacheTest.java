@@ -74,7 +74,7 @@ final class KeyCacheTest {
       found += large.find(key, 0) < 0 ? 0 : 1;
     }
     assertEquals(large.used(), found);
-    assertTrue(found > keys.length * 0.98, found + " of " + keys.length);
+    assertTrue(found > keys.length * 0.999, found + " of " + keys.length);
   }
 
   /** Holds even if the cached keys are rarely used. */
