@@ -66,7 +66,7 @@ final class PaymentBatcherTest implements FlowRunner.Outlet {
       new FlowRunner(
           committee.committee(),
           AnswerCheck.of(committee.certificateCheck()),
-          new FlowRunner.Setup(() -> 0, counters, _ -> {}, 1000, 1, false),
+          new FlowRunner.Setup(() -> 0, counters, _ -> {}, 1 << 16, 1, false),
           this);
   private final List<Sent> sent = new ArrayList<>();
   private final List<PaymentOutcome> outcomes = new ArrayList<>();
