@@ -19,6 +19,13 @@ import java.util.concurrent.TimeUnit;
  * batches grow with the load and add no delay at low load.
  */
 public final class DisruptorDriver implements PipelineDriver {
+  /**
+   * The batch limit before the commit stage. With larger batches, one core waits while the other
+   * works on most of the requests in flight. The commit stage keeps the plan's limit, so that one
+   * fsync of a slow disk covers as many requests as possible.
+   */
+  private static final int EARLY_BATCH_SLOTS_MAX = 256;
+
   private final RingBuffer<Slot> ring;
   private final StageScheduler scheduler;
   private final ThreadFactory threads;
@@ -44,7 +51,10 @@ public final class DisruptorDriver implements PipelineDriver {
     List<StageGroup> groups = new ArrayList<>();
     for (List<BatchHandler> stages : line.groups()) {
       StageGroup previous = groups.isEmpty() ? null : groups.getLast();
-      groups.add(new StageGroup(ring, previous, stages, line.batchSlotsMax()));
+      boolean isLast = groups.size() == line.groups().size() - 1;
+      int slotsMax =
+          isLast ? line.batchSlotsMax() : Math.min(line.batchSlotsMax(), EARLY_BATCH_SLOTS_MAX);
+      groups.add(new StageGroup(ring, previous, stages, slotsMax));
     }
     ring.addGatingSequences(groups.getLast().processed());
     verified = groups.getFirst().processed();
