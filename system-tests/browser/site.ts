@@ -32,8 +32,8 @@ export { expect, expectAccessible, meshpay };
 export type Mode = 'https' | 'demo';
 
 export type SiteSource =
-  /** `site build`. `entries` are appended to site.toml. */
-  | { kind: 'build'; authorities: number; entries?: string }
+  /** `site build`. `entries` are appended to site.toml, and `organiser` replaces that table's IBAN. */
+  | { kind: 'build'; authorities: number; entries?: string; organiser?: string }
   /** `committee create`, for what site.toml cannot describe. It has no custodial accounts. */
   | { kind: 'create'; options: string[]; launcher?: string; reads?: 'public' }
   /** The data that release 7f9eca79 wrote. The README next to it lists the accounts. */
@@ -71,7 +71,12 @@ const newDirectory = (): string => fs.mkdtempSync(join(tmpdir(), 'meshpay-browse
 /** What a worker's Chromium is started with. It outlasts the worker's sites. */
 type BrowserFiles = Readonly<Record<'certificate' | 'key' | 'camera', string>>;
 
-function siteToml(files: BrowserFiles, firstPort: number, authorities: number): string {
+function siteToml(
+  files: BrowserFiles,
+  firstPort: number,
+  authorities: number,
+  organiser = 'iban = "DE89370400440532013000"',
+): string {
   const machines = Array.from({ length: authorities }, (_, i) => {
     const more = i === 0 ? ', "gateway", "desk", "access-point"' : '';
     return `[[machine]]\nname = "machine-${i + 1}"\nroles = ["authority"${more}]\n`;
@@ -91,7 +96,7 @@ certificate = "${files.certificate}"
 key = "${files.key}"
 [organiser]
 name = "Test Festival"
-iban = "DE89370400440532013000"
+${organiser}
 logins = ["organiser", "treasurer"]
 readOnlyLogins = ["auditor"]
 [network]
@@ -106,7 +111,8 @@ function install(source: SiteSource, cwd: string, files: BrowserFiles, firstPort
     execFileSync(program, words, { cwd, stdio: 'pipe' });
   switch (source.kind) {
     case 'build': {
-      const toml = siteToml(files, firstPort, source.authorities) + (source.entries ?? '');
+      const toml =
+        siteToml(files, firstPort, source.authorities, source.organiser) + (source.entries ?? '');
       fs.writeFileSync(join(cwd, 'site.toml'), toml);
       run(LAUNCHER, 'site', 'build');
       // The manifest that stays is the last one, and the site's commands need the gateway's.

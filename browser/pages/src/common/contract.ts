@@ -38,12 +38,15 @@ export interface ConsoleOperations {
   'final-report': { request: PayoutRequest.FinalReport; reply: PayoutRequest.EventReport; isQuery: true };
   'hold-paid': { request: PayoutRequest.HoldPaid; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
   'hold-release': { request: PayoutRequest.HoldRelease; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
+  'import-statement': { request: PayoutRequest.ImportStatement; reply: PayoutRequest.ImportedStatement; isQuery: false };
   'limit-cashier': { request: DrawerRequest.LimitCashier; reply: DrawerRequest.ChangedCashier; isQuery: false };
   'login': { request: LoginRequest.Login; reply: LoginRequest.OwnLogin; isQuery: true };
   'logins': { request: LoginRequest.Logins; reply: LoginRequest.LoginList; isQuery: true };
   'money': { request: SalesRequest.Money; reply: SalesRequest.MoneyReport; isQuery: true };
   'move-cash': { request: DrawerRequest.MoveCash; reply: CashierRequest.ShiftTotals; isQuery: false };
+  'move-to-bank': { request: PayoutRequest.MoveToBank; reply: Request.Done; isQuery: false };
   'pay-cash': { request: PayoutRequest.PayCash; reply: PayoutRequest.CashPayout; isQuery: false };
+  'pay-withdrawal': { request: PayoutRequest.PayWithdrawal; reply: PayoutRequest.PaidWithdrawal; isQuery: false };
   'payouts': { request: PayoutRequest.Payouts; reply: PayoutRequest.PayoutOverview; isQuery: true };
   'price-list': { request: StallRequest.PriceList; reply: StallRequest.Prices; isQuery: true };
   'products': { request: SalesRequest.Products; reply: SalesRequest.ProductReport; isQuery: true };
@@ -53,6 +56,7 @@ export interface ConsoleOperations {
   'revoke-stall': { request: StallRequest.RevokeStall; reply: StallRequest.Stall; isQuery: false };
   'revoke-terminal': { request: StallRequest.RevokeTerminal; reply: StallRequest.Stall; isQuery: false };
   'sales': { request: SalesRequest.Sales; reply: SalesRequest.SalesReport; isQuery: true };
+  'set-bank-account': { request: PayoutRequest.SetBankAccount; reply: Request.Done; isQuery: false };
   'settle': { request: PayoutRequest.Settle; reply: PayoutRequest.Settlements; isQuery: false };
   'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
   'statement': { request: PayoutRequest.Statement; reply: PayoutRequest.PrintedStatement; isQuery: true };
@@ -123,6 +127,7 @@ export declare namespace CashierRequest {
   interface CloseShift {
     key: string;
     countedUnits?: Decimal;
+    terminalUnits?: Decimal;
   }
   interface Completed extends CashierRequest.DeskEntry {
     repeat: boolean;
@@ -155,6 +160,8 @@ export declare namespace CashierRequest {
     organiser?: string;
     serial?: string;
     countedUnits?: Decimal;
+    onTerminal?: boolean;
+    terminalUnits?: Decimal;
   }
   type EntryKind = 'TOP_UP' | 'CASH_OUT' | 'CORRECTION' | 'FLOAT' | 'FROM_SAFE' | 'TO_SAFE' | 'CLOSE_SHIFT' | 'COUNT' | 'ADD_CASHIER' | 'LIMIT_CASHIER' | 'REVOKE_CASHIER' | 'IMPORT_CASHIER' | 'CARD_PIN' | 'CARD_BLOCK' | 'CARD_UNBLOCK' | 'CARD_REPLACE' | 'CARD_MOVE';
   type EntryState = 'STARTED' | 'DONE' | 'REFUSED';
@@ -186,6 +193,7 @@ export declare namespace CashierRequest {
     countedUnits?: Decimal;
     differenceUnits?: Decimal;
     countedBy?: string;
+    terminal?: CashierRequest.TerminalTotals;
   }
   interface Standing {
     remainingUnits: Decimal;
@@ -195,6 +203,12 @@ export declare namespace CashierRequest {
     notArrived: CashierRequest.DeskEntry[];
     recent: CashierRequest.DeskEntry[];
   }
+  interface TerminalTotals {
+    topUps: number;
+    expectedUnits: Decimal;
+    countedUnits?: Decimal;
+    differenceUnits?: Decimal;
+  }
   interface TopUp {
     key: string;
     address: string;
@@ -202,6 +216,7 @@ export declare namespace CashierRequest {
     serial?: string;
     card?: string;
     policy?: CashierRequest.TopUpPolicy;
+    onTerminal?: boolean;
   }
   interface TopUpPolicy {
     balanceCap?: string;
@@ -224,6 +239,7 @@ export declare namespace CashierRequest {
     largeUnits?: Decimal;
     roomUnits?: Decimal;
     topUps?: CashierRequest.PastTopUp[];
+    hasTerminal?: boolean;
   }
 }
 
@@ -272,6 +288,7 @@ export declare namespace DrawerRequest {
     cashier: string;
     shift: Decimal;
     countedUnits: Decimal;
+    terminalUnits?: Decimal;
   }
   interface DeskReplay {
     topUps: number;
@@ -290,6 +307,7 @@ export declare namespace DrawerRequest {
     takenUnits: Decimal;
     inDrawersUnits: Decimal;
     inSafeUnits: Decimal;
+    leftInSafeUnits: Decimal;
     differenceUnits: Decimal;
   }
   interface Drawers {}
@@ -365,6 +383,14 @@ export declare namespace PayeeRequest {
 }
 
 export declare namespace PayoutRequest {
+  interface BankAccount {
+    name: string;
+    iban: string;
+    bic: string;
+    street: string;
+    postcode: string;
+    town: string;
+  }
   interface BankFile {
     key?: string;
     order?: string;
@@ -382,6 +408,7 @@ export declare namespace PayoutRequest {
   interface BankPaid {
     order: string;
   }
+  type BankSource = 'safe' | 'terminal';
   interface BankTotal {
     payments: number;
     units: Decimal;
@@ -400,6 +427,7 @@ export declare namespace PayoutRequest {
     moneyStatus: SalesRequest.MoneyStatus;
     sections: PayoutRequest.ReportSection[];
     stalls: PayoutRequest.StallFigures[];
+    closing: PayoutRequest.ReportSection[];
     problems: string[];
     notes: string[];
     file: PayoutRequest.TextFile;
@@ -431,12 +459,32 @@ export declare namespace PayoutRequest {
     account: string;
     number: number;
   }
+  interface ImportStatement {
+    file: string;
+  }
+  interface ImportedStatement {
+    topUps: number;
+    units: Decimal;
+    paid: number;
+    returned: PayoutRequest.ReturnedTransfer[];
+    problems: string[];
+    notes: string[];
+  }
   interface ManualPayment {
     withdrawal: string;
     to: string;
     units: Decimal;
     status: string;
     reason: string;
+    account: string;
+    number: number;
+    proof?: PayoutRequest.Proof;
+  }
+  interface MoveToBank {
+    key: string;
+    source: PayoutRequest.BankSource;
+    units: Decimal;
+    reversed?: boolean;
   }
   interface OpenTransfer {
     withdrawal: string;
@@ -447,10 +495,23 @@ export declare namespace PayoutRequest {
   interface OpenTransfers {
     transfers: PayoutRequest.OpenTransfer[];
   }
+  interface PaidWithdrawal {
+    units: Decimal;
+    method: PayoutRequest.PayoutMethod;
+    paidMillis: number;
+    repeat: boolean;
+  }
   interface PayCash {
     key: string;
     stall: string;
     period: number;
+  }
+  interface PayWithdrawal {
+    key: string;
+    account: string;
+    number: number;
+    method: PayoutRequest.PayoutMethod;
+    proof?: string;
   }
   type PayoutMethod = 'bank' | 'cash';
   interface PayoutOverview extends PayoutRequest.Heading {
@@ -460,6 +521,7 @@ export declare namespace PayoutRequest {
     bankOrders: PayoutRequest.BankOrderSummary[];
     forBank: PayoutRequest.BankTotal;
     manual: PayoutRequest.ManualPayment[];
+    account: PayoutRequest.BankAccount;
   }
   type PayoutStatus = 'open' | 'pending' | 'payable' | 'ordered' | 'paid' | 'held' | 'contradicted' | 'voided';
   interface Payouts {}
@@ -481,6 +543,7 @@ export declare namespace PayoutRequest {
   interface PrintedStatement extends PayoutRequest.Heading, PayoutRequest.StallFigures {
     items: SalesRequest.ItemTotals;
   }
+  type Proof = 'pickup' | 'card' | 'recipient';
   interface ReportRow {
     id: string;
     label: string;
@@ -491,6 +554,15 @@ export declare namespace PayoutRequest {
     label: string;
     units: Decimal;
     rows: PayoutRequest.ReportRow[];
+  }
+  interface ReturnedTransfer {
+    withdrawal: string;
+    to: string;
+    units: Decimal;
+  }
+  interface SetBankAccount {
+    key: string;
+    account: PayoutRequest.BankAccount;
   }
   interface Settle {
     key: string;
@@ -562,7 +634,7 @@ export declare namespace SalesRequest {
     language?: string;
     after?: Decimal;
   }
-  type ExportKind = 'sales' | 'totals' | 'products' | 'top-ups' | 'withdrawals' | 'journal' | 'hledger';
+  type ExportKind = 'sales' | 'totals' | 'products' | 'top-ups' | 'withdrawals' | 'drawers' | 'journal' | 'hledger';
   interface ExportPart {
     fileName: string;
     mediaType: string;
@@ -578,6 +650,7 @@ export declare namespace SalesRequest {
     totalUnits: Decimal;
     cash: SalesRequest.Flow;
     bank: SalesRequest.Flow;
+    terminal: SalesRequest.Flow;
     vouchers: SalesRequest.Flow;
     aid: SalesRequest.Flow;
     other: SalesRequest.Flow;
@@ -951,6 +1024,7 @@ export declare namespace TillRequest {
     stalls: TillRequest.SignedName[];
     withdrawn: string[];
     salesEnded: boolean;
+    cashOnly?: boolean;
   }
   interface StallNames {}
   interface Terminal {

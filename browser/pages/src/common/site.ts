@@ -16,6 +16,9 @@ export interface Site {
   readonly salesEnded: boolean;
   /** Whether the event is over, and the site only pays balances back to bank accounts. */
   readonly refundsOnly: boolean;
+  /** Whether the organiser has no bank account, and so can pay no transfer. */
+  readonly cashOnly: boolean;
+
   /** The addresses of stalls that the organiser has closed. */
   readonly closedStalls: readonly string[];
 }
@@ -137,13 +140,13 @@ function parseStalls(committee: Committee, text?: string): Stalls {
   }
 }
 
-function parseClosures(text = ''): Pick<Site, 'salesEnded' | 'closedStalls'> {
+function parseClosures(text = ''): Pick<Site, 'salesEnded' | 'cashOnly' | 'closedStalls'> {
   try {
-    const { salesEnded, withdrawn } = JSON.parse(text) as Record<string, unknown>;
+    const { salesEnded, cashOnly, withdrawn } = JSON.parse(text) as Record<string, unknown>;
     const closedStalls = Array.isArray(withdrawn) ? withdrawn.map(String) : [];
-    return { salesEnded: salesEnded === true, closedStalls };
+    return { salesEnded: salesEnded === true, cashOnly: cashOnly === true, closedStalls };
   } catch {
-    return { salesEnded: false, closedStalls: [] };
+    return { salesEnded: false, cashOnly: false, closedStalls: [] };
   }
 }
 

@@ -1,3 +1,4 @@
+import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button, Screen, useFormat } from '../common/index.js';
@@ -10,6 +11,7 @@ import { lookUp, useFigures, useSession } from './session.js';
 import { useText as useCashierText } from './text/cashiers.js';
 import { useActionName, useText } from './text/frame.js';
 import { useText as useStallText } from './text/stalls.js';
+import { useText as useTreasuryText } from './text/treasury.js';
 import { Opens, Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
@@ -21,6 +23,7 @@ const grouped = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& '
 function useDetails(): (entry: Action) => string {
   const t = useText();
   const { float, toSafe, fromSafe } = useCashierText();
+  const { safe, terminal, cash, bank } = useTreasuryText();
   const labels = useStallText();
   const { money, percent } = useFigures();
   const describePrices = usePriceChanges();
@@ -45,6 +48,13 @@ function useDetails(): (entry: Action) => string {
     switch (action) {
       case 'move-cash':
         return lookUp({ float, toSafe, fromSafe }, details) ?? details;
+      case 'move-to-bank':
+      case 'move-from-bank':
+        return lookUp({ safe, terminal }, details) ?? details;
+      case 'pay-withdrawal':
+        return lookUp({ cash, bank }, details) ?? details;
+      case 'set-bank-account':
+        return formatIban((JSON.parse(details) as { iban: string }).iban);
       case 'refund':
         return details === 'deposits' ? t.deposits : details;
       case 'replace-card':

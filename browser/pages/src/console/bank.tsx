@@ -1,3 +1,4 @@
+import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button, Facts, Notice, useFormat } from '../common/index.js';
@@ -6,7 +7,9 @@ import { Loaded, useLive } from './live.js';
 import type { BankOrder, Payouts } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/payouts.js';
-import { Badge, Changes, OpensForm, Panel, Problems, Table } from './ui.js';
+import { useText as useTreasuryText } from './text/treasury.js';
+import { BankAccountForm, ImportStatement } from './treasury.js';
+import { Badge, Changes, OpensForm, Panel, Table } from './ui.js';
 
 const POLL_MILLIS = 10_000;
 /** So many withdrawal numbers fit into a request. */
@@ -14,13 +17,14 @@ const CHOSEN_MAX = 300;
 
 /** The bank files, which pay stalls and visitors alike. */
 export function BankPanel({
-  payouts: { forBank, bankOrders, manual },
+  payouts: { forBank, bankOrders, account },
 }: {
   payouts: Payouts;
 }): VNode {
   const t = useText();
   const { money } = useFigures();
   const { dateTime } = useFormat();
+  const treasury = useTreasuryText();
   const { open } = useSession();
   const create = (
     <CommandForm
@@ -35,19 +39,17 @@ export function BankPanel({
   return (
     <Panel title={t.bankFiles}>
       <p>{t.forBank(forBank.payments, money(forBank.units))}</p>
-      {manual.length > 0 && <p>{t.manual}</p>}
-      <Problems
-        messages={manual.map(
-          ({ withdrawal, to, units, reason }) =>
-            `#${withdrawal}, ${to}, ${money(units)}: ${reason}`,
-        )}
-      />
+      <p class="muted">
+        {account.iban ? treasury.paidFrom(formatIban(account.iban)) : treasury.noAccount}
+      </p>
       <div class="inline">
         <Changes>
           <Button disabled={forBank.payments === 0} onClick={() => open(create)}>
             {t.createFile}
           </Button>
         </Changes>
+        <OpensForm label={treasury.importStatement} screen={<ImportStatement />} />
+        <OpensForm label={treasury.bankAccount} screen={<BankAccountForm account={account} />} />
       </div>
       {bankOrders.length > 0 && (
         <Table

@@ -1,32 +1,18 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { formatTypedAmount } from '../common/amounts.js';
-import { Facts, Notice, TextField, useFormat, useLocale } from '../common/index.js';
+import { Facts, Notice, TextField, useFormat } from '../common/index.js';
 import { CommandForm } from './command.js';
 import { useLive } from './live.js';
 import type { Command } from './outbox.js';
 import type { Cashier, DrawerShift } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/cashiers.js';
-import { NumberField, parseNumber } from './ui.js';
+import { Choice, useAmount } from './ui.js';
 
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,31}$/u;
 const LOG_POLL_MILLIS = 2000;
 const LOG_ENTRIES = 200;
 const DIRECTIONS = ['toSafe', 'float', 'fromSafe'] as const;
-
-/** Returns the amount that is typed, if it is valid, and its field. */
-function useAmount(label: string, initial?: bigint, hint?: string): [bigint | undefined, VNode] {
-  const { decimals } = useSession().token;
-  const locale = useLocale();
-  const [typed, setTyped] = useState(
-    initial === undefined ? '' : formatTypedAmount(initial, decimals, locale),
-  );
-  return [
-    parseNumber(typed, decimals),
-    <NumberField label={label} hint={hint} value={typed} onInput={setTyped} />,
-  ];
-}
 
 function limitCommand(
   operation: `${'add' | 'limit'}-cashier`,
@@ -126,19 +112,13 @@ export function MoveCash({ cashier, closed }: { cashier: string; closed?: Drawer
       }
     >
       {late}
-      <div class="segments" role="radiogroup" aria-label={t.direction}>
-        {DIRECTIONS.map((each) => (
-          <label key={each}>
-            <input
-              type="radio"
-              name="direction"
-              checked={each === direction}
-              onChange={() => setDirection(each)}
-            />
-            <span>{t[each]}</span>
-          </label>
-        ))}
-      </div>
+      <Choice
+        label={t.direction}
+        options={DIRECTIONS}
+        names={t}
+        value={direction}
+        onChange={setDirection}
+      />
       {amountField}
     </CommandForm>
   );
@@ -149,6 +129,11 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
   const { money } = useFigures();
   const [units, amountField] = useAmount(t.counted, undefined, t.countHint);
 
+  const [terminalUnits, terminalField] = useAmount(
+    t.terminalTotal,
+    shift.terminal?.countedUnits,
+    t.terminalHint,
+  );
   const warning = shift.closedMillis === undefined && <Notice>{t.countCloses}</Notice>;
   return (
     <CommandForm
@@ -158,7 +143,7 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
           ? undefined
           : {
               operation: 'count-drawer',
-              body: { cashier, shift: shift.shift, countedUnits: units },
+              body: { cashier, shift: shift.shift, countedUnits: units, terminalUnits },
               subject: cashier,
               units,
             }
@@ -169,6 +154,9 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
             rows={[
               [t.cashier, cashier],
               [t.counted, money(units ?? 0n)],
+              ...(terminalUnits === undefined
+                ? []
+                : [[t.terminalTotal, money(terminalUnits)] as const]),
             ]}
           />
           {warning}
@@ -176,6 +164,7 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
       }
     >
       {amountField}
+      {shift.terminal && terminalField}
       {warning}
     </CommandForm>
   );

@@ -2,8 +2,7 @@ import type { VNode } from 'preact';
 import { Button, Facts, Screen, useFormat } from '../common/index.js';
 import { AddCashier, CountDrawer, LimitCashier, MoveCash, RevokeCashier } from './cashier-forms.js';
 import { Loaded, useLive } from './live.js';
-import { useMoney } from './money.js';
-import type { Cashier, Drawer } from './responses.js';
+import type { Cashier, Drawer, DrawerShift } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/cashiers.js';
 import { Badge, Changes, OpensForm, Panel, Table, Tiles } from './ui.js';
@@ -16,8 +15,6 @@ export function CashiersTab(): VNode {
   const { api, open } = useSession();
   const cashiers = useLive(api, 'cashiers', POLL_MILLIS).value?.cashiers;
   const drawers = useLive(api, 'drawers', POLL_MILLIS);
-  const ledger = useMoney();
-  const paidUnits = ledger.isStale ? undefined : ledger.value?.safePayoutsUnits;
   return (
     <Screen title={t.cashiers}>
       <div class="toolbar">
@@ -37,7 +34,9 @@ export function CashiersTab(): VNode {
                 [
                   t.inSafe,
                   money(all.inSafeUnits),
-                  paidUnits ? t.afterPayouts(money(all.inSafeUnits - paidUnits)) : t.inSafeNote,
+                  all.leftInSafeUnits === all.inSafeUnits
+                    ? t.inSafeNote
+                    : t.leftInSafe(money(all.leftInSafeUnits)),
                 ],
                 [t.difference, signed(all.differenceUnits), t.differenceNote],
               ]}
@@ -90,6 +89,7 @@ function DrawerPanel({
           [t.fromSafe, signed(shift.fromSafeUnits)],
           [t.toSafe, signed(-shift.toSafeUnits)],
           [t.expected, <strong class="emphasis">{money(shift.expectedUnits)}</strong>],
+          ...(shift.terminal ? [[t.terminal, money(shift.terminal.expectedUnits)] as const] : []),
         ]}
       />
       <div class="inline">
@@ -114,21 +114,37 @@ function ClosedShifts({ drawers }: { drawers: readonly Drawer[] }): VNode {
   const shifts = drawers
     .flatMap(({ cashier, closed }) => closed.map((shift) => ({ ...shift, cashier })))
     .sort((a, b) => (b.closedMillis ?? 0) - (a.closedMillis ?? 0));
+  const difference = (units?: bigint): VNode | false =>
+    units !== undefined && (
+      <Badge tone={units === 0n ? 'success' : 'warning'}>{signed(units)}</Badge>
+    );
+  const hasTerminal = shifts.some(({ terminal }) => terminal);
+  const terminalCell = ({ terminal }: DrawerShift): VNode | undefined =>
+    terminal && (
+      <span>
+        {money(terminal.expectedUnits)} {difference(terminal.differenceUnits)}
+      </span>
+    );
   return (
     <Panel title={t.closedShifts}>
       <Table
-        columns={[t.cashier, t.closed, t.expected, t.counted, t.difference, '']}
+        columns={[
+          t.cashier,
+          t.closed,
+          t.expected,
+          t.counted,
+          t.difference,
+          ...(hasTerminal ? [t.terminal] : []),
+          '',
+        ]}
         rowKeys={shifts.map(({ cashier, shift }) => `${cashier}/${shift}`)}
         rows={shifts.map(({ cashier, ...shift }) => [
           cashier,
           dateTime(shift.closedMillis ?? NaN),
           money(shift.expectedUnits),
           shift.countedUnits === undefined ? t.notCounted : money(shift.countedUnits),
-          shift.differenceUnits !== undefined && (
-            <Badge tone={shift.differenceUnits === 0n ? 'success' : 'warning'}>
-              {signed(shift.differenceUnits)}
-            </Badge>
-          ),
+          difference(shift.differenceUnits),
+          ...(hasTerminal ? [terminalCell(shift)] : []),
           <span class="inline">
             <OpensForm
               label={t.recount}

@@ -139,7 +139,9 @@ export function CommandScreen(props: {
         [<Button onClick={send}>{t.repeatNow}</Button>, closeButton(t.later, 'quiet')],
         <Outcome kind="unknown">
           <p>{t.unknownHelp}</p>
-          {command.operation === 'pay-cash' && <strong>{t.keepCash}</strong>}
+          {['pay-cash', 'pay-withdrawal'].includes(command.operation) && (
+            <strong>{t.keepCash}</strong>
+          )}
         </Outcome>,
       );
     case 'refused':

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
 import { StatementExtras } from './product-sales.js';
-import type { Period, Takings } from './responses.js';
+import type { FinalReport, Period, Takings } from './responses.js';
 import { save } from './results.js';
 import { lookUp, sum, useFigures, useSession } from './session.js';
 import { useReportLabel, useText } from './text/payouts.js';
@@ -119,9 +119,18 @@ export function FinalReportScreen(): VNode {
   const { amount } = useFigures();
   const takings = useTakingsColumns();
   const { api, back, stalls, token } = useSession();
+  const live = useLive(api, 'final-report', POLL_MILLIS);
+  const section = ({ id, label, units, rows }: FinalReport['sections'][number]): VNode => (
+    <Table
+      key={id}
+      columns={[lookUp(labels, id) ?? label, token.symbol]}
+      rows={rows.map((row) => [lookUp(labels, `${id}.${row.id}`) ?? row.label, amount(row.units)])}
+      total={[t.total, amount(units)]}
+    />
+  );
   return (
     <Screen title={t.finalReport} onBack={back}>
-      <Loaded live={useLive(api, 'final-report', POLL_MILLIS)}>
+      <Loaded live={live}>
         {(report) => (
           <>
             <div class="toolbar">
@@ -132,21 +141,13 @@ export function FinalReportScreen(): VNode {
             </div>
             <Document title={t.finalReport} issuer={report.event} atMillis={report.atMillis}>
               {!stalls.value?.salesEnded && <Notice>{t.provisional}</Notice>}
-              <Notice kind={report.problems.length === 0 ? 'success' : 'error'}>
+              <Notice
+                kind={report.problems.length > 0 ? 'error' : live.isStale ? 'info' : 'success'}
+              >
                 {report.problems.length === 0 ? t.addsUp : t.doesNotAddUp}
               </Notice>
               <Problems messages={report.problems} />
-              {report.sections.map(({ id, label, units, rows }) => (
-                <Table
-                  key={id}
-                  columns={[lookUp(labels, id) ?? label, token.symbol]}
-                  rows={rows.map((row) => [
-                    lookUp(labels, `${id}.${row.id}`) ?? row.label,
-                    amount(row.units),
-                  ])}
-                  total={[t.total, amount(units)]}
-                />
-              ))}
+              {report.sections.map(section)}
               <Table
                 columns={[t.stall, ...takings.names, t.balance]}
                 rows={report.stalls.map((each) => [
@@ -160,6 +161,8 @@ export function FinalReportScreen(): VNode {
                   amount(sum(report.stalls.map((each) => each.balanceUnits))),
                 ]}
               />
+              {report.closing.map(section)}
+              <p class="muted small">{t.holdingsHelp}</p>
             </Document>
           </>
         )}

@@ -10,6 +10,7 @@ const KINDS = [
   'sales',
   'top-ups',
   'withdrawals',
+  'drawers',
   'journal',
   'hledger',
 ] as const;

@@ -48,9 +48,20 @@ export function HealthSummary(): VNode {
 }
 
 export function HealthTab(): VNode {
+  const t = useText();
+  const { dateTime } = useFormat();
+  const live = useSession().health;
+  // The last report says nothing about a machine that has stopped answering.
   return (
-    <Screen title={useText().health}>
-      <Loaded live={useSession().health}>{(health) => <HealthReport health={health} />}</Loaded>
+    <Screen title={t.health}>
+      {live.isStale ? (
+        <Notice kind="error">
+          <p>{t.noContact}</p>
+          {live.value && <p>{t.lastContact(dateTime(live.loadedMillis))}</p>}
+        </Notice>
+      ) : (
+        <Loaded live={live}>{(health) => <HealthReport health={health} />}</Loaded>
+      )}
     </Screen>
   );
 }

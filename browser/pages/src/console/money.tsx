@@ -5,7 +5,9 @@ import { Loaded, useLive, type Live } from './live.js';
 import { CREDITORS, SOURCES, type Money } from './responses.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useCreditor, useReason, useSource, useText } from './text/money.js';
-import { Panel, Table, Tiles } from './ui.js';
+import { useText as useTreasuryText } from './text/treasury.js';
+import { MoveToBank } from './treasury.js';
+import { OpensForm, Panel, Table, Tiles } from './ui.js';
 
 const POLL_MILLIS = 3000;
 const AGE_MAX_MILLIS = 20_000;
@@ -20,10 +22,11 @@ const TONES = {
 export function useMoney(): Live<Money> {
   const { value, loadedMillis, isStale } = useLive(useSession().api, 'money', POLL_MILLIS);
   const ageMillis = value?.ageMillis ?? 0;
+  const isOld = isStale || ageMillis > AGE_MAX_MILLIS;
   return {
-    value,
+    value: isOld && value?.status === 'balanced' ? { ...value, status: 'unknown' } : value,
     loadedMillis: loadedMillis - ageMillis,
-    isStale: isStale || ageMillis > AGE_MAX_MILLIS,
+    isStale: isOld,
   };
 }
 
@@ -32,6 +35,9 @@ export function MoneyTab(): VNode {
   const { money: withSymbol } = useFigures();
   return (
     <Screen title={t.money}>
+      <div class="toolbar">
+        <OpensForm label={useTreasuryText().moveToBank} screen={<MoveToBank />} />
+      </div>
       <Loaded live={useMoney()}>
         {(money) => (
           <>

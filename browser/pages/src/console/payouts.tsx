@@ -10,6 +10,7 @@ import {
 } from './documents.js';
 import { HoldsPanel } from './holds.js';
 import { Loaded, useLive } from './live.js';
+import { ManualPanel } from './manual.js';
 import type { Period, Statement } from './responses.js';
 import { sum, useFigures, useSession } from './session.js';
 import { useText } from './text/payouts.js';
@@ -50,6 +51,7 @@ export function PayoutsTab(): VNode {
             <Preview stalls={payouts.stalls} />
             <Unpaid stalls={payouts.stalls} />
             <BankPanel payouts={payouts} />
+            {payouts.manual.length > 0 && <ManualPanel payments={payouts.manual} />}
           </>
         )}
       </Loaded>

@@ -29,6 +29,7 @@ export type Statement = Read<PayoutRequest.StallFigures>;
 export type StallResult = Read<PayoutRequest.StallResult>;
 export type BankOrder = Read<PayoutRequest.BankOrderSummary>;
 export type HeldWithdrawal = Read<PayoutRequest.HeldWithdrawal>;
+export type ManualPayment = Read<PayoutRequest.ManualPayment>;
 export type Payouts = Read<PayoutRequest.PayoutOverview>;
 export type TextFile = Read<PayoutRequest.TextFile>;
 export type FinalReport = Read<PayoutRequest.EventReport>;
@@ -37,7 +38,15 @@ export type DrawerShift = Drawer['open'];
 export type Takings = Pick<Period, 'salesUnits' | 'refundsUnits' | 'feeUnits' | 'payoutUnits'>;
 
 export const CREDITORS = ['visitors', 'stalls', 'vouchers', 'fees', 'withdrawals'] as const;
-export const SOURCES = ['cash', 'bank', 'vouchers', 'aid', 'other', 'returned'] as const;
+export const SOURCES = [
+  'cash',
+  'bank',
+  'terminal',
+  'vouchers',
+  'aid',
+  'other',
+  'returned',
+] as const;
 export const ITEM_KINDS = [
   'product',
   'keypad',

@@ -17,6 +17,7 @@ import { useFigures } from './session.js';
 import { useText as useFrameText } from './text/frame.js';
 import { useText } from './text/results.js';
 import { useText as useStallText } from './text/stalls.js';
+import { useText as useTreasuryText } from './text/treasury.js';
 import { Problems, PrintButton, StallProblems } from './ui.js';
 
 type Props<T> = { value: T; command: Command };
@@ -31,6 +32,8 @@ const VIEWS: { [K in keyof Results]?: (props: Props<Results[K]>) => VNode } = {
   settle: Settled,
   'bank-file': BankFile,
   'pay-cash': CashPaid,
+  'pay-withdrawal': WithdrawalPaid,
+  'import-statement': Imported,
 };
 
 type View = FunctionComponent<{ value: unknown; command: Command }>;
@@ -47,6 +50,7 @@ export const RETAINED_RESULTS: readonly CommandName[] = [
   'add-cashier',
   'bank-file',
   'pay-cash',
+  'pay-withdrawal',
 ];
 
 export const save = (file: TextFile): void => download(file.fileName, file.text, file.mediaType);
@@ -119,6 +123,9 @@ function Counted({ value }: Props<Results['count-drawer']>): VNode {
           [t.expected, money(value.expectedUnits)],
           [t.counted, money(value.countedUnits ?? 0n)],
           [t.difference, signed(difference)],
+          ...(value.terminal?.differenceUnits === undefined
+            ? []
+            : [[t.terminalDifference, signed(value.terminal.differenceUnits)] as const]),
         ]}
       />
     </>
@@ -184,5 +191,40 @@ function CashPaid({ value, command }: Props<Results['pay-cash']>): VNode {
         <Notice kind="warning">{t.handOutOnce(dateTime(value.paidMillis ?? NaN))}</Notice>
       )}
     </Outcome>
+  );
+}
+
+function WithdrawalPaid({ value }: Props<Results['pay-withdrawal']>): VNode {
+  const t = useTreasuryText();
+  const { money } = useFigures();
+  const { dateTime } = useFormat();
+  return (
+    <Outcome kind="success" title={money(value.units)}>
+      <p>{t[`${value.method}Granted`]}</p>
+      {value.repeat && <Notice kind="warning">{t.payOnce(dateTime(value.paidMillis))}</Notice>}
+    </Outcome>
+  );
+}
+
+function Imported({ value }: Props<Results['import-statement']>): VNode {
+  const t = useTreasuryText();
+  const { money } = useFigures();
+  return (
+    <>
+      <Facts
+        rows={[
+          [t.paidTransfers, value.paid],
+          [t.newTopUps(value.topUps), money(value.units)],
+        ]}
+      />
+      {value.returned.map(({ withdrawal, units, to }) => (
+        <Notice key={withdrawal} kind="warning">
+          {t.returned(money(units), to)}
+        </Notice>
+      ))}
+      <Problems messages={value.notes} />
+      {value.problems.length > 0 && <p>{t.skipped}</p>}
+      <Problems messages={value.problems} />
+    </>
   );
 }

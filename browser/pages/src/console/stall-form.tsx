@@ -1,4 +1,4 @@
-import { formatIban, InputError, parseIban } from '@meshpay/client';
+import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatTypedAmount } from '../common/amounts.js';
@@ -9,7 +9,7 @@ import { usePayee } from './payee.js';
 import type { Stall, StallSettings } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/stalls.js';
-import { NumberField, parseNumber } from './ui.js';
+import { NumberField, parseNumber, readIban } from './ui.js';
 
 /** A percentage with two decimals is a number of basis points. */
 const FEE_DECIMALS = 2;
@@ -24,16 +24,6 @@ const newStall = (decimals: number): StallSettings => ({
   iban: '',
   refundLimitUnits: REFUND_LIMIT_DEFAULT * 10n ** BigInt(decimals),
 });
-
-/** Returns the empty string for an empty field, and undefined for an invalid IBAN. */
-function readIban(typed: string): string | undefined {
-  try {
-    return typed.trim() && parseIban(typed);
-  } catch (error) {
-    if (error instanceof InputError) return undefined;
-    throw error;
-  }
-}
 
 /** An edit sends only what was changed, so that it does not undo another organiser's. */
 function toCommand(settings: StallSettings, stall?: Stall): Command {

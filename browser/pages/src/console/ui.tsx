@@ -1,5 +1,7 @@
 // The building blocks of the console's screens.
+import { InputError, parseIban } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import { formatTypedAmount, parseTypedAmount } from '../common/amounts.js';
 import { Button, Notice, TextField, useLocale } from '../common/index.js';
 import type { StallResult } from './responses.js';
@@ -194,5 +196,57 @@ export function NumberField(props: {
       verbatim
       error={isInvalid ? t.notANumber(example) : props.error}
     />
+  );
+}
+
+/** Returns the amount that is typed, if it is valid, and its field. */
+export function useAmount(
+  label: string,
+  initial?: bigint,
+  hint?: string,
+): [bigint | undefined, VNode] {
+  const { decimals } = useSession().token;
+  const locale = useLocale();
+  const [typed, setTyped] = useState(
+    initial === undefined ? '' : formatTypedAmount(initial, decimals, locale),
+  );
+  return [
+    parseNumber(typed, decimals),
+    <NumberField label={label} hint={hint} value={typed} onInput={setTyped} />,
+  ];
+}
+
+/** Returns the empty string for an empty field, and undefined for an invalid IBAN. */
+export function readIban(typed: string): string | undefined {
+  try {
+    return typed.trim() && parseIban(typed);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** Lets the organiser choose one of a few options. */
+export function Choice<T extends string>(props: {
+  label: string;
+  options: readonly T[];
+  names: Readonly<Record<T, string>>;
+  value: T | undefined;
+  onChange: (value: T) => void;
+}): VNode {
+  return (
+    <div class="segments" role="radiogroup" aria-label={props.label}>
+      {props.options.map((each) => (
+        <label key={each}>
+          <input
+            type="radio"
+            name={props.label}
+            checked={each === props.value}
+            onChange={() => props.onChange(each)}
+          />
+          <span>{props.names[each]}</span>
+        </label>
+      ))}
+    </div>
   );
 }

@@ -25,6 +25,9 @@ export interface Transaction extends Account {
   readonly sequenceNumber: bigint;
   /** The visitor's pickup secret. The node needs it to start a cash-out, but not to finish one. */
   readonly secret?: string;
+  /** Whether a top-up, or the top-up that a correction reduces, was paid by bank card. */
+  readonly onTerminal?: boolean;
+
   /** The key of the top-up that a correction reduces. */
   readonly topUp?: string;
   /** For money that leaves a card. Like the secret, only the first request needs it. */
@@ -47,7 +50,12 @@ export interface CardChange {
 export type Operation =
   | Transaction
   | CardChange
-  | { readonly kind: 'CLOSE_SHIFT'; readonly key: string; readonly countedUnits?: bigint };
+  | {
+      readonly kind: 'CLOSE_SHIFT';
+      readonly key: string;
+      readonly countedUnits?: bigint;
+      readonly terminalUnits?: bigint;
+    };
 
 export const isCardChange = (operation: Operation): operation is CardChange =>
   operation.kind.startsWith('CARD_');

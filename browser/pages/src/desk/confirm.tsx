@@ -4,7 +4,7 @@ import { Address, Button, Card, Money, Notice, Party, Screen } from '../common/i
 import type { Account, Transaction } from './api.js';
 import { useCardText } from './card-text.js';
 import type { Start } from './session.js';
-import { useText } from './text.js';
+import { useTextFor } from './text.js';
 
 /** Groups a serial as it is printed on the card. */
 export const formatSerial = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& ');
@@ -34,7 +34,7 @@ export function ConfirmScreen(props: {
   onBack: () => void;
 }): VNode {
   const { draft } = props;
-  const t = useText();
+  const t = useTextFor(undefined, draft.onTerminal);
   const [title, hint, button] = {
     TOP_UP: [t.confirmTopUp, t.confirmTopUpHint, t.confirmTopUpButton] as const,
     CASH_OUT: [t.confirmCashOut, t.confirmCashOutHint, t.confirmCashOutButton] as const,

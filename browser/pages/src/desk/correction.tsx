@@ -60,7 +60,15 @@ export function CorrectionScreen(props: {
   useEffect(() => {
     if (!topUp || !confirmed) return;
     start(
-      { kind: 'CORRECTION', key, address, topUp: topUp.key, ...card, ...confirmed },
+      {
+        kind: 'CORRECTION',
+        key,
+        address,
+        topUp: topUp.key,
+        onTerminal: topUp.onTerminal,
+        ...card,
+        ...confirmed,
+      },
       true,
     ).catch(console.error);
   }, [confirmed]);
@@ -115,6 +123,7 @@ export function CorrectionScreen(props: {
           key: newKey(),
           address,
           topUp: topUp.key,
+          onTerminal: topUp.onTerminal,
           units: amount,
           ...card,
         })

@@ -64,9 +64,10 @@ export function OperationScreen(props: {
   onDone: () => void;
 }): VNode {
   const { session, operation, isNew, isEarlier, onDone } = props;
-  const t = useTextFor('serial' in operation ? operation.serial : undefined);
+  const onTerminal = 'onTerminal' in operation && operation.onTerminal;
+  const t = useTextFor('serial' in operation ? operation.serial : undefined, onTerminal);
   const group = isCardChange(operation) ? 'CARD' : operation.kind;
-  const unknownHint = useUnknownHint()[group];
+  const unknownHint = useUnknownHint()[onTerminal && group === 'TOP_UP' ? 'TERMINAL' : group];
   const refusedTitle = useRefusedTitle()[group];
   const changedTitles = useChangedTitle();
   const reasons = useRefusalReason();

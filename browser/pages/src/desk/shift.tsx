@@ -22,7 +22,7 @@ import { useText } from './text.js';
 
 export function ShiftTotals({ totals, token }: { totals: Totals; token: Token }): VNode {
   const t = useText();
-  const { expectedUnits, countedUnits } = totals;
+  const { expectedUnits, countedUnits, terminal } = totals;
   const unlessZero = (label: string, units: bigint): [string, bigint][] =>
     units === 0n ? [] : [[label, units]];
   const rows: [string, bigint][] = [
@@ -35,6 +35,9 @@ export function ShiftTotals({ totals, token }: { totals: Totals; token: Token })
   ];
   if (countedUnits !== undefined)
     rows.push([t.counted, countedUnits], [t.difference, countedUnits - expectedUnits]);
+  if (terminal) rows.push([t.terminalExpected(terminal.topUps), terminal.expectedUnits]);
+  if (terminal?.differenceUnits !== undefined)
+    rows.push([t.terminalDifference, terminal.differenceUnits]);
   return (
     <div class="stack">
       <p class="center muted">{t.expected}</p>
@@ -70,6 +73,7 @@ export function EntryRow(props: {
       detail={
         <>
           {format.time(entry.atMillis)}
+          {entry.onTerminal && ` · ${t.byBankCard}`}
           {onCorrect && ` · ${t.tapToCorrect}`}
           <br />
           <AccountName account={entry} />
@@ -114,6 +118,7 @@ export function ShiftScreen({
   const query = useQuery(() => session.api.shift());
   const [closingKey, setClosingKey] = useState<string>();
   const [typedUnits, setTypedUnits] = useState<bigint>();
+  const [terminalUnits, setTerminalUnits] = useState<bigint>();
   const [isEmpty, setEmpty] = useState(false);
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.shift} query={query} onBack={onBack} />;
@@ -129,7 +134,7 @@ export function ShiftScreen({
     const countedUnits = isEmpty ? 0n : typedUnits;
     const difference = countedUnits === undefined ? 0n : countedUnits - totals.expectedUnits;
     const close = (): Promise<void> =>
-      start({ kind: 'CLOSE_SHIFT', key: closingKey, countedUnits }, true);
+      start({ kind: 'CLOSE_SHIFT', key: closingKey, countedUnits, terminalUnits }, true);
     return (
       <Screen
         title={t.closeTitle}
@@ -156,6 +161,21 @@ export function ShiftScreen({
         {difference > 0n && (
           <Notice kind="warning">{t.over(format.money(difference, token))}</Notice>
         )}
+        {totals.terminal && (
+          <AmountField
+            label={t.terminalTotal}
+            token={token}
+            initial={terminalUnits}
+            onChange={setTerminalUnits}
+          />
+        )}
+        {totals.terminal &&
+          terminalUnits !== undefined &&
+          terminalUnits !== totals.terminal.expectedUnits && (
+            <Notice kind="warning">
+              {t.terminalDiffers(format.money(totals.terminal.expectedUnits, token))}
+            </Notice>
+          )}
         {summary}
       </Screen>
     );

@@ -112,6 +112,13 @@ export const useText = defineText(
     counted: 'Counted',
     difference: 'Difference',
     countedCash: 'Cash in the drawer',
+    inCash: 'Cash',
+    byBankCard: 'Bank card',
+    terminalExpected: (count: number) => `By bank card (${count}), not in the drawer`,
+    terminalTotal: 'The card terminal’s total, if only you have used it',
+    terminalDiffers: (amount: string) =>
+      `The card terminal should show ${amount}. Check it again. If others have used it too, leave the field empty.`,
+    terminalDifference: 'Difference of the card terminal',
     emptyDrawer: 'The drawer is empty',
     short: (amount: string) => `${amount} too little. Count again before you close.`,
     over: (amount: string) => `${amount} too much. Count again before you close.`,
@@ -238,6 +245,13 @@ export const useText = defineText(
     counted: 'Gezählt',
     difference: 'Differenz',
     countedCash: 'Bargeld in der Kasse',
+    inCash: 'Bargeld',
+    byBankCard: 'Bankkarte',
+    terminalExpected: (count) => `Per Bankkarte (${count}), nicht in der Kasse`,
+    terminalTotal: 'Summe des Kartenterminals, wenn nur Sie es benutzt haben',
+    terminalDiffers: (amount) =>
+      `Das Kartenterminal sollte ${amount} zeigen. Prüfen Sie es noch einmal. Haben es auch andere benutzt, lassen Sie das Feld leer.`,
+    terminalDifference: 'Differenz des Kartenterminals',
     emptyDrawer: 'Die Kasse ist leer',
     short: (amount) => `${amount} zu wenig. Zählen Sie noch einmal, bevor Sie abschließen.`,
     over: (amount) => `${amount} zu viel. Zählen Sie noch einmal, bevor Sie abschließen.`,
@@ -251,16 +265,46 @@ export const useText = defineText(
   },
 );
 
-/** The texts for a card with this serial, or for a wallet. */
-export function useTextFor(serial: string | undefined): ReturnType<typeof useText> {
-  const [text, onCard] = [useText(), useOnCardText()];
-  return serial === undefined ? text : { ...text, ...onCard };
+/** What replaces the words about cash if the visitor pays by bank card. */
+const useOnTerminalText = defineText(
+  {
+    confirmTopUp: 'Charge the bank card',
+    confirmTopUpHint:
+      'Enter this amount on the card terminal. Confirm only when the terminal has approved the payment.',
+    returnCash: 'Refund the payment on the card terminal. Give no cash.',
+    notArrivedHint:
+      'The top-up is booked, but has not arrived. Do not charge or enter it again. If this lasts, tell the operator.',
+    correctedHint:
+      'This top-up was paid by bank card, so give no cash. If the terminal charged too much as well, refund this amount there.',
+    giveBackOnce: 'This correction was already recorded. Do not refund it twice.',
+  },
+  {
+    confirmTopUp: 'Bankkarte belasten',
+    confirmTopUpHint:
+      'Geben Sie diesen Betrag am Kartenterminal ein. Bestätigen Sie erst, wenn das Terminal die Zahlung genehmigt hat.',
+    returnCash: 'Erstatten Sie die Zahlung am Kartenterminal. Geben Sie kein Bargeld heraus.',
+    notArrivedHint:
+      'Die Aufladung ist gebucht, aber noch nicht angekommen. Belasten und buchen Sie sie nicht erneut. Bleibt das so, informieren Sie den Veranstalter.',
+    correctedHint:
+      'Diese Aufladung wurde per Bankkarte bezahlt; geben Sie also kein Bargeld heraus. Hat auch das Terminal zu viel abgebucht, erstatten Sie diesen Betrag dort.',
+    giveBackOnce: 'Diese Korrektur war bereits gebucht. Erstatten Sie sie nicht zweimal.',
+  },
+);
+
+/** The texts for a card with this serial or for a wallet, and for cash or a bank card. */
+export function useTextFor(
+  serial: string | undefined,
+  onTerminal = false,
+): ReturnType<typeof useText> {
+  const [text, onCard, byBankCard] = [useText(), useOnCardText(), useOnTerminalText()];
+  return { ...text, ...(serial !== undefined && onCard), ...(onTerminal && byBankCard) };
 }
 
 /** What to do while the outcome is unknown, by kind of operation. */
 export const useUnknownHint = defineText(
   {
     TOP_UP: 'Keep the cash and do not enter this top-up again.',
+    TERMINAL: 'Do not charge the bank card or enter this top-up again.',
     CASH_OUT: 'Do not hand out the cash yet.',
     CORRECTION: 'Do not give back any cash yet.',
     CLOSE_SHIFT: 'The shift may not be closed yet.',
@@ -268,6 +312,8 @@ export const useUnknownHint = defineText(
   },
   {
     TOP_UP: 'Behalten Sie das Geld und geben Sie diese Aufladung nicht erneut ein.',
+    TERMINAL:
+      'Belasten Sie die Bankkarte nicht erneut und geben Sie diese Aufladung nicht noch einmal ein.',
     CASH_OUT: 'Geben Sie das Geld noch nicht heraus.',
     CORRECTION: 'Geben Sie noch kein Geld zurück.',
     CLOSE_SHIFT: 'Die Schicht ist möglicherweise noch nicht abgeschlossen.',

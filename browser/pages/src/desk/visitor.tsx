@@ -69,10 +69,15 @@ export function VisitorScreen(props: {
 
   const [amount, setAmount] = useState<bigint>();
   const [draft, setDraft] = useState<Transaction>();
-  const [isAsking, setAsking] = useState(false);
+  const [question, setQuestion] = useState<{ onTerminal: boolean }>();
 
   const account = { address: formatAddress(address), serial };
-  const prepare = (kind: Transaction['kind'], units: bigint, sequenceNumber = 0n): void =>
+  const prepare = (
+    kind: Transaction['kind'],
+    units: bigint,
+    sequenceNumber = 0n,
+    onTerminal = false,
+  ): void =>
     setDraft({
       kind,
       key: newKey(),
@@ -80,6 +85,7 @@ export function VisitorScreen(props: {
       units,
       sequenceNumber,
       secret,
+      ...(onTerminal && { onTerminal }),
     });
 
   if (draft) {
@@ -94,6 +100,7 @@ export function VisitorScreen(props: {
     roomUnits,
     largeUnits,
     salesEnded,
+    hasTerminal,
     topUps = [],
   } = query.reply.value;
   const visitor = (
@@ -152,10 +159,10 @@ export function VisitorScreen(props: {
   const repeated = topUps.find(
     (each) => each.units === amount && each.correctedUnits === 0n && each.ageMillis < REPEAT_MILLIS,
   );
-  if (isAsking && amount !== undefined) {
+  if (question && amount !== undefined) {
     const accept = (): void => {
-      setAsking(false);
-      prepare('TOP_UP', amount);
+      setQuestion(undefined);
+      prepare('TOP_UP', amount, 0n, question.onTerminal);
     };
     // A habitual tap lands where "Continue" was, so the button there goes back.
     const answers = (
@@ -163,11 +170,11 @@ export function VisitorScreen(props: {
         <Button kind="secondary" onClick={accept}>
           {t.isRight(money(amount))}
         </Button>
-        <Button onClick={() => setAsking(false)}>{t.notRight}</Button>
+        <Button onClick={() => setQuestion(undefined)}>{t.notRight}</Button>
       </>
     );
     return (
-      <Screen title={t.askTitle} onBack={() => setAsking(false)} actions={answers}>
+      <Screen title={t.askTitle} onBack={() => setQuestion(undefined)} actions={answers}>
         <p class="center">
           <Money amount={amount} token={token} size="large" />
         </p>
@@ -191,17 +198,29 @@ export function VisitorScreen(props: {
     roomUnits < remainingUnits
   )
     refusal = t.overCap(money(roomUnits));
-  const proceed = (): void => {
-    if (isLarge || repeated) setAsking(true);
-    else if (amount) prepare('TOP_UP', amount);
-  };
+  const proceed = (label: string, onTerminal: boolean): VNode => (
+    <Button
+      disabled={amount === undefined || refusal !== undefined}
+      onClick={() => {
+        if (isLarge || repeated) setQuestion({ onTerminal });
+        else if (amount) prepare('TOP_UP', amount, 0n, onTerminal);
+      }}
+    >
+      {label}
+    </Button>
+  );
   const actions = (
     <>
       {amount === undefined && corrections}
       {refusal && <Notice kind="error">{refusal}</Notice>}
-      <Button disabled={amount === undefined || refusal !== undefined} onClick={proceed}>
-        {t.continue}
-      </Button>
+      {hasTerminal ? (
+        <div class="button-pair">
+          {proceed(t.inCash, false)}
+          {proceed(t.byBankCard, true)}
+        </div>
+      ) : (
+        proceed(t.continue, false)
+      )}
     </>
   );
   return (

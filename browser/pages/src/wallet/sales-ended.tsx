@@ -12,6 +12,8 @@ const useText = defineText(
     endedHelp: 'The stalls no longer take payments. Withdraw the money that you have left.',
     over: 'The event is over',
     overHelp: 'You can send the money that you have left to a bank account.',
+    noBank:
+      'The organiser cannot pay by bank transfer yet. Your money stays in this wallet. Ask the organiser how to get it back.',
     closed: 'This stall is closed',
     closedHelp: 'The organiser has closed this stall, so you cannot pay it.',
     withdraw: 'Withdraw',
@@ -23,6 +25,8 @@ const useText = defineText(
       'Die Stände nehmen keine Zahlungen mehr an. Lassen Sie sich Ihr restliches Guthaben auszahlen.',
     over: 'Die Veranstaltung ist vorbei',
     overHelp: 'Sie können Ihr restliches Guthaben auf ein Bankkonto überweisen lassen.',
+    noBank:
+      'Der Veranstalter kann noch nicht überweisen. Ihr Geld bleibt in diesem Wallet. Fragen Sie ihn, wie Sie es zurückbekommen.',
     closed: 'Dieser Stand ist geschlossen',
     closedHelp:
       'Der Veranstalter hat diesen Stand geschlossen, daher können Sie hier nicht zahlen.',
@@ -34,8 +38,8 @@ const useText = defineText(
 /** Returns why no stall sells any more, or undefined while they do. */
 export function useEnding(): { title: string; help: string } | undefined {
   const t = useText();
-  const { salesEnded, refundsOnly } = useSite();
-  if (refundsOnly) return { title: t.over, help: t.overHelp };
+  const { salesEnded, refundsOnly, cashOnly } = useSite();
+  if (refundsOnly) return { title: t.over, help: cashOnly ? t.noBank : t.overHelp };
   return salesEnded ? { title: t.ended, help: t.endedHelp } : undefined;
 }
 

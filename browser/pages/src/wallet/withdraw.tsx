@@ -22,6 +22,7 @@ import {
 } from '../common/index.js';
 import { type Failure, FailureNotice } from './failure.js';
 import { HOME, type ScreenProps, useNavigateWhileShown } from './navigation.js';
+import { useEnding } from './sales-ended.js';
 import { useTokenChoice } from './token-choice.js';
 import { currentBalance } from './account-view.js';
 import { HOLDER_CHARACTERS_MAX, bankRecipient } from './withdrawal-recipient.js';
@@ -97,10 +98,17 @@ interface Draft {
 
 export function WithdrawScreen(props: ScreenProps): VNode {
   const t = useText();
-  const { desk } = useSite();
+  const { desk, cashOnly, refundsOnly } = useSite();
+  const ending = useEnding();
   const [method, setMethod] = useState<Method>();
   const goHome = (): void => props.navigate(HOME);
-  if (!desk) return <WithdrawalForm {...props} method="bank" onBack={goHome} />;
+  if (cashOnly && refundsOnly)
+    return (
+      <Screen title={t.title} onBack={goHome}>
+        <Notice kind="warning">{ending?.help}</Notice>
+      </Screen>
+    );
+  if (!desk && !cashOnly) return <WithdrawalForm {...props} method="bank" onBack={goHome} />;
   if (method)
     return <WithdrawalForm {...props} method={method} onBack={() => setMethod(undefined)} />;
   return (
@@ -112,7 +120,9 @@ export function WithdrawScreen(props: ScreenProps): VNode {
           detail={t.cashDetail}
           onClick={() => setMethod('cash')}
         />
-        <Row icon="bank" title={t.bank} detail={t.bankDetail} onClick={() => setMethod('bank')} />
+        {!cashOnly && (
+          <Row icon="bank" title={t.bank} detail={t.bankDetail} onClick={() => setMethod('bank')} />
+        )}
       </List>
     </Screen>
   );

@@ -7,6 +7,9 @@ export const useText = defineText(
     warning: 'Please check',
     error: 'Act now',
     unknown: 'Unknown',
+    noContact:
+      'The desk machine does not answer, so the state of the site is unknown. Check your Wi-Fi, and that the machine has power. The page keeps trying.',
+    lastContact: (time: string) => `Its last answer was on ${time}.`,
     allWell: 'Everything works.',
     payments: 'Payments',
     working: 'Working',
@@ -43,6 +46,9 @@ export const useText = defineText(
     warning: 'Bitte prüfen',
     error: 'Störung',
     unknown: 'Unbekannt',
+    noContact:
+      'Der Rechner am Schalter antwortet nicht, daher ist der Zustand unbekannt. Prüfen Sie Ihr WLAN und ob der Rechner Strom hat. Die Seite versucht es weiter.',
+    lastContact: (time) => `Seine letzte Antwort kam am ${time}.`,
     allWell: 'Alles funktioniert.',
     payments: 'Zahlungen',
     working: 'Laufen',

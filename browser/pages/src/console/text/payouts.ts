@@ -39,8 +39,6 @@ export const useText = defineText(
     bankFiles: 'Bank files',
     forBank: (count: number, amount: string) =>
       `Transfers that wait for a file: ${count}, for ${amount} in all.`,
-    manual:
-      'No file can pay the following withdrawals. Check them on the desk machine with “sudo meshpay gateway withdrawals --config /var/lib/meshpay/gateway-1/gateway.toml”.',
     createFile: 'Create the bank file',
     createFileHelp:
       'The file pays the settled stalls, and the visitors who have withdrawn to a bank account.',
@@ -68,6 +66,8 @@ export const useText = defineText(
     finalReport: 'Final report',
     saveCsv: 'Save as CSV',
     provisional: 'Sales have not ended, so this report is provisional.',
+    holdingsHelp:
+      'This is what the event has added. Add your own money, such as the floats and what was in the account before. A negative amount has come from your own money.',
     addsUp: 'Everything adds up to what the network has signed.',
     doesNotAddUp: 'This report is incomplete or does not add up.',
   },
@@ -109,8 +109,6 @@ export const useText = defineText(
     bankFiles: 'Bankdateien',
     forBank: (count, amount) =>
       `Überweisungen, die auf eine Datei warten: ${count}, zusammen ${amount}.`,
-    manual:
-      'Die folgenden Auszahlungen passen in keine Datei. Prüfen Sie sie auf dem Rechner am Schalter mit „sudo meshpay gateway withdrawals --config /var/lib/meshpay/gateway-1/gateway.toml“.',
     createFile: 'Bankdatei erstellen',
     createFileHelp:
       'Die Datei bezahlt die abgerechneten Stände und die Gäste, die auf ein Bankkonto ausgezahlt haben.',
@@ -140,6 +138,8 @@ export const useText = defineText(
     finalReport: 'Abschlussbericht',
     saveCsv: 'Als CSV speichern',
     provisional: 'Der Verkauf ist nicht beendet. Dieser Bericht ist vorläufig.',
+    holdingsHelp:
+      'Das ist, was durch die Veranstaltung hinzugekommen ist. Rechnen Sie Ihr eigenes Geld dazu, etwa das Wechselgeld und den früheren Kontostand. Ein negativer Betrag stammt aus Ihrem eigenen Geld.',
     addsUp: 'Alles stimmt mit dem überein, was das Netz signiert hat.',
     doesNotAddUp: 'Dieser Bericht ist unvollständig oder geht nicht auf.',
   },
@@ -150,6 +150,7 @@ export const useReportLabel = defineText(
   {
     in: 'Money in',
     'in.cash': 'Top-ups in cash',
+    'in.terminal': 'Top-ups by bank card',
     'in.vouchers': 'Vouchers',
     'in.bank': 'Top-ups by bank transfer',
     'in.aid': 'Aid, which you fund yourself',
@@ -162,6 +163,16 @@ export const useReportLabel = defineText(
     'out.returned': 'Paid back to you',
     fees: 'Your income',
     'fees.fees': 'Fees',
+    differences: 'Counted, less expected',
+    'differences.drawers': 'Cash in the drawers',
+    'differences.terminal': 'Card terminal',
+    holdings: 'You should hold',
+    'holdings.other': 'For vouchers, aid and other top-ups',
+    'holdings.overpaid': 'Overpayments to reclaim',
+    'holdings.terminal': 'At the card terminal’s provider',
+    'holdings.drawers': 'In open drawers',
+    'holdings.safe': 'In the safe',
+    'holdings.bank': 'In the bank account',
     unclaimed: 'Unclaimed',
     'unclaimed.visitors': 'Visitors’ wallets and cards',
     'unclaimed.unsoldVouchers': 'Unused vouchers',
@@ -171,6 +182,7 @@ export const useReportLabel = defineText(
   {
     in: 'Eingänge',
     'in.cash': 'Aufladungen in bar',
+    'in.terminal': 'Aufladungen per Bankkarte',
     'in.vouchers': 'Gutscheine',
     'in.bank': 'Aufladungen per Überweisung',
     'in.aid': 'Hilfe aus Ihren eigenen Mitteln',
@@ -183,6 +195,16 @@ export const useReportLabel = defineText(
     'out.returned': 'An Sie zurückgezahlt',
     fees: 'Ihre Einnahmen',
     'fees.fees': 'Gebühren',
+    differences: 'Gezählt minus Soll',
+    'differences.drawers': 'Bargeld in den Laden',
+    'differences.terminal': 'Kartenterminal',
+    holdings: 'Sie sollten haben',
+    'holdings.other': 'Für Gutscheine, Hilfe und andere Aufladungen',
+    'holdings.overpaid': 'Zurückzufordernde Zahlungen',
+    'holdings.terminal': 'Beim Anbieter des Kartenterminals',
+    'holdings.drawers': 'In offenen Laden',
+    'holdings.safe': 'Im Tresor',
+    'holdings.bank': 'Auf dem Bankkonto',
     unclaimed: 'Nicht abgeholt',
     'unclaimed.visitors': 'Wallets und Karten der Gäste',
     'unclaimed.unsoldVouchers': 'Nicht eingelöste Gutscheine',

@@ -15,6 +15,7 @@ export const useText = defineText(
     expected: 'Expected',
     counted: 'Counted',
     difference: 'Difference',
+    terminalDifference: 'Difference of the card terminal',
     replayed: (topUps: number, cashOuts: number) =>
       `Top-ups repeated: ${topUps}. Cash-outs repeated: ${cashOuts}.`,
     settled: 'Settled. Now pay in cash or create the bank file.',
@@ -44,6 +45,7 @@ export const useText = defineText(
     expected: 'Soll',
     counted: 'Gezählt',
     difference: 'Differenz',
+    terminalDifference: 'Differenz des Kartenterminals',
     replayed: (topUps, cashOuts) =>
       `Nachgetragene Aufladungen: ${topUps}. Nachgetragene Auszahlungen: ${cashOuts}.`,
     settled: 'Abgerechnet. Zahlen Sie jetzt bar aus oder erstellen Sie die Bankdatei.',

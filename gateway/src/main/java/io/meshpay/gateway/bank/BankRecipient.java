@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.iban4j.CountryCode;
 import org.iban4j.IbanUtil;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +31,11 @@ public record BankRecipient(String iban, String name) {
   private static final Pattern IBAN_PREFIX =
       Pattern.compile("(?<![\\p{L}\\p{N}])[A-Za-z]{2}[0-9]{2}");
 
-  /** Text to strip from the name: the label "IBAN", and a BIC, which the IBAN makes redundant. */
-  private static final Pattern LABELS =
-      Pattern.compile(
-          "\\bIBAN\\b|\\b(BIC|SWIFT)\\b[\\s:]*[A-Z0-9]{8}([A-Z0-9]{3})?\\b",
-          Pattern.CASE_INSENSITIVE);
+  /** "Iban" is also a name, so only the label that stands apart from the name is removed. */
+  private static final Pattern IBAN_LABEL =
+      Pattern.compile("(?i:\\bIBAN\\s*:|(?<=^|[,;:/(\\[-])\\s*IBAN)\\s*$");
 
-  private static final Pattern EDGES = Pattern.compile("^[^\\p{L}\\p{N}]+|[\\s,;:/(\\[-]+$");
+  private static final Pattern SEPARATORS = Pattern.compile("^[\\s,;:/)\\]-]+|[\\s,;:/(\\[-]+$");
 
   /**
    * Extracts the IBAN from free text written by a payer, and uses the remaining text as the name.
@@ -56,11 +56,30 @@ public record BankRecipient(String iban, String name) {
         if (found != null) {
           return null;
         }
-        String others = text.substring(0, begin.start()) + " " + text.substring(end);
-        found = new BankRecipient(iban.toString(), name(others));
+        String name =
+            name(text.substring(0, begin.start()), text.substring(end), iban.substring(0, 2));
+        found = new BankRecipient(iban.toString(), name);
       }
     }
     return found == null || found.name.length() > NAME_MAX ? null : found;
+  }
+
+  /**
+   * Returns the recipient in a text as a bank file names them.
+   *
+   * @throws IllegalArgumentException if no bank file in this currency can pay them
+   */
+  public static BankRecipient payable(String text, String currency) {
+    BankRecipient found = find(text);
+    if (found == null) {
+      throw new IllegalArgumentException(
+          "the recipient must be exactly one valid IBAN with a name of at most 70"
+              + " characters, all of them visible");
+    }
+    if (currency.equals("EUR") && !found.isInSepa()) {
+      throw new IllegalArgumentException("the IBAN is outside SEPA");
+    }
+    return new BankRecipient(found.iban, SepaText.name(found.name));
   }
 
   /** Whether a SEPA credit transfer can reach the account. */
@@ -91,8 +110,19 @@ public record BankRecipient(String iban, String name) {
     return !continues && IbanUtil.isValid(iban.toString()) ? end : 0;
   }
 
-  private static String name(String text) {
-    String plain = LABELS.matcher(text).replaceAll(" ").replaceAll("\\s+", " ");
-    return EDGES.matcher(plain).replaceAll("");
+  /** Joins the texts before and after an IBAN. Banks verify the name, so it keeps every word. */
+  private static String name(String before, String after, String country) {
+    String unlabelled = IBAN_LABEL.matcher(before).replaceFirst("");
+    if (unlabelled.matches(".*\\p{Ll}.* IBAN\\s*")) {
+      unlabelled = unlabelled.substring(0, unlabelled.lastIndexOf("IBAN"));
+    }
+    // A BIC of the IBAN's country (ISO 9362), which the IBAN makes redundant.
+    String bic =
+        "(?i)\\b(BIC|SWIFT)\\b[\\s:]*[A-Z0-9]{4}" + country + "[A-Z0-9]{2}([A-Z0-9]{3})?\\b";
+    return Stream.of(unlabelled, after)
+        .map(each -> each.replaceAll(bic, " "))
+        .map(each -> SEPARATORS.matcher(each).replaceAll("").replaceAll("\\s+", " "))
+        .filter(each -> !each.isEmpty())
+        .collect(Collectors.joining(" "));
   }
 }

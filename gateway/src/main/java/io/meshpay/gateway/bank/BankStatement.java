@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -38,6 +39,26 @@ public final class BankStatement {
       reader.read(file, encoding);
     }
     return new BankStatement(reader, committee);
+  }
+
+  /**
+   * Returns the statements in an unpacked archive.
+   *
+   * @throws IllegalArgumentException if it has other files too
+   */
+  public static List<byte[]> filesIn(Map<String, byte[]> files) {
+    // Banks zip the statements of several days. Skip directory entries and macOS metadata.
+    List<byte[]> statements =
+        files.entrySet().stream()
+            .filter(each -> !each.getKey().startsWith("__MACOSX/") && each.getValue().length > 0)
+            .map(Map.Entry::getValue)
+            .toList();
+    if (statements.stream().anyMatch(each -> FileKind.of(each) != FileKind.XML)) {
+      throw new IllegalArgumentException(
+          "it is an archive with files other than bank statements; import the files one"
+              + " at a time");
+    }
+    return statements;
   }
 
   /**

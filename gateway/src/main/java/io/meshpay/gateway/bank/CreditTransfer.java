@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
@@ -40,9 +41,9 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
   /**
    * The account that the payments are debited from.
    *
-   * @param bic the debtor's bank; null where the IBAN is sufficient, as in SEPA
+   * @param event what the transfers are for; empty if it is unknown
    */
-  public record Debtor(String name, String iban, @Nullable String bic) {
+  public record Debtor(String name, String iban, DebtorDetails details, String event) {
     /**
      * Transliterates the name.
      *
@@ -53,6 +54,21 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
       if (name.isEmpty()) {
         throw new IllegalArgumentException("the name has no letters or digits");
       }
+      try {
+        event = SepaText.name(event);
+      } catch (IllegalArgumentException _) {
+        event = ""; // The recipients still see the debtor's name.
+      }
+    }
+
+    /** Creates a debtor without an address. Within SEPA, the BIC may be null. */
+    public Debtor(String name, String iban, @Nullable String bic) {
+      this(name, iban, new DebtorDetails(Objects.requireNonNullElse(bic, ""), "", "", "", ""), "");
+    }
+
+    /** Returns whether its bank follows the Swiss Payment Standards. */
+    public boolean isSwiss() {
+      return iban.startsWith("CH") || iban.startsWith("LI");
     }
   }
 
@@ -94,19 +110,14 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
     }
 
     private static Payment validated(BookedWithdrawal withdrawal, @Nullable Token token) {
-      BankRecipient to = BankRecipient.find(withdrawal.withdrawal().recipient());
-      if (to == null) {
-        throw new IllegalArgumentException(
-            "the recipient must be exactly one valid IBAN with a name of at most 70"
-                + " characters, all of them visible");
-      }
+      BankRecipient to =
+          BankRecipient.payable(
+              withdrawal.withdrawal().recipient(), withdrawal.withdrawal().token());
       Currency currency = token == null ? null : currency(token.symbol());
       if (token == null || currency == null) {
         throw new IllegalArgumentException("the token is not an ISO 4217 currency");
       }
-      if (token.symbol().equals(EURO) && !to.isInSepa()) {
-        throw new IllegalArgumentException("the IBAN is outside SEPA");
-      }
+
       BigDecimal amount =
           BigDecimal.valueOf(withdrawal.withdrawal().amount(), token.decimals())
               .stripTrailingZeros();
@@ -117,9 +128,9 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
       if (amount.compareTo(AMOUNT_MAX) > 0) {
         throw new IllegalArgumentException("the amount is above " + AMOUNT_MAX);
       }
-      BankRecipient latin = new BankRecipient(to.iban(), SepaText.name(to.name()));
+
       return new Payment(
-          withdrawal, latin, amount.setScale(decimals), token.symbol(), withdrawal.id());
+          withdrawal, to, amount.setScale(decimals), token.symbol(), withdrawal.id());
     }
 
     Payment withNumber(long other) {
@@ -214,14 +225,9 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
       write(out, "PmtTpInf/SvcLvl/Cd", "SEPA");
     }
     write(out, "ReqdExctnDt/Dt", time.toLocalDate().toString());
-    write(out, "Dbtr/Nm", debtor.name());
+    writeDebtor(out);
     write(out, "DbtrAcct/Id/IBAN", debtor.iban());
-    String bic = debtor.bic();
-    if (bic == null) {
-      write(out, "DbtrAgt/FinInstnId/Othr/Id", UNKNOWN);
-    } else {
-      write(out, "DbtrAgt/FinInstnId/BICFI", bic);
-    }
+    writeDebtorAgent(out);
     if (isSepa) {
       write(out, "ChrgBr", "SLEV");
     }
@@ -231,7 +237,47 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
     out.writeEndElement();
   }
 
-  private static void writePayment(XMLStreamWriter out, Payment payment) throws XMLStreamException {
+  private void writeDebtor(XMLStreamWriter out) throws XMLStreamException {
+    DebtorDetails details = debtor.details();
+    out.writeStartElement("Dbtr");
+    write(out, "Nm", debtor.name());
+    if (!details.town().isEmpty()) {
+      out.writeStartElement("PstlAdr");
+      if (!details.street().isEmpty()) {
+        write(out, "StrtNm", details.street());
+      }
+      if (!details.postcode().isEmpty()) {
+        write(out, "PstCd", details.postcode());
+      }
+      write(out, "TwnNm", details.town());
+      write(out, "Ctry", details.country());
+      out.writeEndElement();
+    }
+    out.writeEndElement();
+  }
+
+  /**
+   * SIX's schema pain.001.001.09.ch.03 has no placeholder for the debtor's bank. It accepts the
+   * bank clearing number, which is the five digits after a Swiss IBAN's check digits.
+   */
+  private void writeDebtorAgent(XMLStreamWriter out) throws XMLStreamException {
+    out.writeStartElement("DbtrAgt");
+    out.writeStartElement("FinInstnId");
+    if (!debtor.details().bic().isEmpty()) {
+      write(out, "BICFI", debtor.details().bic());
+    } else if (debtor.isSwiss()) {
+      out.writeStartElement("ClrSysMmbId");
+      write(out, "ClrSysId/Cd", "CHBCC");
+      write(out, "MmbId", debtor.iban().substring(4, 9));
+      out.writeEndElement();
+    } else {
+      write(out, "Othr/Id", UNKNOWN);
+    }
+    out.writeEndElement();
+    out.writeEndElement();
+  }
+
+  private void writePayment(XMLStreamWriter out, Payment payment) throws XMLStreamException {
     String name = payment.to().name();
     out.writeStartElement("CdtTrfTxInf");
     write(
@@ -246,7 +292,8 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
     out.writeEndElement();
     write(out, "Cdtr/Nm", name.isEmpty() ? UNKNOWN : name);
     write(out, "CdtrAcct/Id/IBAN", payment.to().iban());
-    write(out, "RmtInf/Ustrd", "MeshPay withdrawal " + payment.withdrawal().id());
+    String event = debtor.event().isEmpty() ? "" : debtor.event() + ", ";
+    write(out, "RmtInf/Ustrd", event + "MeshPay withdrawal " + payment.withdrawal().id());
     out.writeEndElement();
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.list.CreditLine;
 import io.meshpay.gateway.list.CreditList;
 import java.util.ArrayList;
@@ -26,6 +27,20 @@ public final class Reconciliation {
   /** The credits to book, and the problems that need the treasurer's attention. */
   public CreditList credits() {
     return new CreditList(credits, problems);
+  }
+
+  /** Returns the {@link #credits} with their idempotency keys. */
+  public List<Credit> keyedCredits() {
+    return credits.stream()
+        .map(
+            each ->
+                new Credit(
+                    BATCH + ": " + each.id(),
+                    each.address(),
+                    each.token(),
+                    each.amount(),
+                    each.name()))
+        .toList();
   }
 
   /** How many payments in the files were credited earlier. */

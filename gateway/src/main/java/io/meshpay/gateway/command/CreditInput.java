@@ -77,18 +77,7 @@ record CreditInput(CreditList credits, Token token, @Nullable BankStatement stat
           "it is in an unsupported office format; save it as an Excel workbook (.xlsx)"
               + " or as CSV");
     }
-    // Banks zip the statements of several days. Skip directory entries and macOS metadata.
-    List<byte[]> statements =
-        files.entrySet().stream()
-            .filter(each -> !each.getKey().startsWith("__MACOSX/") && each.getValue().length > 0)
-            .map(Map.Entry::getValue)
-            .toList();
-    if (statements.stream().anyMatch(each -> FileKind.of(each) != FileKind.XML)) {
-      throw new IllegalArgumentException(
-          "it is an archive with files other than bank statements; import the files one"
-              + " at a time");
-    }
-    return statement(statements, encoding, committee);
+    return statement(BankStatement.filesIn(files), encoding, committee);
   }
 
   private static CreditInput statement(

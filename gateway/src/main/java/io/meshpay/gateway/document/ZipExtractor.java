@@ -28,8 +28,13 @@ public final class ZipExtractor {
    * @throws IllegalArgumentException if the archive is corrupt or too large
    */
   public static Map<String, byte[]> unpack(byte[] zip) {
+    return unpack(zip, BYTES_MAX);
+  }
+
+  /** Like {@link #unpack(byte[])}, with a lower limit on the sum of the files' sizes. */
+  public static Map<String, byte[]> unpack(byte[] zip, int bytesMax) {
     Map<String, byte[]> files = new LinkedHashMap<>();
-    int remainingBytes = BYTES_MAX;
+    int remainingBytes = bytesMax;
     // Names without the UTF-8 flag are in a code page (PKWARE APPNOTE, appendix D). They only tell
     // entries apart here, so any encoding that accepts every byte will do.
     try (ZipInputStream in =
@@ -40,7 +45,7 @@ public final class ZipExtractor {
         if (remainingBytes < 0 || files.size() == FILES_MAX) {
           throw new IllegalArgumentException(
               "the archive contains more than %d MiB or %,d files"
-                  .formatted(BYTES_MAX >> 20, FILES_MAX));
+                  .formatted(bytesMax >> 20, FILES_MAX));
         }
         files.put(each.getName(), content);
       }

@@ -47,6 +47,9 @@ public final class HttpApi implements AutoCloseable {
   /** A web node hands over all cashiers of a plan at once. */
   private static final int IMPORT_BYTES_MAX = 1 << 20;
 
+  /** A file of 4 MiB in base64. */
+  private static final int STATEMENT_BYTES_MAX = 6 << 20;
+
   private static final int ENTRIES_MAX = 1_000;
   private static final int IN_FLIGHT_PER_SOURCE_MAX = 200;
   private static final int IN_FLIGHT_MAX = 400;
@@ -238,7 +241,12 @@ public final class HttpApi implements AutoCloseable {
   }
 
   private void readBody(HttpServerRequest request, BodyHandler bodyHandler) {
-    int bytesMax = request.path().equals("/desk/import") ? IMPORT_BYTES_MAX : BODY_BYTES_MAX;
+    int bytesMax =
+        switch (request.path()) {
+          case "/desk/import" -> IMPORT_BYTES_MAX;
+          case "/console/import-statement" -> STATEMENT_BYTES_MAX;
+          default -> BODY_BYTES_MAX;
+        };
     RequestBody.read(
         request,
         bytesMax,

@@ -13,6 +13,9 @@ public final class CashFlow {
     /** Less the corrections, for which no cash has moved. */
     CASH_IN,
     BANK_IN,
+
+    /** Top-ups by bank card, less their corrections. */
+    TERMINAL_IN,
     VOUCHERS_IN,
     AID_IN,
     RECOVERED_IN,
@@ -25,6 +28,10 @@ public final class CashFlow {
     RETURNED,
     /** The cash payouts and corrections that were not made from a drawer. */
     FROM_SAFE,
+    /** What has gone from the safe to the bank account, less what has come back. */
+    SAFE_TO_BANK,
+    TERMINAL_TO_BANK,
+
     /** What was paid twice, or was not owed. */
     OVERPAID,
     FEES,
@@ -100,11 +107,12 @@ public final class CashFlow {
         if (row.kind().equals("PAYOUT")) {
           add(toVisitors, units);
         } else {
-          add(Item.CASH_IN, -units);
+          add(row.channel() == Channel.TERMINAL ? Item.TERMINAL_IN : Item.CASH_IN, -units);
         }
       }
       case "TO_STALLS" ->
           add(toVisitors, -units).add(isCash ? Item.STALLS_CASH_OUT : Item.STALLS_BANK_OUT, units);
+      case "TO_BANK" -> add(isCash ? Item.SAFE_TO_BANK : Item.TERMINAL_TO_BANK, units);
       case "OVERPAYMENT" -> add(Item.OVERPAID, units);
       case "IN_FLIGHT", "ON_HOLD", "UNACKNOWLEDGED" -> add(Item.valueOf(row.kind()), units);
       default -> {} // Cash has moved between a drawer and the safe.
@@ -123,7 +131,8 @@ public final class CashFlow {
       case VOUCHER -> Item.VOUCHERS_IN;
       case AID -> Item.AID_IN;
       case RECOVERED -> Item.RECOVERED_IN;
-      case TERMINAL, OTHER -> Item.OTHER_IN;
+      case TERMINAL -> Item.TERMINAL_IN;
+      case OTHER -> Item.OTHER_IN;
     };
   }
 
@@ -172,6 +181,7 @@ public final class CashFlow {
     return units(
         Item.CASH_IN,
         Item.BANK_IN,
+        Item.TERMINAL_IN,
         Item.VOUCHERS_IN,
         Item.AID_IN,
         Item.RECOVERED_IN,

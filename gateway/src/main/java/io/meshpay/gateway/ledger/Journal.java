@@ -42,7 +42,12 @@ public record Journal(TransactionRunner transactions) {
       throws LedgerException {
     Posting fee =
         new Posting(Kind.FEE, null, Posting.CIRCULATION, Posting.FEES, token, units, atMillis);
-    var _ = transactions.commit(connection -> post(connection, fee, null, null, order.toHex()));
+    postOnce(fee, order);
+  }
+
+  /** Appends a posting, unless one of its kind has this id. */
+  public void postOnce(Posting posting, Digest id) throws LedgerException {
+    var _ = transactions.commit(connection -> post(connection, posting, null, null, id.toHex()));
   }
 
   static int post(

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of the {@link Journal}, which debits one account and credits another by the same amount.
  *
- * @param channel null unless money enters or leaves
+ * @param channel null unless money enters or leaves, or goes to the bank
  * @param units negative if it reverses an earlier posting
  */
 public record Posting(
@@ -34,6 +34,7 @@ public record Posting(
   public static final String OVERPAYMENTS = "assets:overpayments";
 
   public static final String CASH_DIFFERENCES = "expenses:cash-differences";
+  public static final String TERMINAL_DIFFERENCES = "expenses:card-terminal-differences";
 
   /** What has happened. The ledger stores these names. */
   public enum Kind {
@@ -54,11 +55,19 @@ public record Posting(
     /** A closed drawer goes to the safe. */
     HAND_IN,
     /** A closed drawer lacked this much. */
-    DIFFERENCE
+    DIFFERENCE,
+
+    /** Money goes from the safe or the card terminal to the bank account. */
+    TO_BANK
   }
 
   /** Returns the account of a cashier's drawer in one shift. */
   public static String drawer(String cashier, long shift) {
     return "assets:cash:drawer:" + cashier + ":" + shift;
+  }
+
+  /** Returns the account of what a cashier has taken on the card terminal in one shift. */
+  public static String terminal(String cashier, long shift) {
+    return Channel.TERMINAL.account() + ":" + cashier + ":" + shift;
   }
 }

@@ -42,7 +42,7 @@ public record WithdrawalRecord(
   }
 
   /** Returns whether it confirms the correction of a top-up, and so stands for no cash. */
-  boolean isCorrection() {
+  public boolean isCorrection() {
     return recipient.startsWith("cash:000000000000");
   }
 

@@ -20,6 +20,14 @@ final class BankRecipientTest {
         "IBAN: DE02 1203 0000 0000 2020 51, Zoë Müller | Zoë Müller",
         "Zoë Müller; IBAN DE02-1203-0000-0000-2020-51; BIC BYLADEM1001 | Zoë Müller",
         "Market e.V. DE02 1203 0000 0000 2020 51 | Market e.V.",
+        "Ben Ott IBAN DE02120300000000202051 | Ben Ott",
+        "Ben Ott (IBAN DE02120300000000202051) | Ben Ott",
+        "Joseba Iban DE02120300000000202051 | Joseba Iban",
+        "JOSEBA IBAN DE02120300000000202051 | JOSEBA IBAN",
+        "DE02120300000000202051, Iban Mayo | Iban Mayo",
+        "Swift Catering Ltd DE02120300000000202051 | Swift Catering Ltd",
+        "DE02120300000000202051, BIC SERVICES | BIC SERVICES",
+        "(Bio) Hof Ott (Nord) DE02120300000000202051 | (Bio) Hof Ott (Nord)",
         "DE02 1203 0000 0000 2020 51 Ben | Ben"
       })
   void findsIbanAndNameInFreeText(String text, String name) {

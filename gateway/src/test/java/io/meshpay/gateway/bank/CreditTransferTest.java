@@ -77,6 +77,22 @@ final class CreditTransferTest {
   }
 
   @Test
+  void aSwissOrderNamesItsBankItsAddressAndItsEvent() throws Exception {
+    DebtorDetails address = new DebtorDetails("", "Seeweg 1", "8001", "Z\u00fcrich", "CH");
+    String file =
+        write(
+            new Debtor("Verein", "CH9300762011623852957", address, "Seefest"),
+            payment(7, CHF, 50_000, "Raclette CH5604835012345678009"));
+    for (String part :
+        List.of(
+            "<ClrSysMmbId><ClrSysId><Cd>CHBCC</Cd></ClrSysId><MmbId>00762</MmbId></ClrSysMmbId>",
+            "<StrtNm>Seeweg 1</StrtNm><PstCd>8001</PstCd><TwnNm>Zurich</TwnNm><Ctry>CH</Ctry>",
+            "<Ustrd>Seefest, MeshPay withdrawal 7</Ustrd>")) {
+      assertTrue(file.contains(part), file);
+    }
+  }
+
+  @Test
   void namesAreTransliterated() throws Exception {
     String file =
         write(

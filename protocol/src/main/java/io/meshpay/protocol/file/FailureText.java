@@ -38,7 +38,8 @@ public final class FailureText {
   public static String describe(Throwable thrown) {
     Throwable failure = unwrapped(thrown);
     return switch (failure) {
-      case NoSuchFileException missing -> "no such file: " + missing.getFile();
+      case NoSuchFileException missing ->
+          "no such file: " + missing.getFile() + directoryHint(missing);
       case AccessDeniedException denied -> "no permission for " + denied.getFile();
       case FileAlreadyExistsException existing -> "already exists: " + existing.getFile();
       case NotDirectoryException file -> "not a directory: " + file.getFile();
@@ -61,7 +62,8 @@ public final class FailureText {
    */
   public static String unreadable(Path file, String what, IOException failure) {
     return switch (failure) {
-      case NoSuchFileException missing -> "%s file %s does not exist".formatted(what, file);
+      case NoSuchFileException missing ->
+          "%s file %s does not exist%s".formatted(what, file, directoryHint(missing));
       case AccessDeniedException denied -> "no permission to read %s file %s".formatted(what, file);
       case CharacterCodingException binary ->
           "%s file %s is not UTF-8 text; save it as UTF-8".formatted(what, file);
@@ -69,6 +71,18 @@ public final class FailureText {
           "%s file %s: %s".formatted(what, file, other.getReason());
       default -> "%s file %s cannot be read: %s".formatted(what, file, describe(failure));
     };
+  }
+
+  /**
+   * HotSpot changes into its {@code hsperfdata} directory at the start, and stays there if the user
+   * may not open the one that it came from (perfMemory_posix.cpp, open_directory_secure_cwd).
+   */
+  private static String directoryHint(NoSuchFileException missing) {
+    return Path.of("").toAbsolutePath().toString().contains("/hsperfdata_")
+            && !String.valueOf(missing.getFile()).startsWith("/")
+        ? " (the user %s may not read the current directory; use sudo without -u, or move the file)"
+            .formatted(System.getProperty("user.name"))
+        : "";
   }
 
   private static String firstLine(Throwable failure) {

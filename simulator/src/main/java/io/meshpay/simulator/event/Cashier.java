@@ -9,6 +9,9 @@ import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.event.SiteClient.Reply;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,11 @@ final class Cashier {
   private long limitUnits;
   private long shift = 1;
   private long drawerUnits;
+
+  /** What the card terminal has taken in this shift, and the keys of all such top-ups. */
+  private long terminalUnits;
+
+  private final Set<String> terminalTopUps = new HashSet<>();
 
   /** A float that the organiser has forgotten to record. */
   private long unrecordedUnits;
@@ -43,8 +51,14 @@ final class Cashier {
     return Posting.drawer(name, shift);
   }
 
+  /** Adds the accounts of the open shift to a count. */
+  void addTo(Map<String, Long> counted) {
+    counted.put(drawer(), recordedUnits());
+    counted.put(Posting.terminal(name, shift), terminalUnits);
+  }
+
   /** Returns the cash that the journal can know of. */
-  long recordedUnits() {
+  private long recordedUnits() {
     return drawerUnits - unrecordedUnits;
   }
 
@@ -65,7 +79,7 @@ final class Cashier {
             .asString();
   }
 
-  private JsonNode console(String operation, Object... fields) {
+  private JsonNode console(String operation, @Nullable Object... fields) {
     Call call = Call.console(ORGANISER, operation, fields);
     call.body().put("key", world.site.key());
     return world.site.change(call).required();
@@ -92,25 +106,41 @@ final class Cashier {
     return Call.of(name, login, "/cashier/" + operation, fields);
   }
 
-  /** Takes cash for a top-up, and returns what the limit counts; null if it is refused. */
+  /**
+   * Takes cash or a bank card for a top-up, and returns what the limit counts; null if it is
+   * refused.
+   */
   LimitChecker.@Nullable Use topUp(Party visitor, Call request) {
     long units = units(request.body(), "units");
+    boolean isOnTerminal = SeededRandom.oneIn(4, random);
+    request.body().put("onTerminal", isOnTerminal);
     LimitChecker.Use use = world.limits.begin(name, units);
     Reply reply = world.site.change(request);
     world.limits.endTopUp(name, use, reply, limitUnits);
     if (!reply.isDone()) {
       return null;
     }
-    drawerUnits += units;
+    if (isOnTerminal) {
+      terminalTopUps.add(request.body().required("key").asString());
+      terminalUnits += units;
+    } else {
+      drawerUnits += units;
+    }
     visitor.creditUnits += units;
-    world.count.report("in/cash", units);
+    world.count.report(isOnTerminal ? "in/terminal" : "in/cash", units);
     return use;
   }
 
   /** Hands out cash if the gateway grants a cash-out or a correction. */
   void payOut(Party visitor, Call request) {
     long units = units(request.body(), "units");
-    if (world.site.change(request).isDone()) {
+    if (!world.site.change(request).isDone()) {
+      return;
+    }
+    if (terminalTopUps.contains(request.body().path("topUp").asString(""))) {
+      terminalUnits -= units;
+      visitor.receiveOnBankCard(units);
+    } else {
       drawerUnits -= units;
       visitor.receiveCash(units, request.body().has("topUp"));
     }
@@ -175,12 +205,32 @@ final class Cashier {
     drawerUnits -= lostUnits;
     boolean isMiscounted = world.strikes(Fault.MISTAKES, 4, random);
     long countedUnits = drawerUnits + (isMiscounted ? 10_00 : 0);
+    long unchargedUnits =
+        world.strikes(Fault.MISTAKES, 3, random) ? Math.min(terminalUnits, 1_00) : 0;
+    Long chargedUnits = terminalUnits == 0 ? null : terminalUnits - unchargedUnits;
     JsonNode totals =
         SeededRandom.oneIn(4, random)
-            ? console("count-drawer", "cashier", name, "shift", shift, "countedUnits", countedUnits)
+            ? console(
+                "count-drawer",
+                "cashier",
+                name,
+                "shift",
+                shift,
+                "countedUnits",
+                countedUnits,
+                "terminalUnits",
+                chargedUnits)
             : world
                 .site
-                .change(call("close-shift", "key", world.site.key(), "countedUnits", countedUnits))
+                .change(
+                    call(
+                        "close-shift",
+                        "key",
+                        world.site.key(),
+                        "countedUnits",
+                        countedUnits,
+                        "terminalUnits",
+                        chargedUnits))
                 .required()
                 .required("totals");
     if (isMiscounted) {
@@ -204,6 +254,9 @@ final class Cashier {
         "the difference of " + drawer(), units(totals, "differenceUnits"), -lostUnits);
     world.count.add(Channel.SAFE.account(), recordedUnits());
     world.count.add(Posting.CASH_DIFFERENCES, lostUnits);
+    world.count.add(Channel.TERMINAL.account(), terminalUnits - unchargedUnits);
+    world.count.add(Posting.TERMINAL_DIFFERENCES, unchargedUnits);
+    terminalUnits = 0;
     drawerUnits = 0;
     unrecordedUnits = 0;
     shift++;

@@ -4,6 +4,7 @@ import static io.meshpay.simulator.event.SiteClient.units;
 
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -28,7 +29,7 @@ record EventAudit(EventWorld world) {
   /** Checks every account. All statements are imported, and the gateway has no work left. */
   void checkJournal() {
     Map<String, Long> counted = new TreeMap<>(world.count.held);
-    world.cashiers.forEach(each -> counted.put(each.drawer(), each.recordedUnits()));
+    world.cashiers.forEach(each -> each.addTo(counted));
     ClientCalls calls = world.phones.calls(FlowSettings.DEFAULT);
     long feeUnits = Phone.signedUnits(calls, world.keys.feeAccount());
     counted.put(Posting.FEES, -feeUnits);
@@ -92,17 +93,11 @@ record EventAudit(EventWorld world) {
       throw Invariant.BOOKS_BALANCE.violation(
           "the final report says " + report.get("problems") + report.get("notes"));
     }
-    Map<String, Long> reported = new TreeMap<>();
-    for (JsonNode section : report.required("sections")) {
-      for (JsonNode row : section.required("rows")) {
-        reported.put(
-            section.required("id").asString() + "/" + row.required("id").asString(),
-            units(row, "units"));
-      }
-    }
+
     Map<String, Long> counted = new TreeMap<>(world.count.rows);
     counted.put("fees/fees", world.stalls.stream().mapToLong(each -> each.party.feeUnits()).sum());
-    requireSame(reported, counted);
+    requireSame(rows(report.required("sections")), counted);
+    checkClosing(rows(report.required("closing")));
     for (int i = 0; i < world.stalls.size(); i++) {
       JsonNode figures = report.required("stalls").required(i);
       Party stall = world.stalls.get(i).party;
@@ -114,6 +109,39 @@ record EventAudit(EventWorld world) {
     if (SeededRandom.oneIn(4, world.random("audit"))) {
       checkConsole();
     }
+  }
+
+  private static Map<String, Long> rows(JsonNode sections) {
+    Map<String, Long> rows = new TreeMap<>();
+    for (JsonNode section : sections) {
+      for (JsonNode row : section.required("rows")) {
+        rows.put(
+            section.required("id").asString() + "/" + row.required("id").asString(),
+            units(row, "units"));
+      }
+    }
+    return rows;
+  }
+
+  private void checkClosing(Map<String, Long> reported) {
+    Map.of("holdings/safe", Channel.SAFE.account(), "holdings/bank", Channel.BANK.account())
+        .forEach(
+            (row, account) ->
+                requireEqual(
+                    row,
+                    reported.getOrDefault(row, 0L),
+                    world.count.held.getOrDefault(account, 0L)));
+    Map.of(
+            "differences/drawers",
+            Posting.CASH_DIFFERENCES,
+            "differences/terminal",
+            Posting.TERMINAL_DIFFERENCES)
+        .forEach(
+            (row, account) ->
+                requireEqual(
+                    row,
+                    reported.getOrDefault(row, 0L),
+                    -world.count.held.getOrDefault(account, 0L)));
   }
 
   private void checkConsole() {

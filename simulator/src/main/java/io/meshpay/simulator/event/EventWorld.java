@@ -1,5 +1,6 @@
 package io.meshpay.simulator.event;
 
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.Token;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +61,11 @@ final class EventWorld {
   final List<Cashier> cashiers = new ArrayList<>();
   final List<Stall> stalls = new ArrayList<>();
   final List<Visitor> visitors = new ArrayList<>();
+
+  /**
+   * The pickup secrets that visitors would show the treasurer, by their withdrawals' recipients.
+   */
+  final Map<String, String> pickups = new HashMap<>();
 
   private final EventTrace trace;
   private final SplittableRandom faultRandom;
@@ -113,7 +120,9 @@ final class EventWorld {
             keys.fingerprint(),
             stalls.stream().map(Stall::planned).toList(),
             new CardLimits(20_00, random.nextBoolean() ? 20_00 : 150_00),
-            SeededRandom.oneIn(4, random) ? 80_00 : 0);
+            SeededRandom.oneIn(4, random) ? 80_00 : 0,
+            DebtorDetails.NONE,
+            /* cardTerminal= */ true);
     limits = new LimitChecker(this, plan);
     for (int i = random.nextInt(scenario.wallets()); i >= 0; i--) {
       visitors.add(new Visitor(this, visitors.size() + 1));

@@ -40,6 +40,12 @@ final class Party {
         isCorrection ? -units : units);
   }
 
+  /** Takes the cancellation of a mistyped top-up by bank card. */
+  void receiveOnBankCard(long units) {
+    receive(units);
+    world.count.report("in/terminal", -units);
+  }
+
   /** Takes a bank transfer, or gives one back. */
   void receiveTransfer(long units) {
     receive(units);

@@ -277,7 +277,13 @@ final class SiteGateway {
     bookCredits(_ -> List.of(credit), channel);
     party.creditUnits += units;
     world.count.add(channel.account(), units);
-    world.count.report(channel == Channel.VOUCHER ? "in/vouchers" : "in/other", units);
+    world.count.report(
+        switch (channel) {
+          case VOUCHER -> "in/vouchers";
+          case TERMINAL -> "in/terminal";
+          default -> "in/other";
+        },
+        units);
   }
 
   /** Has the background work run once more. */

@@ -7,10 +7,8 @@ import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
 import io.meshpay.gateway.bank.ManualPayouts;
-import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.address.Address;
@@ -23,7 +21,9 @@ import io.meshpay.simulator.world.Fault;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +55,9 @@ final class Treasurer {
       case 4 -> EventWorld.any(world.stalls, random).changeIban(NAME);
       case 5 -> payAnyByHand();
       default -> EventWorld.any(world.cashiers, random).takeBreak();
+    }
+    if (SeededRandom.oneIn(4, random)) {
+      moveToBank();
     }
     if (world.strikes(Fault.LEDGER_RESTORE, 4, random)) {
       holdPayouts();
@@ -89,6 +92,24 @@ final class Treasurer {
     Call call = Call.console(NAME, operation, fields);
     call.body().put("key", world.site.key());
     return world.site.change(call);
+  }
+
+  private void moveToBank() {
+    Channel source = random.nextBoolean() ? Channel.SAFE : Channel.TERMINAL;
+    boolean isReversed = SeededRandom.oneIn(4, random);
+    long units = 1 + random.nextLong(100_00);
+    var _ =
+        change(
+                "move-to-bank",
+                "source",
+                source.name().toLowerCase(Locale.ROOT),
+                "units",
+                units,
+                "reversed",
+                isReversed)
+            .required();
+    world.count.add(source.account(), isReversed ? units : -units);
+    world.count.add(Channel.BANK.account(), isReversed ? -units : units);
   }
 
   private void settle(@Nullable String stallId) {
@@ -168,11 +189,17 @@ final class Treasurer {
   }
 
   private void payFromSafe(BookedWithdrawal booked) {
+    String secret = world.pickups.get(booked.withdrawal().recipient());
+    if (secret != null) {
+      world.site.requireRefused(payRequest(booked, world.site.key()));
+    }
     boolean isGranted =
-        world.gateway.command(
-            ledger ->
-                new ManualPayouts(ledger, world::wallMillis)
-                    .reserve(booked.id(), new Payer(Channel.SAFE, NAME, "")));
+        (secret != null && random.nextBoolean())
+            ? world.site.change(payRequest(booked, secret)).isDone()
+            : world.gateway.command(
+                ledger ->
+                    new ManualPayouts(ledger, world::wallMillis)
+                        .reserve(booked.id(), new Payer(Channel.SAFE, NAME, "")));
     world.log(
         NAME, "%s pay withdrawal %d from the safe", isGranted ? "may" : "may not", booked.id());
     if (isGranted) {
@@ -181,6 +208,12 @@ final class Treasurer {
           booked.withdrawal().amount(),
           booked.withdrawal().recipient().startsWith(Visitor.CORRECTION));
     }
+  }
+
+  private Call payRequest(BookedWithdrawal booked, String secret) {
+    Call call = holdRequest("pay-withdrawal", booked);
+    call.body().put("method", "cash").put("proof", secret);
+    return call;
   }
 
   private void recordPaid(BookedWithdrawal booked, Channel channel) {
@@ -329,6 +362,12 @@ final class Treasurer {
         NAME,
         "imports the statements %s",
         files.stream().map(each -> bank.statements.indexOf(each) + 1).toList());
+    if (files.size() == 1 && random.nextBoolean()) {
+      String file = Base64.getEncoder().encodeToString(files.getFirst());
+      var _ = world.site.query(Call.console(NAME, "import-statement", "file", file)).required();
+      bank.unread.removeAll(files);
+      return;
+    }
     BankStatement statement = BankStatement.read(files, null, world.mesh.committee());
     boolean isDryRunFirst = SeededRandom.oneIn(8, random);
     world.gateway.bookCredits(
@@ -336,16 +375,7 @@ final class Treasurer {
           if (isDryRunFirst) {
             var _ = statement.reconcile(ledger, true);
           }
-          return statement.reconcile(ledger, false).credits().lines().stream()
-              .map(
-                  each ->
-                      new Credit(
-                          Reconciliation.BATCH + ": " + each.id(),
-                          each.address(),
-                          each.token(),
-                          each.amount(),
-                          each.name()))
-              .toList();
+          return statement.reconcile(ledger, false).keyedCredits();
         },
         Channel.BANK);
     bank.unread.removeAll(files);

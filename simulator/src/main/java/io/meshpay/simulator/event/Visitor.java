@@ -409,7 +409,9 @@ final class Visitor {
       var _ = phone.withdraw(party.name + " " + party.iban, units);
     } else if (units > 0) {
       String secret = world.site.key();
-      long number = phone.withdraw(CASH + sha256(HexFormat.of().parseHex(secret), 16), units);
+      String recipient = CASH + sha256(HexFormat.of().parseHex(secret), 16);
+      world.pickups.put(recipient, secret);
+      long number = phone.withdraw(recipient, units);
       world.threads.sleep(random.nextLong(50_000));
       collect(
           cashier ->

@@ -152,10 +152,13 @@ public final class SiteAccounts implements GatewaySite {
             host.calls().apply(SalesSubsystem.SETTINGS),
             host.readers(),
             host.ledger().waiting());
-    sales.register(operations);
+    sales.register(
+        operations,
+        () -> DeskOperations.shifts(custody.ledger(), files.logCopy(), custody.token().symbol()));
     AutomaticRefunds refunds = new AutomaticRefunds(custody, sales);
     refunds.register(operations);
-    new PayoutOperations(custody, sales, ledger, host.marker(), check::requireVerified)
+    new PayoutOperations(
+            custody, sales, ledger, host.marker(), check::requireVerified, host.onCreditBooked())
         .register(operations);
     new AidOperations(
             custody,

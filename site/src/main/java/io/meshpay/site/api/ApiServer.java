@@ -139,6 +139,11 @@ public final class ApiServer implements AutoCloseable {
 
   /** Like {@link #serve(HttpServerRequest)}, with an admission that depends on the request. */
   public void serve(HttpServerRequest request, Admission admission) {
+    serve(request, admission, bodyBytesMax);
+  }
+
+  /** Like {@link #serve(HttpServerRequest, Admission)}, with another limit on the body. */
+  public void serve(HttpServerRequest request, Admission admission, int bodyBytesMax) {
     String prefix = "/api/" + name + "/";
     String path = String.valueOf(request.path());
     String operation = path.startsWith(prefix) ? path.substring(prefix.length()) : "";

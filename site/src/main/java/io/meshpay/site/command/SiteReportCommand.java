@@ -59,14 +59,7 @@ final class SiteReportCommand extends JsonCommand {
         "%s: final report in %s, as of %s"
             .formatted(
                 report.heading().event(), token.symbol(), time.truncatedTo(ChronoUnit.SECONDS)));
-    for (ReportSection section : report.sections()) {
-      Table table = new Table("%-32s %12s", section.label(), token.format(section.units()));
-      for (ReportRow row : section.rows()) {
-        table.row("  " + row.label(), token.format(row.units()));
-      }
-      lines.add("");
-      lines.addAll(table.lines());
-    }
+    addSections(lines, report.sections(), token);
     Table stalls =
         new Table(
             "%-32s %12s %10s %10s %12s %10s",
@@ -82,6 +75,7 @@ final class SiteReportCommand extends JsonCommand {
     }
     lines.add("");
     lines.addAll(stalls.lines());
+    addSections(lines, report.closing(), token);
     lines.add("");
     report.notes().forEach(each -> lines.add("Note: " + each));
     report.problems().forEach(each -> lines.add("Problem: " + each));
@@ -89,5 +83,16 @@ final class SiteReportCommand extends JsonCommand {
       lines.add("What came in less what went out equals the fees plus what is unclaimed.");
     }
     return lines;
+  }
+
+  private static void addSections(List<String> lines, List<ReportSection> sections, Token token) {
+    for (ReportSection section : sections) {
+      Table table = new Table("%-32s %12s", section.label(), token.format(section.units()));
+      for (ReportRow row : section.rows()) {
+        table.row("  " + row.label(), token.format(row.units()));
+      }
+      lines.add("");
+      lines.addAll(table.lines());
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.contract.DrawerRequest;
 import io.meshpay.site.contract.LoginRequest;
 import io.meshpay.site.contract.Operations;
+import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.desk.DeskFiles;
 import io.meshpay.site.desk.GatewayException;
 import io.meshpay.site.forwarding.Forwarder;
@@ -33,6 +34,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 public final class ConsoleApi implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 4_096;
+
+  /** Base64 makes a file a third larger. */
+  private static final int STATEMENT_BYTES_MAX = PayoutRequest.ImportStatement.BYTES_MAX / 2 * 3;
+
   private static final int LOGIN_DIGITS = 32;
 
   /** Shorter than the page's timeout. */
@@ -71,7 +76,18 @@ public final class ConsoleApi implements AutoCloseable {
 
   /** Serves a request. Call it on the event loop, before the body is read. */
   public void serve(HttpServerRequest request) {
-    server.serve(request);
+    server.serve(
+        request, logins::nameOf, isStatement(request) ? STATEMENT_BYTES_MAX : BODY_BYTES_MAX);
+  }
+
+  /** The body is read before admission, so only a known login may send a large one. */
+  private boolean isStatement(HttpServerRequest request) {
+    try {
+      return "/api/console/import-statement".equals(request.path())
+          && logins.nameOf(ApiServer.loginCodeOf(request)) != null;
+    } catch (IOException _) {
+      return false; // Admission reports it.
+    }
   }
 
   private JsonNode dispatch(ApiServer.Call call) throws Exception {

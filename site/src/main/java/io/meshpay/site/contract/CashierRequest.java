@@ -51,9 +51,10 @@ public sealed interface CashierRequest {
   }
 
   /**
-   * Books cash that a visitor has paid in.
+   * Books money that a visitor has paid in.
    *
    * @param card the scanned code, which the first top-up of a card registers
+   * @param onTerminal true if they have paid by bank card, on the organiser's own terminal
    */
   record TopUp(
       String key,
@@ -61,7 +62,8 @@ public sealed interface CashierRequest {
       @Decimal long units,
       @Nullable String serial,
       @Nullable String card,
-      @Nullable TopUpPolicy policy)
+      @Nullable TopUpPolicy policy,
+      @Nullable Boolean onTerminal)
       implements Request<Completed>, CashierRequest {
     public TopUp {
       requireMoney(key, address, units, serial);
@@ -161,11 +163,18 @@ public sealed interface CashierRequest {
     }
   }
 
-  record CloseShift(String key, @Decimal @Nullable Long countedUnits)
+  /**
+   * Closes the open shift.
+   *
+   * @param terminalUnits the total that the card terminal reports for it
+   */
+  record CloseShift(
+      String key, @Decimal @Nullable Long countedUnits, @Decimal @Nullable Long terminalUnits)
       implements Request<Completed>, CashierRequest {
     public CloseShift {
       SiteJson.requireKey("key", key);
       SiteJson.requireRange("countedUnits", countedUnits, 0, CASH_UNITS_MAX);
+      SiteJson.requireRange("terminalUnits", terminalUnits, 0, CASH_UNITS_MAX);
     }
   }
 
@@ -237,6 +246,8 @@ public sealed interface CashierRequest {
    * @param sequenceNumber that of a withdrawal, or the shift that an organiser has named; otherwise
    *     0
    * @param topUp the key of the top-up that a correction reduces
+   * @param onTerminal true for a top-up by bank card and its corrections, and otherwise absent
+   * @param terminalUnits the card terminal's total, if a closing or a count has one
    */
   record DeskEntry(
       EntryKind kind,
@@ -251,7 +262,9 @@ public sealed interface CashierRequest {
       @Nullable String topUp,
       @Nullable String organiser,
       @Nullable String serial,
-      @Decimal @Nullable Long countedUnits) {}
+      @Decimal @Nullable Long countedUnits,
+      @Nullable Boolean onTerminal,
+      @Decimal @Nullable Long terminalUnits) {}
 
   /**
    * The reply to a change.
@@ -270,6 +283,7 @@ public sealed interface CashierRequest {
    * A drawer in one shift.
    *
    * @param unresolved always 0
+   * @param terminal the top-ups by bank card, which no other field includes; absent without any
    */
   record ShiftTotals(
       @Decimal long shift,
@@ -287,12 +301,25 @@ public sealed interface CashierRequest {
       @Decimal @Nullable Long closedMillis,
       @Decimal @Nullable Long countedUnits,
       @Decimal @Nullable Long differenceUnits,
-      @Nullable String countedBy) {
+      @Nullable String countedBy,
+      @Nullable TerminalTotals terminal) {
     /** Returns the cash from visitors, less what went back to them. */
     public long takenUnits() {
       return topUpUnits - correctionUnits - cashOutUnits;
     }
   }
+
+  /**
+   * The card terminal in one shift.
+   *
+   * @param expectedUnits the top-ups less their corrections
+   * @param countedUnits the total that the terminal has reported, if somebody has entered it
+   */
+  record TerminalTotals(
+      long topUps,
+      @Decimal long expectedUnits,
+      @Decimal @Nullable Long countedUnits,
+      @Decimal @Nullable Long differenceUnits) {}
 
   /**
    * A cashier's open shift. The pages of version 1.0 need {@code unjournaledUnits} and {@code
@@ -313,6 +340,7 @@ public sealed interface CashierRequest {
    *
    * @param largeUnits the smallest top-up about which the page asks again
    * @param roomUnits what the account can take below the balance cap, if there is one
+   * @param hasTerminal true if the desk takes bank cards, and otherwise absent
    */
   record VisitorFacts(
       @Decimal long remainingUnits,
@@ -320,7 +348,8 @@ public sealed interface CashierRequest {
       @Nullable Boolean salesEnded,
       @Decimal @Nullable Long largeUnits,
       @Decimal @Nullable Long roomUnits,
-      @Nullable List<PastTopUp> topUps) {}
+      @Nullable List<PastTopUp> topUps,
+      @Nullable Boolean hasTerminal) {}
 
   record CashWithdrawal(
       @Decimal long sequenceNumber,

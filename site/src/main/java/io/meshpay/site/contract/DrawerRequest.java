@@ -66,12 +66,18 @@ public sealed interface DrawerRequest {
   }
 
   /** It names its shift, because the cashier may close that at the same moment. */
-  record CountDrawer(String key, String cashier, @Decimal long shift, @Decimal long countedUnits)
+  record CountDrawer(
+      String key,
+      String cashier,
+      @Decimal long shift,
+      @Decimal long countedUnits,
+      @Decimal @Nullable Long terminalUnits)
       implements Request<ShiftTotals>, DrawerRequest {
     public CountDrawer {
       SiteJson.requireKey("key", key);
       SiteJson.requireRange("shift", shift, 1, Integer.MAX_VALUE);
       SiteJson.requireRange("countedUnits", countedUnits, 0, CashierRequest.CASH_UNITS_MAX);
+      SiteJson.requireRange("terminalUnits", terminalUnits, 0, CashierRequest.CASH_UNITS_MAX);
     }
   }
 
@@ -97,12 +103,18 @@ public sealed interface DrawerRequest {
 
   record ChangedCashier(String name) {}
 
-  /** Where the cash from visitors should be. */
+  /**
+   * Where the cash from visitors should be.
+   *
+   * @param inSafeUnits what the drawers have added to the safe
+   * @param leftInSafeUnits the same, less the payouts from the safe and what has gone to the bank
+   */
   record DrawerList(
       List<Drawer> drawers,
       @Decimal long takenUnits,
       @Decimal long inDrawersUnits,
       @Decimal long inSafeUnits,
+      @Decimal long leftInSafeUnits,
       @Decimal long differenceUnits) {}
 
   /** A cashier's open shift and newest closed ones. The difference covers all of them. */

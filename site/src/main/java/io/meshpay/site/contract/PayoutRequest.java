@@ -64,12 +64,57 @@ public sealed interface PayoutRequest {
     }
   }
 
+  /**
+   * Enters the account that bank files debit. It applies until {@code site.toml} has another IBAN.
+   */
+  record SetBankAccount(String key, BankAccount account)
+      implements Request<Request.Done>, PayoutRequest {
+    public SetBankAccount {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
   /** Lists the transfers of an order that are neither paid nor replaced. */
   @Request.Query
   record BankTransfers(String order) implements Request<OpenTransfers>, PayoutRequest {}
 
   @Request.Slow
   record BankPaid(String order) implements Request<BankOrderSummary>, PayoutRequest {}
+
+  /**
+   * Imports a bank statement, as {@code gateway credit --file} does. A repeat books nothing twice.
+   *
+   * @param file a camt file or a ZIP of several, in base64
+   */
+  @Request.Slow
+  record ImportStatement(String file) implements Request<ImportedStatement>, PayoutRequest {
+    /** The limit on the file, and on its unpacked contents. */
+    public static final int BYTES_MAX = 4 << 20;
+  }
+
+  /** Records money that has moved between the bank account and another place of the organiser's. */
+  record MoveToBank(String key, BankSource source, @Decimal long units, @Nullable Boolean reversed)
+      implements Request<Request.Done>, PayoutRequest {
+    public MoveToBank {
+      SiteJson.requireKey("key", key);
+      SiteJson.requireRange("units", units, 1, CashierRequest.CASH_UNITS_MAX);
+    }
+  }
+
+  /**
+   * Grants the payment of a visitor's withdrawal that neither a desk nor a bank file will pay.
+   *
+   * @param method from the safe, or by a transfer that the organiser makes by hand
+   * @param proof the secret of the pickup code or the serial of the card, if it has one
+   */
+  @Request.Slow
+  record PayWithdrawal(
+      String key, String account, long number, PayoutMethod method, @Nullable String proof)
+      implements Request<PaidWithdrawal>, PayoutRequest {
+    public PayWithdrawal {
+      SiteJson.requireKey("key", key);
+    }
+  }
 
   /** A restore changes the ledger's ids, so this names the account and its sequence number. */
   @Request.Slow
@@ -190,12 +235,69 @@ public sealed interface PayoutRequest {
       List<HeldWithdrawal> held,
       List<BankOrderSummary> bankOrders,
       BankTotal forBank,
-      List<ManualPayment> manual) {}
+      List<ManualPayment> manual,
+      BankAccount account) {}
+
+  /** The organiser's account. What is not known is empty. */
+  record BankAccount(
+      String name, String iban, String bic, String street, String postcode, String town) {}
 
   record BankTotal(int payments, @Decimal long units) {}
 
+  /**
+   * A withdrawal that no bank order can pay.
+   *
+   * @param proof what {@link PayWithdrawal} needs; absent if that cannot pay it
+   */
   record ManualPayment(
-      String withdrawal, String to, @Decimal long units, String status, String reason) {}
+      String withdrawal,
+      String to,
+      @Decimal long units,
+      String status,
+      String reason,
+      String account,
+      long number,
+      @Nullable Proof proof) {}
+
+  /** What shows that a withdrawal is a visitor's own. */
+  enum Proof {
+    @JsonProperty("pickup")
+    PICKUP,
+    @JsonProperty("card")
+    CARD,
+
+    /** The withdrawal names its recipient. */
+    @JsonProperty("recipient")
+    RECIPIENT
+  }
+
+  /** With {@code repeat}, an earlier request has granted the payment. */
+  record PaidWithdrawal(
+      @Decimal long units, PayoutMethod method, long paidMillis, boolean repeat) {}
+
+  enum BankSource {
+    @JsonProperty("safe")
+    SAFE,
+    @JsonProperty("terminal")
+    TERMINAL
+  }
+
+  /**
+   * What a statement has changed.
+   *
+   * @param units the sum of the new top-ups
+   * @param returned the transfers that have come back, and are owed again
+   * @param problems the entries that were not booked, in English
+   */
+  record ImportedStatement(
+      int topUps,
+      @Decimal long units,
+      int paid,
+      List<ReturnedTransfer> returned,
+      List<String> problems,
+      List<String> notes) {}
+
+  record ReturnedTransfer(String withdrawal, String to, @Decimal long units) {}
 
   /** A withdrawal that is or was on hold. A visitor's has an empty {@code stallName}. */
   record HeldWithdrawal(
@@ -225,12 +327,17 @@ public sealed interface PayoutRequest {
 
   record OpenTransfer(String withdrawal, String endToEndId, String to, @Decimal long units) {}
 
-  /** The final report. Its figures add up unless there are {@code problems}. */
+  /**
+   * The final report. Its figures add up unless there are {@code problems}.
+   *
+   * @param closing the counted differences, and what the organiser should hold after them
+   */
   record EventReport(
       @JsonUnwrapped Heading heading,
       SalesRequest.MoneyStatus moneyStatus,
       List<ReportSection> sections,
       List<StallFigures> stalls,
+      List<ReportSection> closing,
       List<String> problems,
       List<String> notes,
       TextFile file) {}

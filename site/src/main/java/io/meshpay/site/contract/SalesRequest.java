@@ -153,6 +153,7 @@ public sealed interface SalesRequest {
       @Decimal long totalUnits,
       Flow cash,
       Flow bank,
+      Flow terminal,
       Flow vouchers,
       Flow aid,
       Flow other,
@@ -161,6 +162,11 @@ public sealed interface SalesRequest {
   record Flow(@Decimal long inUnits, @Decimal long outUnits, @Decimal long netUnits) {
     public static Flow of(long inUnits, long outUnits) {
       return new Flow(inUnits, outUnits, inUnits - outUnits);
+    }
+
+    /** Adds what has come from another of the organiser's accounts; negative if it went there. */
+    public Flow plus(long units) {
+      return of(inUnits + Math.max(0, units), outUnits - Math.min(0, units));
     }
   }
 
@@ -186,6 +192,8 @@ public sealed interface SalesRequest {
     TOP_UPS,
     @JsonProperty("withdrawals")
     WITHDRAWALS,
+    @JsonProperty("drawers")
+    DRAWERS,
     @JsonProperty("journal")
     JOURNAL,
     /** The journal as plain text for the accounting program hledger. */

@@ -154,8 +154,13 @@ public sealed interface TillRequest {
    * The signed names of the stalls.
    *
    * @param withdrawn the addresses of the stalls that are not open
+   * @param cashOnly true if the organiser has no bank account, and otherwise absent
    */
-  record StallDirectory(List<SignedName> stalls, List<String> withdrawn, boolean salesEnded) {}
+  record StallDirectory(
+      List<SignedName> stalls,
+      List<String> withdrawn,
+      boolean salesEnded,
+      @Nullable Boolean cashOnly) {}
 
   record Refunded(@Decimal long units, boolean repeated, @Decimal long refundRemainingUnits) {}
 

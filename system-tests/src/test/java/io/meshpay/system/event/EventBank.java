@@ -16,6 +16,9 @@ public final class EventBank {
 
   final Map<String, Long> paidByIban = new TreeMap<>();
   private final StringBuilder entries = new StringBuilder();
+  private String lastId = "";
+  private String lastIban = "";
+  private long lastCents;
 
   /** Returns a German IBAN, with the check digits of ISO 13616. */
   static String iban(int account) {
@@ -36,6 +39,9 @@ public final class EventBank {
       String amount = text(each, "InstdAmt");
       long cents = new BigDecimal(amount).movePointRight(2).longValueExact();
       paidByIban.merge(text(each, "IBAN"), cents, Long::sum);
+      lastId = text(each, "EndToEndId");
+      lastIban = text(each, "IBAN");
+      lastCents = cents;
       entries.append(
           """
           <Ntry><Amt Ccy="EUR">%s</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
@@ -44,6 +50,18 @@ public final class EventBank {
           """
               .formatted(amount, text(each, "EndToEndId")));
     }
+  }
+
+  /** Books the return of the last transfer. */
+  void returnLastTransfer() {
+    paidByIban.merge(lastIban, -lastCents, Long::sum);
+    entries.append(
+        """
+        <Ntry><Amt Ccy="EUR">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
+        <BookgDt><Dt>2026-07-20</Dt></BookgDt><NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs>
+        <RtrInf><Rsn><Cd>AC06</Cd></Rsn></RtrInf></TxDtls></NtryDtls></Ntry>
+        """
+            .formatted(BigDecimal.valueOf(lastCents, 2), lastId));
   }
 
   private static String text(Element parent, String name) {

@@ -91,6 +91,15 @@ final class EventPeople {
     books.topUp(cashier, cents);
   }
 
+  void topUpOnTerminal(String cashier, Visitor visitor, long cents) throws Exception {
+    Map<String, ?> request =
+        Map.of(
+            "key", newKey(), "address", visitor.address, "units", "" + cents, "onTerminal", true);
+    Poll.until(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
+    visitor.cents += cents;
+    books.topUpOnTerminal(cashier, cents);
+  }
+
   Sale buy(Visitor visitor, StallBook stall, long cents) throws Exception {
     PublicKey payee = Objects.requireNonNull(stickers.get(stall.id));
     long phoneMicros = micros(site.now().plus(visitor.clockError));

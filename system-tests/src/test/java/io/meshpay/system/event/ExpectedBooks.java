@@ -37,6 +37,10 @@ final class ExpectedBooks {
   /** What each cashier's drawer holds. */
   final Map<String, Long> drawers = new TreeMap<>();
 
+  /** What each cashier has taken on the card terminal in the open shift. */
+  final Map<String, Long> terminals = new TreeMap<>();
+
+  long terminalIn;
   long cashIn;
   long cashToVisitors;
   long bankToVisitors;
@@ -47,6 +51,11 @@ final class ExpectedBooks {
   void topUp(String cashier, long cents) {
     cashIn += cents;
     drawers.merge(cashier, cents, Long::sum);
+  }
+
+  void topUpOnTerminal(String cashier, long cents) {
+    terminalIn += cents;
+    terminals.merge(cashier, cents, Long::sum);
   }
 
   void cashOut(String cashier, long cents) {

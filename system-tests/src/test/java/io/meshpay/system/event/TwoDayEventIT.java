@@ -2,6 +2,7 @@ package io.meshpay.system.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
@@ -17,6 +18,7 @@ import io.meshpay.testing.Await;
 import io.meshpay.testing.LongRun;
 import io.meshpay.testing.Seed;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,8 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +61,8 @@ final class TwoDayEventIT {
       Stream.of(0, 0, 0, 0, -5, 26, -24 * 400, 24 * 3_650).map(Duration::ofHours).toList();
   private static final long FLOAT_CENTS = 20_000;
   private static final long MISSING_CENTS = 200;
+  private static final long UNCHARGED_CENTS = 500;
+  private static final long DEPOSITED_CENTS = 12_345;
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final String FRIDAY = "2026-07-17";
   private static final String SATURDAY = "2026-07-18";
@@ -90,7 +96,7 @@ final class TwoDayEventIT {
   void closesToTheCent() throws Exception {
     // Friday afternoon: the gates open, and the first backup is taken.
     people.day = FRIDAY;
-    openDrawers();
+    openDrawers(CASHIERS);
     visitorsArrive(VISITORS / 2);
     visitorsBuy();
     Path backup = directory.resolve("friday.books");
@@ -103,7 +109,8 @@ final class TwoDayEventIT {
     visitorsBuy();
     assertSalesByDay();
     visitorsLeave(VISITORS / 8);
-    countDrawers(MISSING_CENTS);
+    countDrawers(MISSING_CENTS, UNCHARGED_CENTS);
+    moveToBank("safe", DEPOSITED_CENTS);
 
     // Two stalls leave with their money, one in cash and one by bank.
     settleOne(stalls.get(0));
@@ -119,7 +126,7 @@ final class TwoDayEventIT {
     turnClockTo(SATURDAY + "T12:00");
     people.day = SATURDAY;
     assertStolenTillIsRefused(stalls.get(1));
-    openDrawers();
+    openDrawers(CASHIERS.subList(0, 1));
     visitorsArrive(VISITORS / 2);
     visitorsBuy();
     turnClockTo(SUNDAY + "T00:45");
@@ -128,7 +135,8 @@ final class TwoDayEventIT {
 
     // Closing: most visitors take their money back, and settling is interrupted.
     visitorsLeave(VISITORS / 2);
-    countDrawers(0);
+    countDrawers(0, 0);
+    recordFloat(CASHIERS.getLast(), Map.of("shift", "2"));
     people.console("end-sales", Map.of());
     settleAllThroughKills();
     settleAndUploadBankFile();
@@ -142,7 +150,16 @@ final class TwoDayEventIT {
         payCash(stall);
       }
     }
-    importBankStatement();
+
+    // The bank returns a transfer, and the terminal's provider pays out. The treasurer uses only
+    // the console.
+    bank.returnLastTransfer();
+    assertEquals(1, uploadBankStatement().path("returned").size());
+    bank.execute(
+        people.console("bank-file", Map.of("key", people.newKey())).at("/file/text").asString());
+    assertEquals(1, uploadBankStatement().path("paid").asInt());
+    assertEquals(0, uploadBankStatement().path("paid").asInt());
+    moveToBank("terminal", books.terminalIn - UNCHARGED_CENTS);
 
     assertEquals(books.owedByIban, bank.paidByIban);
     assertStatements();
@@ -167,6 +184,7 @@ final class TwoDayEventIT {
             name = "Festival Association"
             iban = "%s"
             logins = ["organiser-1"]
+            cardTerminal = true
             """
                 .formatted(ZONE, EventBank.ORGANISER_IBAN));
     CASHIERS.forEach(each -> toml.append("[[cashier]]\nname = '" + each + "'\nlimit = 50000\n"));
@@ -208,29 +226,37 @@ final class TwoDayEventIT {
     return all.get(random.nextInt(all.size()));
   }
 
-  private void openDrawers() throws Exception {
-    for (String cashier : CASHIERS) {
-      people.console(
-          "move-cash",
-          Map.of(
-              "key",
-              people.newKey(),
-              "cashier",
-              cashier,
-              "direction",
-              "float",
-              "units",
-              "" + FLOAT_CENTS));
-      books.drawers.put(cashier, FLOAT_CENTS);
+  /** Both cashiers get a float, but the organiser may forget to record one. */
+  private void openDrawers(List<String> recorded) throws Exception {
+    CASHIERS.forEach(each -> books.drawers.put(each, FLOAT_CENTS));
+    for (String cashier : recorded) {
+      recordFloat(cashier, Map.of());
     }
   }
 
-  /** Counts both drawers, of which the first lacks some cash. */
-  private void countDrawers(long missingCents) throws Exception {
+  private void recordFloat(String cashier, Map<String, ?> more) throws Exception {
+    Map<String, Object> request = new HashMap<>(more);
+    request.putAll(
+        Map.of(
+            "key",
+            people.newKey(),
+            "cashier",
+            cashier,
+            "direction",
+            "float",
+            "units",
+            "" + FLOAT_CENTS));
+    assertEquals(0, people.console("move-cash", request).path("differenceUnits").asLong(0));
+  }
+
+  /** Counts both drawers. The first cashier lacks some cash, and has charged a card too little. */
+  private void countDrawers(long missingCents, long unchargedCents) throws Exception {
     for (JsonNode drawer : people.console("drawers", Map.of()).path("drawers")) {
       String cashier = drawer.path("cashier").asString();
       long missing = cashier.equals(CASHIERS.getFirst()) ? missingCents : 0;
+      long uncharged = cashier.equals(CASHIERS.getFirst()) ? unchargedCents : 0;
       long counted = Objects.requireNonNull(books.drawers.remove(cashier)) - missing;
+      long charged = Objects.requireNonNull(books.terminals.remove(cashier)) - uncharged;
       JsonNode shift =
           people.console(
               "count-drawer",
@@ -242,8 +268,12 @@ final class TwoDayEventIT {
                   "shift",
                   drawer.at("/open/shift").asString(),
                   "countedUnits",
-                  "" + counted));
-      assertEquals(-missing, cents(shift, "differenceUnits"), shift.toString());
+                  "" + counted,
+                  "terminalUnits",
+                  "" + charged));
+      long unrecorded = FLOAT_CENTS - cents(shift, "floatUnits");
+      assertEquals(unrecorded - missing, cents(shift, "differenceUnits"), shift.toString());
+      assertEquals(-uncharged, cents(shift.path("terminal"), "differenceUnits"));
     }
     assertEquals(Map.of(), books.drawers);
   }
@@ -252,7 +282,12 @@ final class TwoDayEventIT {
     for (int i = 0; i < count; i++) {
       Visitor visitor = new Visitor(CLOCK_ERRORS.get(i % CLOCK_ERRORS.size()));
       visitors.add(visitor);
-      people.topUp(CASHIERS.get(i % 2), visitor, 500L * random.nextInt(12, 20));
+      long cents = 500L * random.nextInt(12, 20);
+      if (i % 5 == 2) {
+        people.topUpOnTerminal(CASHIERS.get(i % 2), visitor, cents);
+      } else {
+        people.topUp(CASHIERS.get(i % 2), visitor, cents);
+      }
     }
   }
 
@@ -398,6 +433,49 @@ final class TwoDayEventIT {
     site.gateway().json(0, "gateway credit", "--file", file);
   }
 
+  private JsonNode uploadBankStatement() throws Exception {
+    String file =
+        Base64.getEncoder().encodeToString(bank.statement().getBytes(StandardCharsets.UTF_8));
+    JsonNode result = people.console("import-statement", Map.of("file", file));
+    assertEquals("[]", result.path("problems").toString());
+    return result;
+  }
+
+  private void moveToBank(String source, long cents) throws Exception {
+    Map<String, ?> request = Map.of("key", people.newKey(), "source", source, "units", "" + cents);
+    people.console("move-to-bank", request);
+    people.console("move-to-bank", request);
+  }
+
+  private long safeCents() {
+    return books.cashIn
+        - books.cashToVisitors
+        - books.cashToStalls
+        - MISSING_CENTS
+        - DEPOSITED_CENTS;
+  }
+
+  private long bankCents() {
+    return DEPOSITED_CENTS
+        + books.terminalIn
+        - UNCHARGED_CENTS
+        - books.bankToVisitors
+        - books.bankToStalls;
+  }
+
+  /** Returns the rows of a report's sections that are not zero. */
+  private static Map<String, Long> rows(JsonNode sections) {
+    Map<String, Long> rows = new TreeMap<>();
+    for (JsonNode section : sections) {
+      section
+          .path("rows")
+          .valueStream()
+          .filter(row -> cents(row, "units") != 0)
+          .forEach(row -> assertNull(rows.put(row.path("id").asString(), cents(row, "units"))));
+    }
+    return rows;
+  }
+
   private void assertSalesByDay() throws Exception {
     Map<String, Long> shown = new TreeMap<>();
     long total = books.netByDay.values().stream().mapToLong(each -> each).sum();
@@ -429,37 +507,52 @@ final class TwoDayEventIT {
     for (Visitor visitor : visitors) {
       people.openWallet(visitor).close();
     }
-    Map<String, Long> reported = new TreeMap<>();
     Path csv = directory.resolve("report.csv");
     JsonNode report = siteCommand(0, "report", "--csv", csv.toString());
-    for (JsonNode section : report.path("sections")) {
-      section
-          .path("rows")
-          .forEach(row -> reported.put(row.path("id").asString(), cents(row, "units")));
-    }
-    reported.values().removeIf(cents -> cents == 0);
+    Map<String, Long> reported = rows(report.path("sections"));
     assertEquals(
         Map.of(
-            "cash", books.cashIn,
-            "visitorsCash", books.cashToVisitors,
-            "visitorsBank", books.bankToVisitors,
-            "stallsCash", books.cashToStalls,
-            "stallsBank", books.bankToStalls,
-            "fees", books.fees,
-            "visitors", visitors.stream().mapToLong(each -> each.cents).sum()),
+            "cash",
+            books.cashIn,
+            "terminal",
+            books.terminalIn,
+            "visitorsCash",
+            books.cashToVisitors,
+            "visitorsBank",
+            books.bankToVisitors,
+            "stallsCash",
+            books.cashToStalls,
+            "stallsBank",
+            books.bankToStalls,
+            "fees",
+            books.fees,
+            "visitors",
+            visitors.stream().mapToLong(each -> each.cents).sum()),
         reported);
+    assertEquals(
+        Map.of(
+            "drawers",
+            -MISSING_CENTS,
+            "terminal",
+            -UNCHARGED_CENTS,
+            "safe",
+            safeCents(),
+            "bank",
+            bankCents()),
+        rows(report.path("closing")));
     assertEquals("balanced", report.path("moneyStatus").asString());
     assertTrue(Files.readString(csv).contains("stalls\"," + BigDecimal.valueOf(books.fees, 2)));
     String text = CommandRun.of("site", "report", "--dir=" + site.file("")).out();
-    assertTrue(text.matches("(?s).*Came in +" + BigDecimal.valueOf(books.cashIn, 2) + ".*"), text);
+    assertTrue(
+        text.matches(
+            "(?s).*Came in +" + BigDecimal.valueOf(books.cashIn + books.terminalIn, 2) + ".*"),
+        text);
     System.out.println(text);
-    assertJournal(reported);
+    assertJournal();
   }
 
-  /**
-   * An accounting program accepts the exported journal, and its balances are the final report's.
-   */
-  private void assertJournal(Map<String, Long> report) throws Exception {
+  /** An accounting program accepts the exported journal, and its balances are the test's own. */
+  private void assertJournal() throws Exception {
     JsonNode export = people.console("export", Map.of("kind", "hledger"));
     assertTrue(export.path("next").isNull());
     Path journal =
@@ -474,18 +567,17 @@ final class TwoDayEventIT {
     assertEquals(
         Map.of(
             "assets:cash",
-            report.getOrDefault("cash", 0L)
-                - report.getOrDefault("visitorsCash", 0L)
-                - report.getOrDefault("stallsCash", 0L)
-                - MISSING_CENTS,
+            safeCents(),
             "assets:bank",
-            -report.getOrDefault("visitorsBank", 0L) - report.getOrDefault("stallsBank", 0L),
+            bankCents(),
             "expenses:cash-differences",
             MISSING_CENTS,
+            "expenses:card-terminal-differences",
+            UNCHARGED_CENTS,
             "income:fees",
-            -report.getOrDefault("fees", 0L),
+            -books.fees,
             "liabilities:circulation",
-            -report.getOrDefault("visitors", 0L)),
+            -visitors.stream().mapToLong(each -> each.cents).sum()),
         balances);
     assertEquals(
         export.path("text").asString().lines().filter(each -> each.startsWith("20")).count() + 1,
@@ -514,7 +606,19 @@ final class TwoDayEventIT {
     JsonNode drawers = people.console("drawers", Map.of());
     assertEquals(
         books.cashIn - books.cashToVisitors - MISSING_CENTS, cents(drawers, "inSafeUnits"));
+    assertEquals(safeCents(), cents(drawers, "leftInSafeUnits"));
     assertEquals(0, cents(drawers, "inDrawersUnits"));
+    List<String> shifts =
+        people
+            .console("export", Map.of("kind", "drawers"))
+            .path("text")
+            .asString()
+            .lines()
+            .toList();
+    assertEquals(5, shifts.size());
+    assertTrue(
+        shifts.get(1).matches(FRIDAY + ",.*\"cashier-1\",1,200.00,.*,-2.00,.*,-5.00"),
+        shifts.get(1));
   }
 
   private JsonNode statement(StallBook stall) throws Exception {

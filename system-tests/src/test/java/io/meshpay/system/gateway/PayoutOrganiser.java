@@ -179,6 +179,14 @@ final class PayoutOrganiser {
     operator.start();
   }
 
+  /** Deletes the ledger, and rebuilds it from the mesh. */
+  void loseLedger() throws Exception {
+    site.gateway().stop();
+    operator.rollBack(null);
+    operator.run("restore", "--payer", visitor.address());
+    operator.start();
+  }
+
   void stop() throws Exception {
     visitor.close();
     site.close();

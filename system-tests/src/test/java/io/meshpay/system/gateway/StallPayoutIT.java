@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
+import io.meshpay.system.harness.SiteApi;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.PostgresProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -231,6 +233,18 @@ final class StallPayoutIT {
     }
   }
 
+  private static Map<String, Object> payByHand(PayoutOrganiser at, String secret) throws Exception {
+    Map<String, Object> request =
+        new HashMap<>(holdRequest(at.call("payouts", Map.of()).at("/manual/0")));
+    request.putAll(Map.of("method", "cash", "proof", newKey()));
+    at.assertRefused("WRONG_PROOF", "pay-withdrawal", request);
+    request.putAll(Map.of("key", newKey(), "proof", secret));
+    assertFalse(at.call("pay-withdrawal", request).path("repeat").asBoolean());
+    assertTrue(at.call("pay-withdrawal", request).path("repeat").asBoolean());
+
+    return request;
+  }
+
   private static void resolveHolds(PayoutOrganiser at) throws Exception {
     for (String iban : List.of("", RIGHT_IBAN)) {
       String stall = at.addStall(iban.isEmpty() ? "Cash" : "Bank", iban);
@@ -238,7 +252,8 @@ final class StallPayoutIT {
       settle(at, stall);
       awaitPayable(at, stall);
     }
-    at.visitor.withdraw("cash:" + newKey(), "2.00");
+    String secret = newKey();
+    at.visitor.withdraw(SiteApi.cashRecipient(secret), "2.00");
     at.visitor.withdraw("Visitor " + WRONG_IBAN, "3.00");
     at.call("end-sales", Map.of());
     at.restore();
@@ -265,6 +280,7 @@ final class StallPayoutIT {
     assertEquals(
         "975", at.call("bank-file", Map.of("key", newKey())).at("/order/units").asString());
     Await.until(() -> at.call("money", Map.of()).path("safePayoutsUnits").asString().equals("975"));
+    Map<String, Object> paid = payByHand(at, secret);
     assertEquals(
         List.of("organiser-1", "organiser-1", "organiser-1", "organiser-1"),
         at.call("actions", Map.of())
@@ -278,6 +294,13 @@ final class StallPayoutIT {
     at.restore();
     at.call("confirm-restore", Map.of());
     at.assertRefused("STILL_HELD", "hold-release", release);
+
+    // Only the copy of the action log knows now that the visitor has their cash.
+    at.loseLedger();
+    at.call("confirm-restore", Map.of());
+    paid.put("key", newKey());
+    assertEquals("NOT_PAYABLE", at.attempt("pay-withdrawal", paid).path("code").asString());
+    Await.until(() -> at.call("money", Map.of()).path("safePayoutsUnits").asLong() == 200);
   }
 
   private static Map<String, ?> holdRequest(JsonNode held) {

@@ -293,6 +293,9 @@ final class ReleasedEventIT {
       for (int i = 0; i < expected.size(); i++) {
         compare(path + "/" + i, expected.path(i), actual.path(i), found);
       }
+    } else if (path.equals("/file/text")) {
+      // The closing sections follow the released rows.
+      assertTrue(actual.asString().startsWith(expected.asString()), actual.asString());
     } else if (!expected.equals(actual)) {
       found.add("%s was %s, and is %s".formatted(path, expected, actual));
     }

@@ -14,9 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param names the entries for {@code stalls.json} of the stalls that are open
  * @param withdrawn the addresses of the others
+ * @param isCashOnly whether the organiser has no bank account from which to pay withdrawals
  */
-public record PublishedStalls(List<JsonNode> names, List<String> withdrawn, boolean salesEnded) {
-  public static final PublishedStalls NONE = new PublishedStalls(List.of(), List.of(), false);
+public record PublishedStalls(
+    List<JsonNode> names, List<String> withdrawn, boolean salesEnded, boolean isCashOnly) {
+  public static final PublishedStalls NONE =
+      new PublishedStalls(List.of(), List.of(), false, false);
 
   /** Reads a response of {@code /till/stall-names}, or what {@link #toJson} wrote. */
   public static PublishedStalls parse(JsonNode json) throws IOException {
@@ -30,14 +33,16 @@ public record PublishedStalls(List<JsonNode> names, List<String> withdrawn, bool
             .filter(JsonNode::isString)
             .map(JsonNode::asString)
             .toList(),
-        json.path("salesEnded").asBoolean());
+        json.path("salesEnded").asBoolean(),
+        json.path("cashOnly").asBoolean(false));
   }
 
   public ObjectNode toJson() {
     ObjectNode json = JsonMapper.shared().createObjectNode();
     json.putArray("stalls").addAll(names);
     withdrawn.forEach(json.putArray("withdrawn")::add);
-    return json.put("salesEnded", salesEnded);
+    json.put("salesEnded", salesEnded);
+    return isCashOnly ? json.put("cashOnly", true) : json;
   }
 
   /**

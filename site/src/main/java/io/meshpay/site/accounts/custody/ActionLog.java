@@ -338,7 +338,7 @@ public final class ActionLog {
   }
 
   /** Returns a stall's actions of one kind, from one time up to but excluding another. */
-  List<SiteAction> of(String stallId, String action, long fromMillis, long toMillis)
+  public List<SiteAction> of(String stallId, String action, long fromMillis, long toMillis)
       throws LedgerException {
     return select(
         "stall_id = ? AND action = ? AND at_millis >= ? AND at_millis < ?",

@@ -175,6 +175,15 @@ public final class Custody implements AutoCloseable {
     return files.plan();
   }
 
+  /** Returns the newest committee that is known. */
+  public Committee committee() {
+    return calls.committee();
+  }
+
+  public OrganiserAccount bankAccount() {
+    return OrganiserAccount.of(plan(), state().enteredAccount());
+  }
+
   /** Returns the site's currency. */
   public Token token() {
     return token;

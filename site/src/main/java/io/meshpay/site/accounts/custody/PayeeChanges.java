@@ -79,6 +79,7 @@ record PayeeChanges(Custody site, ConsoleChanges changes) {
               stall.with(entered).withPending(null),
               stall.requestedSettings().changesTo(entered));
     } else {
+      entered.requirePayable(site.token().symbol());
       PendingPayee requested = new PendingPayee(entered.payeeName(), entered.iban(), caller);
       site.actions()
           .change(

@@ -49,6 +49,7 @@ public record SiteAction(
   static final String REVOKE_TERMINAL = "revoke-terminal";
   static final String END_SALES = "end-sales";
   static final String RESUME_SALES = "resume-sales";
+  static final String SET_BANK_ACCOUNT = "set-bank-account";
   static final String REFUND = "refund";
   static final String WRONG_PIN = "wrong-pin";
   static final String BLOCK_CARD = "block-card";

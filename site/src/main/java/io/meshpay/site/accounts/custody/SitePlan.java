@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.site.accounts.sales.BusinessDays;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secretFingerprint the {@linkplain CustodialKeys#fingerprint fingerprint} of the site
  *     secret
  * @param balanceCapUnits the most that a visitor's account is topped up to; 0 for no cap
+ * @param cardTerminal whether cashiers can take bank cards on the organiser's own terminal
  */
 public record SitePlan(
     String event,
@@ -38,7 +40,9 @@ public record SitePlan(
     String secretFingerprint,
     List<PlannedStall> stalls,
     CardLimits cardLimits,
-    long balanceCapUnits) {
+    long balanceCapUnits,
+    DebtorDetails organiserDetails,
+    boolean cardTerminal) {
   public static final int PRODUCTS_MAX = 200;
 
   private static final int VERSION = 1;
@@ -120,6 +124,33 @@ public record SitePlan(
         stalls.stream().flatMap(each -> each.terminals().stream()).map(PlannedTerminal::loginHash));
   }
 
+  /** Creates a plan with only the settings of version 1.0.0. */
+  public SitePlan(
+      String event,
+      String token,
+      ZoneId timeZone,
+      LocalTime businessDayStart,
+      String organiserName,
+      String organiserIban,
+      String secretFingerprint,
+      List<PlannedStall> stalls,
+      CardLimits cardLimits,
+      long balanceCapUnits) {
+    this(
+        event,
+        token,
+        timeZone,
+        businessDayStart,
+        organiserName,
+        organiserIban,
+        secretFingerprint,
+        stalls,
+        cardLimits,
+        balanceCapUnits,
+        DebtorDetails.NONE,
+        false);
+  }
+
   /**
    * Reads a plan.
    *
@@ -138,7 +169,10 @@ public record SitePlan(
       require(version.isInt() && version.intValue() > 0, "it has no version");
       require(
           version.intValue() == VERSION, "it was written by a newer version; upgrade MeshPay here");
-      return CustodyJson.MAPPER.treeToValue(tree, SitePlan.class);
+      // The plans of 1.0.0 lack these fields.
+      ObjectNode fields = CustodyJson.object().put("cardTerminal", false);
+      fields.set("organiserDetails", CustodyJson.MAPPER.valueToTree(DebtorDetails.NONE));
+      return CustodyJson.MAPPER.treeToValue(fields.setAll((ObjectNode) tree), SitePlan.class);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(CustodyJson.reason(e), e);
     }

@@ -18,20 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param lastAddedNumber the highest {@linkplain CustodialStall#addedId number} that a stall may
  *     have
  * @param restores how often the ledger has been restored, or found to be rolled back
+ * @param enteredAccount the bank account that an organiser has last entered in the console
  */
 public record SiteState(
     List<CustodialStall> stalls,
     boolean hasSalesEnded,
     boolean isRestoreUnconfirmed,
     int lastAddedNumber,
-    int restores) {
+    int restores,
+    @Nullable OrganiserAccount enteredAccount) {
   /**
    * A restore skips this many numbers. A lost stall that has not sold yet leaves no trace on the
    * mesh, but its sticker exists, so no other stall may get its account.
    */
   static final int NUMBERS_SKIPPED = 25;
 
-  static final SiteState EMPTY = new SiteState(List.of(), false, false, 0, 0);
+  static final SiteState EMPTY = new SiteState(List.of(), false, false, 0, 0, null);
 
   /** A terminal together with its stall. */
   public record Till(CustodialStall stall, Terminal terminal) {
@@ -62,6 +64,7 @@ public record SiteState(
     boolean unconfirmed = isRestoreUnconfirmed;
     int lastNumber = lastAddedNumber;
     int restored = restores;
+    OrganiserAccount account = enteredAccount;
     for (SiteAction each : actions) {
       CustodialStall stall = each.stall();
       if (stall != null) {
@@ -71,6 +74,8 @@ public record SiteState(
       switch (each.action()) {
         case SiteAction.END_SALES -> ended = true;
         case SiteAction.RESUME_SALES -> ended = false;
+        case SiteAction.SET_BANK_ACCOUNT ->
+            account = CustodyJson.MAPPER.readValue(each.details(), OrganiserAccount.class);
         case SiteAction.CONFIRM_RESTORE -> unconfirmed = false;
         case SiteAction.RESTORE -> {
           unconfirmed = true;
@@ -80,7 +85,8 @@ public record SiteState(
         default -> {}
       }
     }
-    return new SiteState(List.copyOf(byId.values()), ended, unconfirmed, lastNumber, restored);
+    return new SiteState(
+        List.copyOf(byId.values()), ended, unconfirmed, lastNumber, restored, account);
   }
 
   /** Refuses with {@code RESTORE_UNCONFIRMED} until an organiser has confirmed the last restore. */

@@ -71,6 +71,7 @@ final class StallOperations {
         .serve(EndSales.class, this::endSales)
         .serve(ConfirmRestore.class, this::confirmRestore);
     payees.register(operations);
+    new OrganiserAccountChanges(site, changes).register(operations);
     new LoginRevocations(actions, changes).register(operations);
   }
 
@@ -114,6 +115,7 @@ final class StallOperations {
             throw new SiteRefusal(
                 "TOO_MANY", "a site has at most " + StallName.STALLS_MAX + " stalls");
           }
+          settings.requirePayable(site.token().symbol());
           String id = CustodialStall.addedId(state.lastAddedNumber() + 1);
           CustodialStall stall = CustodialStall.create(site.keys(), id, Status.OPEN, settings);
           requireOwnName(stall, state);

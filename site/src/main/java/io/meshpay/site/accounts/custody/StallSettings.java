@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.text.SavedText;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,23 @@ public record StallSettings(
       throw new IllegalArgumentException("invalid IBAN: its check digits or its length are wrong");
     }
     return iban;
+  }
+
+  /**
+   * Throws {@link IllegalArgumentException} if no bank file could pay the stall. Stored settings
+   * may predate this rule, so the constructor does not apply it.
+   */
+  public void requirePayable(String currency) {
+    try {
+      if (!paysCash() && BankRecipient.payable(payeeName + " " + iban, currency).name().isEmpty()) {
+        throw new IllegalArgumentException("the name has no letters or digits");
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "no bank file can pay this stall: %s. Give a payee in Latin letters and an IBAN that your bank can reach, or pay it in cash"
+              .formatted(e.getMessage()),
+          e);
+    }
   }
 
   public boolean paysCash() {

@@ -61,7 +61,8 @@ final class TillOperations {
         withdrawn.add(each.address());
       }
     }
-    return new TillRequest.StallDirectory(open, withdrawn, state.hasSalesEnded());
+    return new TillRequest.StallDirectory(
+        open, withdrawn, state.hasSalesEnded(), site.bankAccount().iban().isEmpty() ? true : null);
   }
 
   private SignedName signedName(CustodialStall stall) {

@@ -5,12 +5,12 @@ import io.meshpay.site.api.LoginCodes;
 import java.util.HexFormat;
 
 /** The recipients of the withdrawals that the desk pays. */
-final class CashRecipients {
+public final class CashRecipients {
   /** Starts the external recipient of a withdrawal that the desk pays. */
   private static final String CASH_PREFIX = "cash:";
 
   /** The recipient of a card's cash-outs. No known secret has this hash. */
-  static final String CARD_RECIPIENT = CASH_PREFIX + "f".repeat(32);
+  public static final String CARD_RECIPIENT = CASH_PREFIX + "f".repeat(32);
 
   private static final int PICKUP_HASH_BYTES = 16;
   private static final int CORRECTION_ZEROS = 12;
@@ -33,7 +33,7 @@ final class CashRecipients {
    * Returns the recipient of the withdrawal that a hexadecimal secret collects, as in {@code
    * cash-pickup.ts}.
    */
-  static String cashRecipient(String secret) {
+  public static String cashRecipient(String secret) {
     return CASH_PREFIX
         + HexFormat.of()
             .formatHex(

@@ -8,6 +8,7 @@ import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.Requests;
@@ -58,16 +59,19 @@ final class Desk {
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = desk.authenticate(login);
     DeskEntry draft =
-        DeskRecord.draft(
-            EntryKind.TOP_UP,
-            request.key(),
-            cashier,
-            Address.format(request.address()),
-            request.units(),
-            0,
-            null,
-            null,
-            request.serial(),
+        DeskRecord.withTerminal(
+            DeskRecord.draft(
+                EntryKind.TOP_UP,
+                request.key(),
+                cashier,
+                Address.format(request.address()),
+                request.units(),
+                0,
+                null,
+                null,
+                request.serial(),
+                null),
+            request.onTerminal(),
             null);
     Long capUnits = queries.capUnits(request.policy(), cashier);
     Requests.Outcome<DeskRecord> outcome;
@@ -102,7 +106,7 @@ final class Desk {
     }
     CreditBooking booking;
     try {
-      booking = ledger.book(List.of(credit), Channel.DESK, record.drawer()).getFirst();
+      booking = ledger.book(List.of(credit), record.channel(), record.account()).getFirst();
     } catch (CreditRefusedException e) {
       throw new SiteRefusal("CREDIT_REJECTED", FailureText.describe(e));
     }
@@ -115,13 +119,16 @@ final class Desk {
           .journal()
           .reassign(
               Objects.requireNonNull(ledger.find(credit.requestId())).id(),
-              Channel.DESK,
-              record.drawer());
+              record.channel(),
+              record.account());
       return record;
     }
     Token token = queries.token(cashier);
     if (host.hasSalesEnded()) {
       throw new SiteRefusal("SALES_ENDED", "sales have ended, so the desk only pays out");
+    }
+    if (record.channel() == Channel.TERMINAL && !host.hasTerminal()) {
+      throw new SiteRefusal("CREDIT_REJECTED", "this site has no card terminal; take cash");
     }
     if (draft.serial() != null) {
       cards.admitTopUp(draft, card);
@@ -201,9 +208,11 @@ final class Desk {
             null,
             request.serial(),
             null);
+    // Money that came by bank card goes back the same way, and never out of the drawer.
+    DeskRecord topUp = desk.tables().find(request.topUp());
     return payOut(
         login,
-        draft,
+        DeskRecord.withTerminal(draft, topUp == null ? null : topUp.entry().onTerminal(), null),
         CardHolder.of(
             request.card(),
             request.serial(),
@@ -321,17 +330,20 @@ final class Desk {
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = desk.authenticate(login);
     DeskEntry draft =
-        DeskRecord.draft(
-            EntryKind.CLOSE_SHIFT,
-            request.key(),
-            cashier,
-            "",
-            0,
-            0,
+        DeskRecord.withTerminal(
+            DeskRecord.draft(
+                EntryKind.CLOSE_SHIFT,
+                request.key(),
+                cashier,
+                "",
+                0,
+                0,
+                null,
+                null,
+                null,
+                request.countedUnits()),
             null,
-            null,
-            null,
-            request.countedUnits());
+            request.terminalUnits());
     Requests.Outcome<DeskRecord> outcome = desk.perform(draft, _ -> () -> desk.add(draft));
     return new Completed(
         outcome.reply().entry(),

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.desk;
 
 import io.meshpay.gateway.ledger.ActionTable;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -151,17 +152,20 @@ record DeskConsole(DeskLedger desk, String token) {
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = owner(request.cashier());
     DeskEntry draft =
-        DeskRecord.draft(
-            EntryKind.COUNT,
-            request.key(),
-            cashier,
-            "",
-            0,
-            request.shift(),
+        DeskRecord.withTerminal(
+            DeskRecord.draft(
+                EntryKind.COUNT,
+                request.key(),
+                cashier,
+                "",
+                0,
+                request.shift(),
+                null,
+                caller,
+                null,
+                request.countedUnits()),
             null,
-            caller,
-            null,
-            request.countedUnits());
+            request.terminalUnits());
     return totals(
         desk.perform(
                 draft,
@@ -242,12 +246,24 @@ record DeskConsole(DeskLedger desk, String token) {
         takenUnits,
         inDrawersUnits,
         takenUnits + differenceUnits - inDrawersUnits,
+        desk.site().ledger().journal().movements(Channel.SAFE.account(), token).values().stream()
+            .mapToLong(Long::longValue)
+            .sum(),
         differenceUnits);
   }
 
+  /** Returns the shifts of the console's currency. */
+  DeskNodeRequest.AllShifts ownShifts() throws LedgerException {
+    return shifts(owners());
+  }
+
   DeskNodeRequest.AllShifts shifts() throws LedgerException {
+    return shifts(desk.tables().cashiers());
+  }
+
+  private DeskNodeRequest.AllShifts shifts(List<CashierLogin> cashiers) throws LedgerException {
     List<DeskNodeRequest.CashierShifts> all = new ArrayList<>();
-    for (CashierLogin cashier : desk.tables().cashiers()) {
+    for (CashierLogin cashier : cashiers) {
       all.add(
           new DeskNodeRequest.CashierShifts(
               cashier, desk.site().transactions().atomically(() -> desk.drawers().all(cashier))));

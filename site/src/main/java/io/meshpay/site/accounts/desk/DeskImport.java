@@ -236,16 +236,16 @@ record DeskImport(DeskLedger desk) {
               record.isPayout()
                   ? new Posting(
                       Posting.Kind.OVERPAYMENT,
-                      Channel.DESK,
+                      record.channel(),
                       Posting.OVERPAYMENTS,
-                      record.drawer(),
+                      record.account(),
                       entry.token(),
                       units,
                       entry.atMillis())
                   : new Posting(
                       Posting.Kind.TOP_UP,
-                      Channel.DESK,
-                      record.drawer(),
+                      record.channel(),
+                      record.account(),
                       Posting.TOP_UPS_DUE,
                       entry.token(),
                       units,
@@ -268,13 +268,13 @@ record DeskImport(DeskLedger desk) {
     } catch (CreditRefusedException e) {
       return refusal + FailureText.describe(e);
     }
-    var _ = ledger().book(credit, Channel.DESK, record.drawer());
+    var _ = ledger().book(credit, record.channel(), record.account());
     ledger()
         .journal()
         .reassign(
             Objects.requireNonNull(ledger().find(record.credit().requestId())).id(),
-            Channel.DESK,
-            record.drawer());
+            record.channel(),
+            record.account());
     return null;
   }
 

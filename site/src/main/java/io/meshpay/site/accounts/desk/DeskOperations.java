@@ -57,13 +57,38 @@ public final class DeskOperations {
       ClientCalls calls,
       GatewaySite.LedgerCheck ledgerCheck,
       Runnable onCreditBooked,
-      @Nullable Custody site) {
+      @Nullable Custody site,
+      boolean hasTerminal) {
+    /** Describes the desk of a site, or of a gateway without one, which takes no bank cards. */
+    public Host(
+        SiteLedger ledger,
+        LogCopy copy,
+        ClientCalls calls,
+        GatewaySite.LedgerCheck ledgerCheck,
+        Runnable onCreditBooked,
+        @Nullable Custody site) {
+      this(
+          ledger,
+          copy,
+          calls,
+          ledgerCheck,
+          onCreditBooked,
+          site,
+          site != null && site.plan().cardTerminal());
+    }
+
     boolean hasSalesEnded() throws LedgerException {
       return site != null && site.actions().refresh().hasSalesEnded();
     }
   }
 
   private DeskOperations() {}
+
+  /** Returns the shifts of every cashier. */
+  public static DeskNodeRequest.AllShifts shifts(SiteLedger ledger, LogCopy copy, String token)
+      throws LedgerException {
+    return new DeskConsole(new DeskLedger(ledger, copy), token).ownShifts();
+  }
 
   /** Registers the operations, after it has adopted the entries that a restore has lost. */
   public static void register(SiteOperations operations, Host host)

@@ -80,6 +80,7 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
           null,
           null,
           null,
+          null,
           null);
     }
     boolean hasSalesEnded = host.hasSalesEnded();
@@ -90,7 +91,8 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
         hasSalesEnded,
         largeUnits(request.policy(), cashier),
         capUnits == null || hasSalesEnded ? null : roomUnits(request.address(), cashier, capUnits),
-        topUps(cashier, address, request.serial()));
+        topUps(cashier, address, request.serial()),
+        host.hasTerminal() ? true : null);
   }
 
   /** Returns a visitor's newest top-ups by any cashier of this currency. */

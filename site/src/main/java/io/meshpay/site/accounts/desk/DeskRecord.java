@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.Requests;
+import io.meshpay.site.accounts.custody.LogCopy;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
 import io.meshpay.site.contract.CashierRequest.EntryState;
@@ -54,7 +55,16 @@ record DeskRecord(
         topUp,
         present(organiser),
         present(serial),
-        countedUnits);
+        countedUnits,
+        null,
+        null);
+  }
+
+  /** Returns a draft with what it says about the card terminal. */
+  static DeskEntry withTerminal(
+      DeskEntry draft, @Nullable Boolean onTerminal, @Nullable Long terminalUnits) {
+    return copy(
+        draft, draft.atMillis(), Objects.equals(onTerminal, true) ? true : null, terminalUnits);
   }
 
   static @Nullable String present(@Nullable String text) {
@@ -63,6 +73,11 @@ record DeskRecord(
 
   /** Returns an entry that is done at this time. */
   static DeskEntry at(DeskEntry entry, long atMillis) {
+    return copy(entry, atMillis, entry.onTerminal(), entry.terminalUnits());
+  }
+
+  private static DeskEntry copy(
+      DeskEntry entry, long atMillis, @Nullable Boolean onTerminal, @Nullable Long terminalUnits) {
     return new DeskEntry(
         entry.kind(),
         entry.key(),
@@ -76,7 +91,9 @@ record DeskRecord(
         entry.topUp(),
         entry.organiser(),
         entry.serial(),
-        entry.countedUnits());
+        entry.countedUnits(),
+        onTerminal,
+        terminalUnits);
   }
 
   /** Two requests are the same if they would make the same entry. */
@@ -87,6 +104,15 @@ record DeskRecord(
 
   String drawer() {
     return Posting.drawer(entry.cashier(), shift);
+  }
+
+  Channel channel() {
+    return entry.onTerminal() == null ? Channel.DESK : Channel.TERMINAL;
+  }
+
+  /** Returns the account of the journal that a visitor's money enters or leaves. */
+  String account() {
+    return channel() == Channel.DESK ? drawer() : Posting.terminal(entry.cashier(), shift);
   }
 
   Credit credit() {
@@ -100,8 +126,8 @@ record DeskRecord(
 
   Payer payer() {
     return new Payer(
-        Channel.DESK,
-        drawer(),
+        channel(),
+        account(),
         entry.cashier(),
         CREDIT_PREFIX + entry.key() + " cashier " + entry.cashier());
   }

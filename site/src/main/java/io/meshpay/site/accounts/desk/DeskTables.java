@@ -108,6 +108,17 @@ record DeskTables(TransactionRunner transactions) {
         shift);
   }
 
+  /** Counts those of a shift's top-ups or corrections whose credit came by bank card. */
+  long countOnTerminal(String cashier, long shift, EntryKind kind) throws LedgerException {
+    return number(
+        """
+        SELECT COUNT(*) FROM desk_entry WHERE cashier = ? AND kind = ? AND shift = ? AND EXISTS (SELECT 1 FROM credit
+            WHERE request_id = 'desk:' || COALESCE(NULLIF(top_up, ''), request_key) AND channel = 'TERMINAL')""",
+        cashier,
+        kind.name(),
+        shift);
+  }
+
   long countTopUps() throws LedgerException {
     return number("SELECT COUNT(*) FROM desk_entry WHERE kind = 'TOP_UP'");
   }

@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.Posting.Kind;
+import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
 import io.meshpay.site.contract.CashierRequest.ShiftTotals;
@@ -14,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cashiers' drawers, each of which is an account of the journal for one shift. A closing hands
  * the whole drawer in, so each shift starts empty, and neither a recount nor a late entry changes
- * another shift.
+ * another shift. Top-ups by bank card have a second account for each shift, which is closed in the
+ * same way.
  */
 record Drawers(DeskTables tables, Journal journal) {
   ShiftTotals totals(String cashier, String token, long shift) throws LedgerException {
@@ -28,14 +31,20 @@ record Drawers(DeskTables tables, Journal journal) {
         closings.isEmpty() || closings.getLast().entry().countedUnits() == null
             ? null
             : closings.getLast().entry();
+    Map<Kind, Long> charged = journal.movements(Posting.terminal(cashier, shift), token);
+    long terminalTopUps =
+        charged.isEmpty() ? 0 : tables.countOnTerminal(cashier, shift, EntryKind.TOP_UP);
+    long terminalCorrections =
+        charged.isEmpty() ? 0 : tables.countOnTerminal(cashier, shift, EntryKind.CORRECTION);
+    Long terminalUnits = terminalUnits(closings);
     return new ShiftTotals(
         shift,
         sum(moved, Kind.FLOAT),
         sum(moved, Kind.FROM_SAFE),
         -sum(moved, Kind.TO_SAFE),
-        tables.count(cashier, shift, EntryKind.TOP_UP),
+        tables.count(cashier, shift, EntryKind.TOP_UP) - terminalTopUps,
         sum(moved, Kind.TOP_UP),
-        tables.count(cashier, shift, EntryKind.CORRECTION),
+        tables.count(cashier, shift, EntryKind.CORRECTION) - terminalCorrections,
         -sum(moved, Kind.CORRECTION),
         tables.count(cashier, shift, EntryKind.CASH_OUT),
         -sum(moved, Kind.PAYOUT, Kind.OVERPAYMENT),
@@ -44,7 +53,14 @@ record Drawers(DeskTables tables, Journal journal) {
         closings.isEmpty() ? null : closings.getFirst().entry().atMillis(),
         count == null ? null : count.countedUnits(),
         count == null ? null : sum(moved, Kind.DIFFERENCE),
-        count == null ? null : Objects.requireNonNullElse(count.organiser(), cashier));
+        count == null ? null : Objects.requireNonNullElse(count.organiser(), cashier),
+        charged.isEmpty()
+            ? null
+            : new CashierRequest.TerminalTotals(
+                terminalTopUps,
+                expectedUnits(charged),
+                terminalUnits,
+                terminalUnits == null ? null : sum(charged, Kind.DIFFERENCE)));
   }
 
   /** Returns a cashier's shifts, oldest first. The last one is open, and may be empty. */
@@ -73,26 +89,52 @@ record Drawers(DeskTables tables, Journal journal) {
     empty(record);
   }
 
-  /** The safe has what was counted, or else what was expected. The rest is a difference. */
+  /** Hands in the drawer and the terminal's takings, if the record's shift is closed. */
   void empty(DeskRecord record) throws LedgerException {
-    List<DeskRecord> closings = tables.closings(record.entry().cashier(), record.shift());
-    if (closings.isEmpty()) {
-      return;
+    String cashier = record.entry().cashier();
+    List<DeskRecord> closings = tables.closings(cashier, record.shift());
+    if (!closings.isEmpty()) {
+      handIn(
+          record,
+          record.drawer(),
+          closings.getLast().entry().countedUnits(),
+          Channel.SAFE,
+          Posting.CASH_DIFFERENCES);
+      handIn(
+          record,
+          Posting.terminal(cashier, record.shift()),
+          terminalUnits(closings),
+          Channel.TERMINAL,
+          Posting.TERMINAL_DIFFERENCES);
     }
-    Map<Kind, Long> moved = journal.movements(record.drawer(), record.entry().token());
+  }
+
+  /** A recount of only the cash leaves the terminal's total as it was. */
+  private static @Nullable Long terminalUnits(List<DeskRecord> closings) {
+    return closings.reversed().stream()
+        .map(each -> each.entry().terminalUnits())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The channel gets what was counted, or else what was expected. The rest is a difference. */
+  private void handIn(
+      DeskRecord record,
+      String account,
+      @Nullable Long countedUnits,
+      Channel to,
+      String differences)
+      throws LedgerException {
+    Map<Kind, Long> moved = journal.movements(account, record.entry().token());
     long expected = expectedUnits(moved);
-    long handedIn = Objects.requireNonNullElse(closings.getLast().entry().countedUnits(), expected);
-    post(
-        record,
-        Kind.HAND_IN,
-        Channel.SAFE.account(),
-        record.drawer(),
-        handedIn + sum(moved, Kind.HAND_IN));
+    long handedIn = Objects.requireNonNullElse(countedUnits, expected);
+    post(record, Kind.HAND_IN, to.account(), account, handedIn + sum(moved, Kind.HAND_IN));
     post(
         record,
         Kind.DIFFERENCE,
-        Posting.CASH_DIFFERENCES,
-        record.drawer(),
+        differences,
+        account,
         expected - handedIn + sum(moved, Kind.DIFFERENCE));
   }
 

@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.payout;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
@@ -14,6 +15,7 @@ import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.OrganiserAccount;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.BankOrderSummary;
 import io.meshpay.site.contract.PayoutRequest.ManualPayment;
@@ -75,17 +77,30 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
 
   private Debtor debtor() throws SiteRefusal {
     String reason = "it has no IBAN";
-    if (!site.plan().organiserIban().isEmpty()) {
+    OrganiserAccount account = site.bankAccount();
+    if (!account.iban().isEmpty()) {
       try {
-        return new Debtor(site.plan().organiserName(), site.plan().organiserIban(), null);
+        return new Debtor(account.name(), account.iban(), account.details(), site.plan().event());
       } catch (IllegalArgumentException e) {
         reason = FailureText.describe(e);
       }
     }
     throw new SiteRefusal(
         "NO_BANK_ACCOUNT",
-        "cannot pay from the account under [organiser] in site.toml: %s. Correct it, and build and install again"
+        "cannot pay from the organiser's bank account: %s. Enter the account in the console, under Payouts"
             .formatted(reason));
+  }
+
+  PayoutRequest.BankAccount account() {
+    OrganiserAccount account = site.bankAccount();
+    DebtorDetails details = account.details();
+    return new PayoutRequest.BankAccount(
+        account.name(),
+        account.iban(),
+        details.bic(),
+        details.street(),
+        details.postcode(),
+        details.town());
   }
 
   /** Returns the unpaid withdrawals of the site's currency. */
@@ -173,7 +188,10 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
                 booked.withdrawal().visibleRecipient(),
                 booked.withdrawal().amount(),
                 booked.state().text(),
-                booked.isPayable() ? obstacle : "it is " + booked.state().text()));
+                booked.isPayable() ? obstacle : "it is " + booked.state().text(),
+                booked.withdrawal().account(),
+                booked.withdrawal().number(),
+                VisitorPayouts.proofOf(each)));
       }
     }
     return manual;

@@ -3,6 +3,8 @@ package io.meshpay.site.accounts.payout;
 import io.meshpay.gateway.document.CsvFormulaEscaper;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.CashFlow.Item;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.sales.MoneySummary;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
 
@@ -24,25 +27,36 @@ import org.apache.commons.csv.QuoteMode;
  * What came in, what went out, the fees, and what nobody has claimed. The first less the second
  * equals the other two, unless there are {@link #problems}.
  *
+ * @param balances those of the journal's accounts
  * @param unreadable why some stalls have no statement
  */
 record FinalReport(
-    Token token, MoneySummary money, List<StallFigures> stalls, List<String> unreadable) {
+    Token token,
+    MoneySummary money,
+    Map<String, Long> balances,
+    List<StallFigures> stalls,
+    List<String> unreadable) {
   /** Spreadsheets of some locales would split an unquoted name at a semicolon. */
   private static final CSVFormat CSV =
       CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.NON_NUMERIC).get();
 
   List<ReportSection> sections() {
     CashFlow flow = money.flow();
+    List<ReportRow> cameIn =
+        new ArrayList<>(
+            List.of(
+                new ReportRow("cash", "Top-ups in cash", flow.units(Item.CASH_IN)),
+                new ReportRow("vouchers", "Vouchers, sold or not", flow.units(Item.VOUCHERS_IN)),
+                new ReportRow("bank", "Top-ups by bank", flow.units(Item.BANK_IN)),
+                new ReportRow("aid", "Aid, which you fund yourself", flow.units(Item.AID_IN)),
+                new ReportRow(
+                    "other", "Other top-ups", flow.units(Item.OTHER_IN, Item.RECOVERED_IN))));
+    // Without a card terminal, the rows stay those of 1.0.0.
+    if (flow.units(Item.TERMINAL_IN) != 0) {
+      cameIn.add(new ReportRow("terminal", "Top-ups by bank card", flow.units(Item.TERMINAL_IN)));
+    }
     return List.of(
-        ReportSection.of(
-            "in",
-            "Came in",
-            new ReportRow("cash", "Top-ups in cash", flow.units(Item.CASH_IN)),
-            new ReportRow("vouchers", "Vouchers, sold or not", flow.units(Item.VOUCHERS_IN)),
-            new ReportRow("bank", "Top-ups by bank", flow.units(Item.BANK_IN)),
-            new ReportRow("aid", "Aid, which you fund yourself", flow.units(Item.AID_IN)),
-            new ReportRow("other", "Other top-ups", flow.units(Item.OTHER_IN, Item.RECOVERED_IN))),
+        ReportSection.of("in", "Came in", cameIn.toArray(ReportRow[]::new)),
         ReportSection.of(
             "out",
             "Went out",
@@ -63,6 +77,40 @@ record FinalReport(
             new ReportRow("stalls", "In stalls' accounts", money.stallsUnits()),
             new ReportRow(
                 "unpaidWithdrawals", "Withdrawn but not yet paid", money.withdrawalsUnits())));
+  }
+
+  /** The second section's total is the fees, plus what is unclaimed, plus the first one's total. */
+  private List<ReportSection> closing() {
+    long safeUnits = balance(Channel.SAFE.account());
+    long drawerUnits = balance("assets:cash") - safeUnits;
+    long bankUnits = balance(Channel.BANK.account());
+    long terminalUnits = balance(Channel.TERMINAL.account());
+    long overpaidUnits = balance(Posting.OVERPAYMENTS);
+    long otherUnits =
+        balance("assets") - safeUnits - drawerUnits - bankUnits - terminalUnits - overpaidUnits;
+    return List.of(
+        ReportSection.of(
+            "differences",
+            "Counted, less expected",
+            new ReportRow("drawers", "Cash in the drawers", -balance(Posting.CASH_DIFFERENCES)),
+            new ReportRow("terminal", "The card terminal", -balance(Posting.TERMINAL_DIFFERENCES))),
+        ReportSection.of(
+            "holdings",
+            "You should hold",
+            new ReportRow("other", "For vouchers, aid and others", otherUnits),
+            new ReportRow("overpaid", "Overpayments to reclaim", overpaidUnits),
+            new ReportRow("terminal", "At the terminal's provider", terminalUnits),
+            new ReportRow("drawers", "In open drawers", drawerUnits),
+            new ReportRow("safe", "In the safe", safeUnits),
+            new ReportRow("bank", "In the bank account", bankUnits)));
+  }
+
+  /** Returns the balance of an account together with its subaccounts. */
+  private long balance(String account) {
+    return balances.entrySet().stream()
+        .filter(each -> (each.getKey() + ":").startsWith(account + ":"))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
   /** Returns what deserves attention although the figures add up. */
@@ -96,6 +144,7 @@ record FinalReport(
         SalesRequest.MoneyStatus.valueOf(money.status().name()),
         sections(),
         stalls,
+        closing(),
         problems(),
         notes(),
         new TextFile("final-report.csv", "text/csv", toCsv()));
@@ -105,12 +154,7 @@ record FinalReport(
   String toCsv() throws IOException {
     StringBuilder csv = new StringBuilder().append(SavedText.MARK);
     csv.append("section,item,amount,currency\r\n");
-    for (ReportSection section : sections()) {
-      for (ReportRow row : section.rows()) {
-        print(csv, section.label(), row.label(), row.units());
-      }
-      print(csv, section.label(), "Total", section.units());
-    }
+    print(csv, sections());
     for (StallFigures each : stalls) {
       String section = "Stall " + CsvFormulaEscaper.of(each.name());
       print(csv, section, "Sales", each.salesUnits());
@@ -119,6 +163,7 @@ record FinalReport(
       print(csv, section, "Payouts", each.payoutUnits());
       print(csv, section, "Balance", each.balanceUnits());
     }
+    print(csv, closing());
     for (String problem : problems()) {
       CSV.printRecord(csv, "Problem", CsvFormulaEscaper.of(problem), "", "");
     }
@@ -126,6 +171,15 @@ record FinalReport(
       CSV.printRecord(csv, "Note", CsvFormulaEscaper.of(note), "", "");
     }
     return csv.toString();
+  }
+
+  private void print(StringBuilder csv, List<ReportSection> sections) throws IOException {
+    for (ReportSection section : sections) {
+      for (ReportRow row : section.rows()) {
+        print(csv, section.label(), row.label(), row.units());
+      }
+      print(csv, section.label(), "Total", section.units());
+    }
   }
 
   private void print(StringBuilder csv, String section, String item, long units)

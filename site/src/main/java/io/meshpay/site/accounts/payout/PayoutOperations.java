@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.payout;
 
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
+import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
 import io.meshpay.gateway.ledger.BasketIndex;
@@ -9,6 +10,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -46,6 +48,9 @@ public final class PayoutOperations {
   private final CashPayouts cash;
   private final BankFiles bank;
   private final WithdrawalHolds holds;
+  private final BankMovements movements;
+  private final VisitorPayouts visitors;
+  private final Runnable onCreditBooked;
 
   /** The stored reply to a cash payout. */
   record Granted(Period period, boolean isNew) {}
@@ -64,8 +69,11 @@ public final class PayoutOperations {
       SalesSubsystem sales,
       PrimaryLedger ledger,
       RollbackMarker marker,
-      SigningGuard guard) {
+      SigningGuard guard,
+      Runnable onCreditBooked) {
     this.site = site;
+    this.onCreditBooked = onCreditBooked;
+    movements = new BankMovements(site);
     this.sales = sales;
     this.ledger = ledger;
     this.marker = marker;
@@ -76,11 +84,14 @@ public final class PayoutOperations {
     cash = new CashPayouts(site, ledger);
     bank = BankFiles.of(site);
     holds = new WithdrawalHolds(site, bank.writer());
+    visitors = new VisitorPayouts(site, bank.writer());
   }
 
-  /** Serves the operations, after it has recorded the cash payouts that a restore has lost. */
+  /** Serves the operations, after it has recorded the movements of cash that a restore has lost. */
   public void register(SiteOperations operations) throws LedgerException {
     cash.recover();
+    visitors.recover();
+    movements.recover();
     operations
         .serve(PayoutRequest.Payouts.class, (_, _) -> payouts())
         .serve(PayoutRequest.Statement.class, (_, request) -> statement(request.stall()))
@@ -90,6 +101,9 @@ public final class PayoutOperations {
         .serve(
             PayoutRequest.BankTransfers.class, (_, request) -> bank.openTransfers(request.order()))
         .serve(PayoutRequest.BankPaid.class, this::bankPaid)
+        .serve(PayoutRequest.ImportStatement.class, this::importStatement)
+        .serve(PayoutRequest.MoveToBank.class, this::moveToBank)
+        .serve(PayoutRequest.PayWithdrawal.class, this::payWithdrawal)
         .serve(
             PayoutRequest.HoldRelease.class,
             (caller, request) ->
@@ -113,7 +127,8 @@ public final class PayoutOperations {
         holds.list(due),
         bank.newest(),
         new PayoutRequest.BankTotal(next.size(), BankOrders.units(next)),
-        bank.manual(due));
+        bank.manual(due),
+        bank.account());
   }
 
   /** Adds the figures of every stall, and returns the stalls that could not be read. */
@@ -207,6 +222,54 @@ public final class PayoutOperations {
     return bank.describe(order);
   }
 
+  private PayoutRequest.ImportedStatement importStatement(
+      String caller, PayoutRequest.ImportStatement request)
+      throws SiteRefusal, LedgerException, IOException {
+    StatementImport importer = new StatementImport(site, site.committee());
+    BankStatement statement = importer.parse(request);
+    guard.check();
+    PayoutRequest.ImportedStatement result =
+        site.actions().atomically(() -> importer.book(caller, statement));
+    onCreditBooked.run();
+    markChanged();
+    return result;
+  }
+
+  private Request.Done moveToBank(String caller, PayoutRequest.MoveToBank request)
+      throws SiteRefusal, LedgerException, IOException {
+    var _ =
+        requests.decide(
+            Requests.Key.of(request.key(), caller, "move-to-bank", request),
+            Request.Done.class,
+            () -> movements.record(caller, request));
+    markChanged();
+    return new Request.Done();
+  }
+
+  private PayoutRequest.PaidWithdrawal payWithdrawal(
+      String caller, PayoutRequest.PayWithdrawal request)
+      throws SiteRefusal, LedgerException, IOException {
+    Requests.Outcome<PayoutRequest.PaidWithdrawal> outcome =
+        requests.prepareAndDecide(
+            Requests.Key.of(
+                request.key(),
+                caller,
+                "pay-withdrawal",
+                caller,
+                request.account(),
+                request.number(),
+                request.method()),
+            PayoutRequest.PaidWithdrawal.class,
+            _ -> {
+              requireTrustedLedger();
+              return () -> visitors.pay(caller, request);
+            });
+    markChanged();
+    PayoutRequest.PaidWithdrawal paid = outcome.reply();
+    return new PayoutRequest.PaidWithdrawal(
+        paid.units(), paid.method(), paid.paidMillis(), outcome.isRepeat());
+  }
+
   private HeldWithdrawal endHold(
       String key, String caller, String account, long number, boolean isPaid)
       throws SiteRefusal, LedgerException, IOException {
@@ -229,7 +292,12 @@ public final class PayoutOperations {
     List<StallFigures> stalls = new ArrayList<>();
     List<String> unreadable =
         readAll(stalls).stream().map(each -> each.name() + ": " + each.problem()).toList();
-    return new FinalReport(site.token(), sales.countMoney(), stalls, unreadable)
+    return new FinalReport(
+            site.token(),
+            sales.countMoney(),
+            ledger.journal().balances(site.token().symbol()),
+            stalls,
+            unreadable)
         .describe(heading());
   }
 
@@ -251,6 +319,7 @@ public final class PayoutOperations {
     }
     guard.check();
     cash.recover();
+    visitors.recover();
   }
 
   /**

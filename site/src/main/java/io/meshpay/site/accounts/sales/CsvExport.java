@@ -18,6 +18,8 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.CashierRequest;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.SalesRequest;
 import io.meshpay.site.contract.SalesRequest.ExportPart;
 import java.time.LocalDate;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The console's {@code export}: CSV files (RFC 4180) in parts, so that a file of any size needs
  * little memory and holds the ledger only briefly.
  */
-record CsvExport(SalesSite site, PrimaryLedger ledger) {
+record CsvExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource shifts) {
   static final int PART_ROWS_MAX = 5_000;
 
   /** The cursor after the last part. */
@@ -72,6 +74,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
           case PRODUCTS -> part.products();
           case TOP_UPS -> part.topUps();
           case WITHDRAWALS -> part.withdrawals();
+          case DRAWERS -> part.drawers();
           case JOURNAL -> part.journal();
           case HLEDGER -> part.hledger();
         };
@@ -219,6 +222,42 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
       return withdrawals.size() < PART_ROWS_MAX ? END : withdrawals.getLast().id();
     }
 
+    /** Lists the closed shifts, on the day of their closing. */
+    long drawers() throws LedgerException {
+      header(
+          "day,closed,cashier,shift,float,from_safe,to_safe,top_ups,corrections,cash_outs,expected,counted,difference,counted_by,"
+              + "terminal_expected,terminal_counted,terminal_difference");
+      for (DeskNodeRequest.CashierShifts owner : shifts.list().cashiers()) {
+        for (CashierRequest.ShiftTotals each : owner.shifts()) {
+          Long closedMillis = each.closedMillis();
+          CashierRequest.TerminalTotals terminal =
+              Objects.requireNonNullElse(
+                  each.terminal(), new CashierRequest.TerminalTotals(0, 0, null, null));
+          if (closedMillis != null) {
+            row(
+                site.days().dayOf(closedMillis),
+                time(closedMillis),
+                owner.login().name(),
+                each.shift(),
+                new Units(each.floatUnits()),
+                new Units(each.fromSafeUnits()),
+                new Units(each.toSafeUnits()),
+                new Units(each.topUpUnits()),
+                new Units(each.correctionUnits()),
+                new Units(each.cashOutUnits()),
+                new Units(each.expectedUnits()),
+                ifKnown(each.countedUnits()),
+                ifKnown(each.differenceUnits()),
+                Objects.requireNonNullElse(each.countedBy(), ""),
+                new Units(terminal.expectedUnits()),
+                ifKnown(terminal.countedUnits()),
+                ifKnown(terminal.differenceUnits()));
+          }
+        }
+      }
+      return END;
+    }
+
     long journal() throws LedgerException {
       header("day,time,number,kind,debit,credit,amount,concerning");
       return byPosting(
@@ -313,6 +352,10 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
     private String time(long epochMillis) {
       return TIME.format(site.days().local(epochMillis));
     }
+  }
+
+  private static Object ifKnown(@Nullable Long units) {
+    return units == null ? "" : new Units(units);
   }
 
   private static String words(Enum<?> kind) {

@@ -108,9 +108,15 @@ record SalesOperations(
         new Funds(
             flow.fundsUnits(),
             Flow.of(
-                flow.units(Item.CASH_IN), flow.units(Item.VISITORS_CASH_OUT, Item.STALLS_CASH_OUT)),
+                    flow.units(Item.CASH_IN),
+                    flow.units(Item.VISITORS_CASH_OUT, Item.STALLS_CASH_OUT))
+                .plus(-flow.units(Item.SAFE_TO_BANK)),
             Flow.of(
-                flow.units(Item.BANK_IN), flow.units(Item.VISITORS_BANK_OUT, Item.STALLS_BANK_OUT)),
+                    flow.units(Item.BANK_IN),
+                    flow.units(Item.VISITORS_BANK_OUT, Item.STALLS_BANK_OUT))
+                .plus(flow.units(Item.SAFE_TO_BANK))
+                .plus(flow.units(Item.TERMINAL_TO_BANK)),
+            Flow.of(flow.units(Item.TERMINAL_IN), 0).plus(-flow.units(Item.TERMINAL_TO_BANK)),
             Flow.of(flow.units(Item.VOUCHERS_IN), 0),
             Flow.of(flow.units(Item.AID_IN), 0),
             Flow.of(flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0),

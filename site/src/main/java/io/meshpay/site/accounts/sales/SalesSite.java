@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.sales;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.contract.DeskNodeRequest;
 import java.util.List;
 
 /**
@@ -13,6 +14,12 @@ import java.util.List;
 public record SalesSite(Token token, BusinessDays days, PublicKey feeAccount, StallSource stalls) {
   /** A custodial stall. */
   public record StallAccount(String id, String name, PublicKey key) {}
+
+  /** Lists the cashiers' shifts. */
+  @FunctionalInterface
+  public interface ShiftSource {
+    DeskNodeRequest.AllShifts list() throws LedgerException;
+  }
 
   /** Lists the stalls. It is called about once a second. */
   @FunctionalInterface

@@ -122,14 +122,16 @@ public final class SalesSubsystem implements AutoCloseable {
   }
 
   /** Serves the console's operations that {@code docs/reference/site-api.md} describes. */
-  public void register(SiteOperations operations) {
+  public void register(SiteOperations operations, SalesSite.ShiftSource shifts) {
     SalesOperations own = new SalesOperations(this, site, ledger, calls, clockMillis);
     ProductSales products = new ProductSales(site, new BasketIndex(ledger.transactions()));
     operations
         .serve(SalesRequest.Sales.class, (_, request) -> own.sales(request))
         .serve(SalesRequest.Products.class, (_, request) -> products.report(request))
         .serve(SalesRequest.Money.class, (_, _) -> own.money())
-        .serve(SalesRequest.Export.class, (_, request) -> new CsvExport(site, ledger).part(request))
+        .serve(
+            SalesRequest.Export.class,
+            (_, request) -> new CsvExport(site, ledger, shifts).part(request))
         .serve(SalesRequest.Balance.class, (_, request) -> own.balance(request));
   }
 

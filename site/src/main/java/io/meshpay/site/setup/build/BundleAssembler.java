@@ -157,7 +157,9 @@ final class BundleAssembler {
         CustodialKeys.parse(key(KeyDirectory.SITE_SECRET)).fingerprint(),
         site.stalls().stream().map(this::planned).toList(),
         site.cards(),
-        site.event().balanceCapUnits());
+        site.event().balanceCapUnits(),
+        site.organiser().details(),
+        site.organiser().hasCardTerminal());
   }
 
   private PlannedStall planned(StallEntry stall) {

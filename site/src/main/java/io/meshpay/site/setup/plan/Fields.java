@@ -147,11 +147,13 @@ final class Fields {
   }
 
   private <T> @Nullable T parse(String key, JsonNode value, Function<String, T> parser) {
-    if (!value.isString() && !value.isNumber()) {
+    if (!value.isString()
+        && !value.isNumber()
+        && !(value.isBoolean() && parser.equals(Values.FLAG))) {
       reject(key, key + " must be a number, or text in quotes");
       return null;
     }
-    String text = value.isString() ? value.asString() : value.numberValue().toString();
+    String text = value.isNumber() ? value.numberValue().toString() : value.asString();
     try {
       return parser.apply(text.replaceAll("\\h", " ").strip());
     } catch (IllegalArgumentException e) {

@@ -1,6 +1,7 @@
 package io.meshpay.site.setup.plan;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.node.tls.PemFiles;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.custody.CardLimits;
@@ -55,7 +56,12 @@ public record SiteFile(
 
   /** The table {@code [organiser]}; {@code iban} is empty without a bank account. */
   public record Organisation(
-      String name, String iban, List<String> logins, List<String> readOnlyLogins) {
+      String name,
+      String iban,
+      DebtorDetails details,
+      boolean hasCardTerminal,
+      List<String> logins,
+      List<String> readOnlyLogins) {
     /** Returns the names of the full logins, and then those of the read-only ones. */
     public List<String> allLogins() {
       return Stream.concat(logins.stream(), readOnlyLogins.stream()).toList();

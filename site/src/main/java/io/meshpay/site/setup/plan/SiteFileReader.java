@@ -1,6 +1,8 @@
 package io.meshpay.site.setup.plan;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.bank.CreditTransfer.Debtor;
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.node.config.TomlDocument;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.PemFiles;
@@ -71,7 +73,7 @@ final class SiteFileReader {
       throw mistakes.failure();
     }
     Event event = event(root.table("event"));
-    Organisation organiser = organiser(root.table("organiser"));
+    Organisation organiser = organiser(root.table("organiser"), event);
     MachineReader machines = new MachineReader(root);
     StallReader stalls = new StallReader(directory, event.token(), mistakes, warnings);
     SiteFile site =
@@ -151,7 +153,7 @@ final class SiteFileReader {
         fields.required("balanceCap", Values.amount(token), 0L));
   }
 
-  private static Organisation organiser(Fields fields) {
+  private Organisation organiser(Fields fields, Event event) {
     List<String> logins = fields.list("logins", Values.name(NAME_BYTES_MAX));
     if (logins.size() > LOGINS_MAX) {
       fields.reject("logins", "list at most " + LOGINS_MAX + " logins");
@@ -163,12 +165,58 @@ final class SiteFileReader {
     readOnly.stream()
         .filter(logins::contains)
         .forEach(name -> fields.reject("readOnlyLogins", name + " is also in logins; delete one"));
-    return new Organisation(
-        fields.required("name", Values.name(NAME_BYTES_MAX), ""),
-        // The stand-in keeps a mistyped IBAN from being reported again for every stall.
-        fields.optional("iban", Values::iban, fields.has("iban") ? "?" : ""),
-        logins,
-        readOnly);
+    Organisation organiser =
+        new Organisation(
+            fields.required("name", Values.name(NAME_BYTES_MAX), ""),
+            // The stand-in keeps a mistyped IBAN from being reported again for every stall.
+            fields.optional("iban", Values::iban, fields.has("iban") ? "?" : ""),
+            debtorDetails(fields, event),
+            fields.optional("cardTerminal", Values.FLAG, false),
+            logins,
+            readOnly);
+    if (!organiser.iban().isEmpty() && !organiser.name().isEmpty()) {
+      checkDebtor(fields, organiser, event);
+    }
+    return organiser;
+  }
+
+  private static DebtorDetails debtorDetails(Fields fields, Event event) {
+    Function<String, String> line = Values.name(2 * NAME_BYTES_MAX);
+    String bic = fields.optional("bic", text -> new DebtorDetails(text, "", "", "", "").bic(), "");
+    String street = fields.optional("street", line, "");
+    String postcode = fields.optional("postcode", line, "");
+    String town = fields.optional("town", line, "");
+    try {
+      // A wrong country has its own message.
+      return event.country().isEmpty()
+          ? DebtorDetails.NONE
+          : new DebtorDetails(bic, street, postcode, town, event.country());
+    } catch (IllegalArgumentException e) {
+      fields.reject("town", FailureText.describe(e));
+      return DebtorDetails.NONE;
+    }
+  }
+
+  private void checkDebtor(Fields fields, Organisation organiser, Event event) {
+    try {
+      Debtor debtor =
+          new Debtor(organiser.name(), organiser.iban(), organiser.details(), event.name());
+      boolean isEuro = event.token().symbol().equals("EUR");
+      if (!isEuro && !debtor.isSwiss() && debtor.details().bic().isEmpty()) {
+        warnings.add(
+            "your bank may refuse a file in %s without its BIC; add bic under [organiser]"
+                .formatted(event.token().symbol()));
+      }
+      if ((!isEuro || debtor.isSwiss()) && debtor.details().town().isEmpty()) {
+        warnings.add(
+            "your bank may refuse a file without your address; add street, postcode and town under [organiser]");
+      }
+    } catch (IllegalArgumentException e) {
+      fields.reject(
+          "name",
+          "no bank file can pay from this account: %s; write the name in Latin letters, as your bank does"
+              .formatted(FailureText.describe(e)));
+    }
   }
 
   private Web web(Fields fields, boolean servesPhones) {

@@ -88,6 +88,8 @@ public enum SiteTemplate {
     [organiser]
     name = "Your Association"
     iban = "DE00 0000 0000 0000 0000 00"   # the account that pays the stalls, or "cash"
+    # cardTerminal = true                  # cashiers also take bank cards, on your own terminal
+    # Outside the euro area, banks also want these: bic, street, postcode and town.
     logins = ["organiser-1"]               # a console login for each name; a second one can confirm a new IBAN
     # readOnlyLogins = ["auditor-1"]       # console logins that can change nothing
 
@@ -111,7 +113,7 @@ public enum SiteTemplate {
     name = "Your First Stall"
     feePercent = 5               # what you keep of its sales
     iban = "cash"                # or the stall's IBAN
-    # payee = "Name"             # the holder of that account, unless it has the stall's name
+    # payee = "Name"             # the holder of that account, exactly as the bank knows them
     tills = 1
     refundLimit = 50             # the most that its tills may refund in a day
     # The buttons on its tills. A deposit is charged on top of the price.

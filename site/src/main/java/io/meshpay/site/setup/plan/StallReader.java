@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
@@ -38,6 +39,7 @@ final class StallReader {
   private final Mistakes mistakes;
   private final List<String> warnings;
   private final List<StallEntry> stalls = new ArrayList<>();
+  private final List<String> withoutPayee = new ArrayList<>();
   private final Map<String, StallEntry> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final Map<String, StallEntry> byId = new TreeMap<>();
 
@@ -61,6 +63,12 @@ final class StallReader {
     Fields lists = root.table("lists");
     forEachRow(lists, "stalls", StallList.STALLS, row -> addStall(row, hasBank));
     forEachRow(lists, "products", StallList.PRODUCTS, this::addListedProduct);
+    if (!withoutPayee.isEmpty()) {
+      // Files of 1.0.0 must still build, so this is not a mistake.
+      warnings.add(
+          "banks verify the name of an account's holder; ask these stalls for it and add it as payee, or the transfers use the stall's name: "
+              + String.join(", ", withoutPayee));
+    }
     return stalls;
   }
 
@@ -94,7 +102,7 @@ final class StallReader {
     return stall;
   }
 
-  private static void checkPayee(Fields fields, StallEntry stall, boolean hasBank) {
+  private void checkPayee(Fields fields, StallEntry stall, boolean hasBank) {
     if (!stall.iban().isEmpty() && !hasBank) {
       fields.reject("iban", "a transfer needs your own iban under [organiser]; add it there");
     }
@@ -102,6 +110,15 @@ final class StallReader {
       StallSettings _ = stall.settings();
     } catch (IllegalArgumentException e) {
       fields.reject("payee", e.getMessage() + "; write a shorter payee");
+      return;
+    }
+    try {
+      stall.settings().requirePayable(token.symbol());
+    } catch (IllegalArgumentException e) {
+      fields.reject("iban", FailureText.describe(e));
+    }
+    if (!stall.iban().isEmpty() && !fields.has("payee")) {
+      withoutPayee.add(stall.name());
     }
   }
 
@@ -123,7 +140,7 @@ final class StallReader {
       addProduct(stall, row);
       return;
     }
-    Product _ = product(row);
+    var _ = product(row);
     if (!name.isEmpty() && areNamesComplete) {
       String meant = Spelling.nearest(name, byName.keySet());
       row.reject(
@@ -135,22 +152,27 @@ final class StallReader {
 
   private void addProduct(StallEntry stall, Fields fields) {
     Product product = product(fields);
+    if (product == null) {
+      return;
+    }
     if (stall.products().size() == SitePlan.PRODUCTS_MAX) {
       fields.reject("name", "list at most " + SitePlan.PRODUCTS_MAX + " products for a stall");
-    } else if (product.priceUnits() > 0
-        && stall.products().stream().anyMatch(each -> each.name().equals(product.name()))) {
+    } else if (stall.products().stream().anyMatch(each -> each.name().equals(product.name()))) {
       fields.reject("name", "this stall already has " + product.name() + "; delete one of them");
-    } else if (product.priceUnits() > 0) {
+    } else {
       stall.products().add(product);
+      if (product.priceUnits() == 0 && product.depositUnits() == 0) {
+        warnings.add("%s is free at %s; check its price".formatted(product.name(), stall.name()));
+      }
     }
   }
 
-  /** Returns a product without a price if it has a mistake. */
-  private Product product(Fields fields) {
+  /** Returns null if the product has a mistake. */
+  private @Nullable Product product(Fields fields) {
     String name = fields.required("name", NAME, "");
-    long price = fields.required("price", Values.amount(token), 0L);
+    long price = fields.required("price", Values.amountOrZero(token), -1L);
     long deposit = fields.optional("deposit", Values.amountOrZero(token), 0L);
-    return name.isEmpty() ? new Product("?", 0) : new Product(name, price, deposit);
+    return name.isEmpty() || price < 0 ? null : new Product(name, price, deposit);
   }
 
   private void forEachRow(Fields lists, String key, StallList list, Consumer<Fields> action) {

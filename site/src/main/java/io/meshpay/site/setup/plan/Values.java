@@ -34,6 +34,10 @@ final class Values {
 
   private static final Set<String> CASH = Set.of("", "-", "cash", "bar", "bargeld", "barzahlung");
 
+  /** The only parser that is given a TOML boolean. */
+  static final Function<String, Boolean> FLAG =
+      matching("true|false", "write true or false").andThen(Boolean::parseBoolean);
+
   private Values() {}
 
   static void check(boolean isCorrect, String remedy) {

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,6 +53,13 @@ final class SitePlanTest {
   void roundTripsWithAmountsAsStrings() {
     assertEquals(PLAN, SitePlan.parse(PLAN.toJson()));
     assertTrue(PLAN.toJson().contains("\"refundLimitUnits\" : \"5000\""), PLAN.toJson());
+  }
+
+  @Test
+  void readsAPlanWithoutTheSettingsThatCameLater() {
+    String released = PLAN.toJson().replaceFirst("(?s),\\s*\"organiserDetails\".*", "}");
+    assertFalse(released.contains("cardTerminal"), released);
+    assertEquals(PLAN, SitePlan.parse(released));
   }
 
   @ParameterizedTest

@@ -60,6 +60,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,7 @@ final class DeskTest {
   private final AtomicLong keys = new AtomicLong();
   @AutoClose private PrimaryLedger ledger;
   private SiteOperations operations;
+  private boolean hasTerminal;
 
   @BeforeEach
   void addCashiers() throws Exception {
@@ -126,7 +128,8 @@ final class DeskTest {
             calls,
             () -> {},
             () -> {},
-            null));
+            null,
+            hasTerminal));
   }
 
   private String key() {
@@ -139,7 +142,7 @@ final class DeskTest {
   }
 
   private TopUp topUp(long units) {
-    return new TopUp(key(), VISITOR, units, null, null, null);
+    return new TopUp(key(), VISITOR, units, null, null, null, null);
   }
 
   private CashOut cashOut(long number, long units, String secret) {
@@ -192,8 +195,9 @@ final class DeskTest {
     assertTrue(call(ANNA, first).path("repeat").asBoolean());
     assertRefused("LIMIT_EXCEEDED", ANNA, refused);
     assertRefused("KEY_REUSED", BEN, first);
-    assertRefused("KEY_REUSED", ANNA, new TopUp(first.key(), VISITOR, 6_001, null, null, null));
-    assertRefused("KEY_REUSED", ANNA, new CloseShift(first.key(), null));
+    assertRefused(
+        "KEY_REUSED", ANNA, new TopUp(first.key(), VISITOR, 6_001, null, null, null, null));
+    assertRefused("KEY_REUSED", ANNA, new CloseShift(first.key(), null, null));
     assertEquals(
         List.of("cashier anna"),
         ledger.after(0, 9).stream().map(each -> each.credit().name()).toList());
@@ -214,7 +218,7 @@ final class DeskTest {
   @Test
   void theLimitSlidesAfterADayWhateverTheClockDoes() throws Exception {
     call(ANNA, topUp(10_000));
-    call(ANNA, new CloseShift(key(), null));
+    call(ANNA, new CloseShift(key(), null, null));
     long trueMillis = wallMillis.getAndSet(0);
     start("ledger");
     assertEquals(0, remainingUnits(ANNA));
@@ -291,7 +295,8 @@ final class DeskTest {
   void aLateFloatAndARecountChangeOnlyTheirShift() throws Exception {
     call(ANNA, topUp(2_000));
     assertEquals(
-        4_800, call(ANNA, new CloseShift(key(), 6_800L)).at("/totals/differenceUnits").asLong());
+        4_800,
+        call(ANNA, new CloseShift(key(), 6_800L, null)).at("/totals/differenceUnits").asLong());
     call(ANNA, topUp(300));
 
     assertEquals(
@@ -301,7 +306,10 @@ final class DeskTest {
             .asLong());
     assertEquals(200, balance(Posting.CASH_DIFFERENCES));
     assertEquals(
-        0, call("olga", new CountDrawer(key(), "anna", 1, 7_000)).path("differenceUnits").asLong());
+        0,
+        call("olga", new CountDrawer(key(), "anna", 1, 7_000, null))
+            .path("differenceUnits")
+            .asLong());
 
     assertRefused("UNKNOWN_SHIFT", "olga", new MoveCash(key(), "anna", CashDirection.FLOAT, 1, 3L));
     assertRefused(
@@ -348,7 +356,7 @@ final class DeskTest {
     call(ANNA, topUp);
     withdraw(0, 500, CashRecipients.cashRecipient(SECRET));
     call(ANNA, cashOut(0, 500, SECRET));
-    call(ANNA, new CloseShift(key(), 1_400L));
+    call(ANNA, new CloseShift(key(), 1_400L, null));
     call("olga", new RevokeCashier(key(), "ben"));
     JsonNode drawers = call("olga", new DrawerRequest.Drawers());
     Map<String, Long> balances = ledger.journal().balances("USD");
@@ -385,9 +393,50 @@ final class DeskTest {
   }
 
   @Test
+  void theTerminalIsReconciledApartFromTheDrawerAlsoAfterARestore() throws Exception {
+    assertRefused("CREDIT_REJECTED", ANNA, new TopUp(key(), VISITOR, 1, null, null, null, true));
+    hasTerminal = true;
+    start("ledger");
+    call(ANNA, topUp(2_000));
+    TopUp byCard = new TopUp(key(), VISITOR, 5_000, null, null, null, true);
+    call(ANNA, byCard);
+    assertRefused(
+        "KEY_REUSED", ANNA, new TopUp(byCard.key(), VISITOR, 5_000, null, null, null, null));
+    withdraw(0, 1_000, CashRecipients.correctionRecipient(byCard.key()));
+    call(
+        ANNA,
+        new CashierRequest.Correct(
+            key(), byCard.key(), VISITOR, 1_000, 0, null, null, null, null, null));
+    assertEquals(4_000, remainingUnits(ANNA));
+
+    JsonNode totals = call(ANNA, new CloseShift(key(), 2_000L, 3_900L)).path("totals");
+    assertEquals(
+        List.of(1, 0, 2_000, 0),
+        Stream.of("topUps", "corrections", "expectedUnits", "differenceUnits")
+            .map(each -> totals.path(each).asInt())
+            .toList());
+    assertEquals(
+        "{\"topUps\":1,\"expectedUnits\":\"4000\",\"countedUnits\":\"3900\",\"differenceUnits\":\"-100\"}",
+        totals.path("terminal").toString());
+    call("olga", new DrawerRequest.CountDrawer(key(), "anna", 1, 1_950, null));
+    List<String> accounts =
+        List.of(
+            Channel.SAFE.account(),
+            Channel.TERMINAL.account(),
+            Posting.TERMINAL_DIFFERENCES,
+            Posting.terminal("anna", 1));
+    for (String name : List.of("ledger", "restored")) {
+      start(name);
+      Map<String, Long> balances = ledger.journal().balances("USD");
+      assertEquals(
+          List.of(1_950L, 3_900L, 100L, 0L), accounts.stream().map(balances::get).toList(), name);
+    }
+  }
+
+  @Test
   void aLostCopyIsWrittenAgainFromTheLedger() throws Exception {
     call(ANNA, topUp(2_000));
-    call(ANNA, new CloseShift(key(), 1_900L));
+    call(ANNA, new CloseShift(key(), 1_900L, null));
     JsonNode drawers = call("olga", new DrawerRequest.Drawers());
     Files.delete(folder.resolve("copy"));
     start("ledger");
@@ -441,6 +490,8 @@ final class DeskTest {
         0,
         state,
         1,
+        null,
+        null,
         null,
         null,
         null,

@@ -15,6 +15,7 @@ import io.meshpay.site.accounts.sales.MoneySummary.Status;
 import io.meshpay.site.contract.PayoutRequest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +40,7 @@ final class FinalReportTest {
       MoneySummary money =
           new MoneySummary(status, CashFlow.read(ledger, "EUR"), 0, 0, 0, 0, 0L, reasons);
       return SiteJson.toTree(
-          new FinalReport(new Token(1, "EUR", 2), money, List.of(), List.of())
+          new FinalReport(new Token(1, "EUR", 2), money, Map.of(), List.of(), List.of())
               .describe(
                   new PayoutRequest.Heading(
                       "Fair", "Club", 0, new PayoutRequest.Currency("EUR", 2))));

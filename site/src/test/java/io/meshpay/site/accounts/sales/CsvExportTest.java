@@ -15,6 +15,7 @@ import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.SalesRequest;
 import io.meshpay.testing.TestCommittee;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class CsvExportTest {
     do {
       ObjectNode part =
           SiteJson.toTree(
-              new CsvExport(SITE, ledger)
+              new CsvExport(SITE, ledger, () -> new DeskNodeRequest.AllShifts(List.of()))
                   .part(SiteJson.readRequest(request.toString(), SalesRequest.Export.class)));
       text.append(part.path("text").asString());
       assertTrue(part.has("next"), "the last part has a null");

@@ -3,11 +3,13 @@ package io.meshpay.site.setup.plan;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
 import io.meshpay.testing.Seed;
@@ -64,6 +66,25 @@ final class SiteFileTest {
   }
 
   @Test
+  void aPriceMayBeZeroAndWhatABankMayRefuseIsAWarning() throws Exception {
+    site.replace("price = 2.50", "price = 0")
+        .replace("price = 3", "price = 0")
+        .replace("iban = \"cash\"", "iban = 'DE02120300000000202051'")
+        .replace("EUR", "GBP")
+        .replace("# cardTerminal", "cardTerminal");
+    SiteFile read = read();
+    assertEquals(
+        List.of(new SitePlan.Product("Tea", 0, 100), new SitePlan.Product("Cake", 0)),
+        read.stalls().getFirst().products());
+    assertTrue(read.organiser().hasCardTerminal());
+    for (String advice : List.of("Cake is free", "add it as payee", "add bic", "add street")) {
+      assertEquals(
+          1, read.warnings().stream().filter(each -> each.contains(advice)).count(), advice);
+    }
+    assertFalse(read.warnings().toString().contains("Tea is free"));
+  }
+
+  @Test
   void readsTheTemplateInEveryEncodingThatEditorsSave() throws Exception {
     String text = site.replace("\"Tea\"", "\"Süßes Café\"").text();
     List<Product> products = List.of(new Product("Tea", 250, 100), new Product("Cake", 300));
@@ -110,6 +131,15 @@ final class SiteFileTest {
       {"limit = 5000", "limit = 1e999999999", "limit"},
       {"limit = 5000", "limit = 5000 €", "without a unit"},
       {"price = 2.50", "price = 2,50", "decimal point"},
+      {"# cardTerminal = true", "cardTerminal = 1", "true or false"},
+      {"# cardTerminal = true", "bic = 'BYLA'", "not a valid BIC"},
+      {"Festival Association", "\u062c\u0645\u0639\u064a\u0629", "Latin letters"},
+      {"iban = \"cash\"", "iban = 'TR330006100519786457841326'", "outside SEPA"},
+      {
+        "iban = \"cash\"",
+        "payee = '\u0634\u0627\u064a'\niban = 'DE02120300000000202051'",
+        "transliterated"
+      },
       {"price = 3 }", "price = 3 },\n{ name = \"Pie\", price = -1 }", "above 0"},
       {"feePercent = 5", "feePercent = 0.05", "\"5 %\" or \"0.05 %\""},
       {"feePercent = 5", "feePercent = 101", "0 to 100"},

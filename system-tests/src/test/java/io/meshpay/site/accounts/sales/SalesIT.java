@@ -30,6 +30,7 @@ import io.meshpay.site.accounts.sales.MoneySummary.Code;
 import io.meshpay.site.accounts.sales.MoneySummary.Reason;
 import io.meshpay.site.accounts.sales.MoneySummary.Status;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import java.io.IOException;
@@ -301,7 +302,7 @@ final class SalesIT {
         new SalesSubsystem(
             site, siteLedger(), mesh.calls, Thread::startVirtualThread, Waiting.ASLEEP)) {
       sales.start(mesh.flows);
-      sales.register(operations);
+      sales.register(operations, () -> new DeskNodeRequest.AllShifts(List.of()));
       mesh.pay(visitor, stall.key(), 350);
       Await.until(() -> call(operations, "sales", "day", "all").at("/total/sales").asInt() == 1);
       JsonNode day = call(operations, "sales", "day", "2027-07-16");

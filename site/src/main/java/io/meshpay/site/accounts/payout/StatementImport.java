@@ -1,0 +1,105 @@
+package io.meshpay.site.accounts.payout;
+
+import io.meshpay.gateway.bank.BankStatement;
+import io.meshpay.gateway.bank.Reconciliation;
+import io.meshpay.gateway.document.FileKind;
+import io.meshpay.gateway.document.ZipExtractor;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.ImportStatement;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Books a bank statement that the treasurer has uploaded in the console. */
+record StatementImport(Custody site, Committee committee) {
+  /** The result must fit on a screen, even if the account has many other payments. */
+  private static final int LISTED_MAX = 200;
+
+  /** Refuses with {@code NOT_A_STATEMENT} if it is another kind of file, or too large. */
+  BankStatement parse(ImportStatement request) throws SiteRefusal {
+    try {
+      byte[] file = Base64.getDecoder().decode(request.file());
+      if (file.length > ImportStatement.BYTES_MAX) {
+        throw new IllegalArgumentException(
+            "it is larger than %d MiB; download a shorter period"
+                .formatted(ImportStatement.BYTES_MAX >> 20));
+      }
+      List<byte[]> files =
+          switch (FileKind.of(file)) {
+            case XML -> List.of(file);
+            case ARCHIVE ->
+                BankStatement.filesIn(ZipExtractor.unpack(file, ImportStatement.BYTES_MAX));
+            case TEXT, PDF, OLD_EXCEL ->
+                throw new IllegalArgumentException(
+                    "it is not XML; download the statement from the bank as camt.053");
+          };
+      return BankStatement.read(files, null, committee);
+    } catch (IllegalArgumentException e) {
+      throw new SiteRefusal(
+          "NOT_A_STATEMENT", "cannot import this file: " + FailureText.describe(e));
+    }
+  }
+
+  /** Books its payouts, returns and top-ups. Call it in a transaction. */
+  PayoutRequest.ImportedStatement book(String caller, BankStatement statement)
+      throws LedgerException {
+    PrimaryLedger ledger = site.ledger().ledger();
+    Reconciliation found = statement.reconcile(ledger, /* isDryRun= */ false);
+    List<String> problems = new ArrayList<>(found.credits().problems());
+    List<Credit> credits = found.keyedCredits();
+    List<CreditBooking> bookings = ledger.book(credits, Channel.BANK);
+    int topUps = 0;
+    long units = 0;
+    for (int i = 0; i < credits.size(); i++) {
+      Credit credit = credits.get(i);
+      if (bookings.get(i).isNew()) {
+        topUps++;
+        units += credit.token().equals(site.token().symbol()) ? credit.amount() : 0;
+      } else if (!bookings.get(i).credit().equals(credit)) {
+        problems.add(
+            "%s: another credit has this payment's idempotency key"
+                .formatted(found.credits().lines().get(i).location()));
+      }
+    }
+    if (topUps + found.paid().size() + found.returned().size() > 0) {
+      site.actions()
+          .record(UUID.randomUUID().toString(), caller, "import-statement", "", units, "");
+    }
+    return new PayoutRequest.ImportedStatement(
+        topUps,
+        units,
+        found.paid().size(),
+        found.returned().stream()
+            .map(
+                each ->
+                    new PayoutRequest.ReturnedTransfer(
+                        Long.toString(each.id()),
+                        each.withdrawal().visibleRecipient(),
+                        each.withdrawal().amount()))
+            .toList(),
+        listed(problems),
+        listed(found.notes()));
+  }
+
+  private static List<String> listed(List<String> messages) {
+    return messages.size() <= LISTED_MAX
+        ? messages
+        : Stream.concat(
+                messages.stream().limit(LISTED_MAX),
+                Stream.of(
+                    "%,d more; import a shorter period to see them"
+                        .formatted(messages.size() - LISTED_MAX)))
+            .toList();
+  }
+}

@@ -1,0 +1,110 @@
+package io.meshpay.site.accounts.payout;
+
+import io.meshpay.gateway.bank.BankOrders;
+import io.meshpay.gateway.bank.BankOrders.Due;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout.Payer;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.SiteAction;
+import io.meshpay.site.accounts.desk.CashRecipients;
+import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.Proof;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Grants the payment of visitors' withdrawals that neither a desk nor a bank file will pay. Each is
+ * in the action log, and so outlives a restore.
+ */
+record VisitorPayouts(Custody site, BankOrders orders) {
+  private static final String ACTION = "pay-withdrawal";
+
+  /** Returns what must be shown for a withdrawal; null if it cannot be paid in this way. */
+  static @Nullable Proof proofOf(Due due) {
+    BookedWithdrawal booked = due.withdrawal();
+    if (due.payee() != null || !booked.isPayable() || !booked.reference().isEmpty()) {
+      return null;
+    }
+    WithdrawalRecord withdrawal = booked.withdrawal();
+    if (!withdrawal.isForDesk()) {
+      return due.isOrderable() ? null : Proof.RECIPIENT;
+    }
+    if (withdrawal.isCorrection()) {
+      return null; // Only its cashier knows whether money is due, and in which form.
+    }
+    return withdrawal.recipient().equals(CashRecipients.CARD_RECIPIENT) ? Proof.CARD : Proof.PICKUP;
+  }
+
+  /** Reserves the payout, so that nobody else pays it. Call it in a transaction. */
+  PayoutRequest.PaidWithdrawal pay(String caller, PayoutRequest.PayWithdrawal request)
+      throws SiteRefusal, LedgerException {
+    BookedWithdrawal booked =
+        orders.ledger().withdrawals().find(request.account(), request.number());
+    if (booked == null || !booked.withdrawal().token().equals(site.token().symbol())) {
+      throw new SiteRefusal("UNKNOWN_PAYOUT", "the ledger has no such withdrawal");
+    }
+    Proof needed = proofOf(orders.due(booked));
+    if (needed != null
+        && !isProven(
+            needed, booked.withdrawal(), Objects.requireNonNullElse(request.proof(), ""))) {
+      throw new SiteRefusal(
+          "WRONG_PROOF", "this pickup code or card belongs to another withdrawal; pay nothing");
+    }
+    String method = request.method().name().toLowerCase(Locale.ROOT);
+    if (needed == null
+        || !orders.ledger().payouts().reserve(booked.id(), payer(method, request.key(), caller))) {
+      throw new SiteRefusal(
+          "NOT_PAYABLE",
+          "pay nothing: this withdrawal is paid or on hold, or is paid in another way");
+    }
+    site.actions()
+        .record(
+            String.join(
+                ":", ACTION, booked.withdrawal().account(), Long.toString(request.number())),
+            caller,
+            ACTION,
+            "",
+            booked.withdrawal().amount(),
+            method);
+    return new PayoutRequest.PaidWithdrawal(
+        booked.withdrawal().amount(), request.method(), orders.clockMillis().getAsLong(), false);
+  }
+
+  /** Records the payouts that the action log shows and a restored ledger has forgotten. */
+  void recover() throws LedgerException {
+    for (SiteAction each : site.actions().of("", ACTION, Long.MIN_VALUE, Long.MAX_VALUE)) {
+      String[] key = each.key().split(":", -1);
+      BookedWithdrawal booked = orders.ledger().withdrawals().find(key[1], Long.parseLong(key[2]));
+      if (booked != null && booked.isUnpaid()) {
+        var _ =
+            orders
+                .ledger()
+                .payouts()
+                .record(booked.id(), payer(each.details(), "restored", each.caller()));
+      }
+    }
+  }
+
+  private static Payer payer(String method, String key, String caller) {
+    Payer safe = CashPayouts.payer(key, caller);
+    return method.equals("cash") ? safe : new Payer(Channel.BANK, safe.caller(), "by hand:" + key);
+  }
+
+  private boolean isProven(Proof needed, WithdrawalRecord withdrawal, String proof) {
+    return switch (needed) {
+      case PICKUP ->
+          proof.matches("[0-9a-f]{32}")
+              && CashRecipients.cashRecipient(proof).equals(withdrawal.recipient());
+      case CARD ->
+          proof.matches("[0-9]{12}")
+              && Address.format(site.cards().account(proof)).equals(withdrawal.account());
+      case RECIPIENT -> true;
+    };
+  }
+}

@@ -1,0 +1,171 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { formatLink } from '../../browser/client/src/index.js';
+import { line } from './console-page.js';
+import { expect, expectAccessible, test } from './site.js';
+import { button, expectScreen, newAccount, openWallet, withdrawCash } from './wallet-page.js';
+
+const PHONE = { width: 360, height: 740 };
+const IBAN = 'DE02120300000000202051';
+
+test.use({
+  ownSite: {
+    kind: 'build',
+    authorities: 1,
+    organiser: 'cardTerminal = true',
+    entries: '[[cashier]]\nname = "maria"\nlimit = 100',
+  },
+  viewport: PHONE,
+});
+
+async function press(page: Page, ...labels: (string | RegExp)[]): Promise<void> {
+  for (const name of labels)
+    await page.getByRole('main').getByRole('button', { name, exact: true }).click();
+}
+
+async function inspect(page: Page, name: string): Promise<void> {
+  await expectAccessible(page);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
+  await page.screenshot({ path: test.info().outputPath(`${name}.png`), fullPage: true });
+}
+
+const statement = (transfer: string): string =>
+  `<Document><BkToCstmrStmt><Stmt><Ntry><Amt Ccy="USD">5.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>BOOK</Sts>
+  <BookgDt><Dt>2027-07-20</Dt></BookgDt><NtryDtls><TxDtls><Refs>${transfer}</Refs></TxDtls></NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>`;
+
+test(
+  'a treasurer closes the books in the console',
+  { tag: '@https' },
+  async ({ page, site, newPhone }) => {
+    test.setTimeout(300_000);
+    const openTab = (name: string): Promise<void> =>
+      page.getByRole('navigation').getByText(name, { exact: true }).click();
+    const [desk, phone] = await Promise.all([newPhone(), newPhone()]);
+    await desk.setViewportSize(PHONE);
+    const account = newAccount();
+
+    await test.step('top-ups in cash and by bank card', async () => {
+      await desk.goto(`/desk#login=${site.login('cashier/maria')}`);
+      for (const [amount, method] of [
+        ['30', 'Cash'],
+        ['20', 'Bank card'],
+      ] as const) {
+        await press(desk, 'Scan a visitor’s code');
+        await desk.getByLabel('Paste a code or link').fill(account.address);
+        await press(desk, 'Continue', ...amount);
+        await inspect(desk, 'keypad');
+        await press(desk, method);
+        await expectScreen(desk, method === 'Cash' ? 'Take the cash' : 'Charge the bank card');
+        await inspect(desk, 'confirm');
+        await press(desk, 'Confirm top-up', 'Done');
+      }
+      await press(desk, /^Your shift/, 'Close shift');
+      await desk.getByLabel('Cash in the drawer').fill('29');
+      await desk.getByLabel('The card terminal’s total').fill('20');
+      await inspect(desk, 'close-shift');
+      await press(desk, 'Close shift now');
+      await expect(line(desk, 'By bank card (1), not in the drawer')).toContainText('20.00');
+      await expect(line(desk, 'Difference of the card terminal')).toContainText('0.00');
+    });
+
+    await test.step('bank transfers need a bank account', async () => {
+      await site.untilStallListHas('cashOnly');
+      await openWallet(phone, formatLink(site.url, { kind: 'restore', seed: account.key.seed }));
+      await button(phone, 'Withdraw').click();
+      await expect(button(phone, /^Cash at the desk/)).toBeVisible();
+      await expect(button(phone, /^Bank transfer/)).toHaveCount(0);
+      await page.goto(`/console#login=${site.login()}`);
+      await openTab('Payouts');
+      await press(page, 'Your bank account');
+      await page.getByLabel('IBAN').fill('DE89370400440532013000');
+      await inspect(page, 'account');
+      await press(page, 'Confirm', 'Done', 'End sales', 'End sales', 'Done');
+      await expect
+        .poll(() => page.evaluate(async () => (await fetch('/stalls.json')).text()))
+        .not.toContain('cashOnly');
+      await phone.reload();
+    });
+
+    await test.step('uncollected cash', async () => {
+      const code = await withdrawCash(phone, '8');
+      await press(page, /^Pay by hand/);
+      await page.getByLabel('Cash from the safe').check();
+      await expect(button(page, 'Confirm')).toBeDisabled();
+      await inspect(page, 'pay');
+      await page.getByLabel('Paste a code or link').fill(code);
+      await press(page, 'Continue', 'Confirm');
+      await expect(page.getByText('Hand out this amount from the safe now.')).toBeVisible();
+      await press(page, 'Done');
+      await expect(page.getByText('no bank file pays')).toHaveCount(0);
+    });
+
+    await test.step('a transfer and its statement', async () => {
+      await phone.goto('/');
+      await button(phone, 'Withdraw').first().click();
+      await phone.getByRole('button', { name: /^Bank transfer/ }).click();
+      await phone.getByLabel('Amount').fill('5');
+      await phone.getByLabel('IBAN').fill(IBAN);
+      await phone.getByLabel('Account holder').fill('A Visitor');
+      await press(phone, 'Continue', /^Withdraw \S/);
+      await expect(page.getByText(/wait for a file: 1/)).toBeVisible();
+      await press(page, 'Create the bank file', 'Create the bank file');
+      const [saved] = await Promise.all([
+        page.waitForEvent('download'),
+        press(page, 'Save the file'),
+      ]);
+      const order = readFileSync(await saved.path(), 'utf8');
+      expect(order).toContain('Test Festival, MeshPay withdrawal');
+      await press(page, 'Done', 'Import a statement');
+      const upload = async (name: string, text: string): Promise<void> => {
+        await page
+          .getByLabel('Choose the file')
+          .setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
+        await expect(page.getByText(name)).toBeVisible();
+        await inspect(page, 'import');
+        await press(page, 'Import');
+      };
+      await upload('statement.pdf', '%PDF-1.7');
+      await expect(page.getByText(/download the statement from the bank/)).toBeVisible();
+      await page.getByRole('button', { name: 'Back' }).last().click();
+      // Close to the limit on a file's size.
+      await upload(
+        'statement.xml',
+        statement(/<EndToEndId>.*<\/EndToEndId>/.exec(order)?.[0] ?? '') + ' '.repeat(4_000_000),
+      );
+      await expect(line(page, 'Transfers that the bank has paid')).toContainText('1');
+      await inspect(page, 'imported');
+      await press(page, 'Done');
+    });
+
+    await test.step('a bank deposit and the final report', async () => {
+      await openTab('Money');
+      await press(page, 'Record a bank deposit');
+      await page.getByLabel('Cash from the safe to the bank').check();
+      await page.getByLabel(/^Amount/).fill('15');
+      await inspect(page, 'deposit');
+      await press(page, 'Continue', 'Confirm', 'Done');
+      await openTab('Cash desk');
+      await expect(page.getByText(/6\.00.* after payouts and bank deposits/)).toBeVisible();
+      await inspect(page, 'drawers');
+      await openTab('Payouts');
+      await press(page, 'Final report');
+      for (const [row, amount] of [
+        ['Cash in the drawers', /−1\.00$/],
+        ['At the card terminal’s provider', /\D20\.00$/],
+        ['In the safe', /\D6\.00$/],
+        ['In the bank account', /\D10\.00$/],
+      ] as const)
+        await expect(line(page, row)).toHaveText(amount);
+      await inspect(page, 'report');
+    });
+
+    await test.step('old information is not green', async () => {
+      await openTab('Health');
+      await expect(page.getByText('Gateway: running')).toBeVisible();
+      await site.web.kill();
+      await expect(page.getByText('The desk machine does not answer')).toBeVisible();
+      await expect(page.getByText(/running|Working/)).toHaveCount(0);
+      await inspect(page, 'health');
+    });
+  },
+);
