@@ -34,7 +34,7 @@ const statement = (transfer: string): string =>
   <BookgDt><Dt>2027-07-20</Dt></BookgDt><NtryDtls><TxDtls><Refs>${transfer}</Refs></TxDtls></NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>`;
 
 test(
-  'a treasurer closes the books in the console',
+  'a treasurer reconciles cash and bank in the console',
   { tag: '@https' },
   async ({ page, site, newPhone }) => {
     test.setTimeout(300_000);
