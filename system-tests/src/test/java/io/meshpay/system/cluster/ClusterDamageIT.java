@@ -48,6 +48,9 @@ final class ClusterDamageIT {
   private static final List<Integer> MACHINES = List.of(2, 3);
   private static final String RAFT_GROUP_OF_SHARD_1 = "raft/07c30c96-c44c-38ce-9aeb-7f6f7c778894";
 
+  /** Ratis starts a segment with "RaftLog1" (SegmentedRaftLogFormat). */
+  private static final int SEGMENT_HEADER_BYTES = 8;
+
   private enum Damage {
     FLIP,
     TRUNCATE,
@@ -162,8 +165,8 @@ final class ClusterDamageIT {
     for (Path file : files) {
       if (file.startsWith(epoch(cluster.machine(3)))
           && file.toFile().getName().startsWith("log_inprogress")) {
-        byte[] bytes = Files.readAllBytes(file);
-        Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
+        // Losing only the last entry is harmless if the machine stopped before acknowledging it.
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), SEGMENT_HEADER_BYTES));
       }
     }
     cluster.launchMachines(2, 3);
