@@ -113,7 +113,7 @@ async function addStall(page: Page, name: string, iban = ''): Promise<[string, s
   await page.getByLabel('Name').fill(name);
   await page.getByLabel('Fee').fill('10');
   await page.getByLabel('IBAN').fill(iban);
-  if (iban) await page.getByLabel('Account holder').fill(name);
+  if (iban) await page.getByLabel('Account holder', { exact: true }).fill(name);
   if (iban) await inspect(page, 'add-stall');
   await press(page, 'Continue', 'Confirm');
   const till = await shownCode(page);
@@ -266,7 +266,7 @@ test(
     await test.step('payouts', async () => {
       await openTab(page, 'Payouts');
       await press(page, 'End sales', 'End sales', 'Done', 'Settle all stalls');
-      await expect(line(page, 'Payout')).toContainText('45.00');
+      await expect(line(page, 'Payout')).toContainText('43.20');
       await inspect(page, 'settle');
       await press(page, 'Settle now', 'Done');
       await expect(page.getByText('Due in cash')).toBeVisible();
@@ -305,7 +305,8 @@ test(
         '20.00',
         '0.00',
         '2.00',
-        '18.00',
+        '1.80',
+        '16.20',
         'Paid in cash',
       ]);
       await expect(line(page, 'Tips')).toContainText('0.50');
@@ -313,7 +314,8 @@ test(
       await inspectPrintout(page);
       await press(page, 'Back', 'Final report');
       await expect(line(page, 'To stalls by bank transfer')).toContainText('27.00');
-      await expect(line(page, 'Fees')).toContainText('5.00');
+      await expect(line(page, 'Fees')).toContainText('4.80');
+      await expect(line(page, 'Cup deposits kept')).toContainText('2.00');
       await inspect(page, 'final-report');
       await inspectPrintout(page);
 
@@ -359,7 +361,7 @@ test(
 
     await test.step('without the gateway', async () => {
       await openTab(page, 'Money');
-      await expect(line(page, 'You owe')).toContainText('55.00');
+      await expect(line(page, 'You owe')).toContainText('56.80');
       await site.gateway.kill();
       await expect(page.getByText('Not up to date')).toBeVisible();
       await openTab(page, 'Health');
@@ -408,7 +410,7 @@ test('a new payee needs a second person, and a login can be read-only or revoked
     await switchTo('treasurer');
     await press(page, 'Bakery', 'Edit');
     await page.getByLabel('IBAN').fill('DE02 1203 0000 0000 2020 51');
-    await page.getByLabel('Account holder').fill(holder);
+    await page.getByLabel('Account holder', { exact: true }).fill(holder);
     await press(page, 'Continue', 'Confirm');
     await expect(page.getByText('waits for a second person')).toBeVisible();
     await press(page, 'Done');

@@ -68,16 +68,12 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await button(page, /^Pay out 2\.00/).click();
     await expectScreen(page, 'Deposit back');
     await typeCode(page, formatLink(site.url, { kind: 'address', address: customer.publicKey }));
-    await page.getByLabel('PIN').fill(`${terminal.pin}0`);
-    await button(page, 'Pay out').click();
-    await expect(page.getByRole('alert')).toHaveText('The PIN is wrong. Nothing was sent.');
     await expectAccessible(page);
     await expectCents(customer, 2800n);
     await page.evaluate(`{
       const send = fetch;
       fetch = (url, init) => send(url, init).then((r) => (url.endsWith('/return') ? Response.error() : r));
     }`);
-    await page.getByLabel('PIN').fill(terminal.pin);
     await button(page, 'Pay out').click();
     await expectScreen(page, 'Payout not confirmed');
     await expectCents(customer, 3000n);
@@ -103,7 +99,9 @@ test('a bar sells two products in three taps, and takes cups back @https', async
 
   await test.step('a payment is found by its item or its payer', async () => {
     await button(page, 'Takings').click();
-    await expect(main).toContainText(/Deposits paid out\s*−2\.00 USD\s*Stall’s balance\s*20\.00/);
+    await expect(main).toContainText(
+      /Deposits paid out or settled\s*−2\.00 USD\s*Stall’s balance\s*20\.00/,
+    );
     await expectAccessible(page);
     await page.getByLabel('Search').fill('fries');
     await expect(row(page, 'Payment')).toHaveText([/Fries <b>large<\/b> \+5\.00/]);

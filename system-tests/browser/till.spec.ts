@@ -72,13 +72,13 @@ test('a wrong amount, a double payment and a payment after cancelling are report
     openTill(page),
   ]);
   const link = await charge(page, '5');
-  await customers.pay(first, link, 499n);
+  await customers.pay(first, link, 501n);
   await expect(heading(page, 'Wrong amount')).toBeVisible();
-  await expect(page.getByText(/Received 4\.99.USD instead of 5\.00.USD/)).toBeVisible();
+  await expect(page.getByText(/Received 5\.01.USD instead of 5\.00.USD/)).toBeVisible();
   await expectAccessible(page);
   await row(page, 'View or refund').click();
   await button(page, 'Refund').click();
-  await button(page, /^Refund 4\.99/).click();
+  await button(page, /^Refund 5\.01/).click();
   await button(page, 'Done').click();
   await expectCents(first, 1000n);
   await button(page, 'Back').click();

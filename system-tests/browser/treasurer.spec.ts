@@ -106,6 +106,7 @@ test(
       await phone.getByLabel('Amount').fill('5');
       await phone.getByLabel('IBAN').fill(IBAN);
       await phone.getByLabel('Account holder').fill('A Visitor');
+      await phone.getByLabel('Town where you live').fill('Berlin');
       await press(phone, 'Continue', /^Withdraw \S/);
       await expect(page.getByText(/wait for a file: 1/)).toBeVisible();
       await press(page, 'Create the bank file', 'Create the bank file');

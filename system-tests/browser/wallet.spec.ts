@@ -257,6 +257,7 @@ test('a visitor withdraws cash, and the rest to an IBAN', async ({ page, newPhon
   await page.getByLabel('Everything').check();
   await page.getByLabel('IBAN').fill(IBAN.replace('51', '52'));
   await page.getByLabel('Account holder').fill('Café Nord');
+  await page.getByLabel('Town where you live').fill('Kiel');
   await button(page, 'Continue').click();
   await expect(page.getByText('This IBAN has a wrong')).toBeVisible();
   await expectUsableScreen(page, 'Bank transfer');
@@ -269,7 +270,7 @@ test('a visitor withdraws cash, and the rest to an IBAN', async ({ page, newPhon
   await expectAccount(site, payer, { balance: '0.00', orders: 2 });
   expect(await withdrawalsOf(site, payer)).toMatchObject([
     { to: expect.stringMatching(/^cash:[0-9a-f]{32}$/), amount: '5.00', status: 'payable' },
-    { to: `${IBAN}, Café Nord`, amount: '15.00', status: 'payable' },
+    { to: `${IBAN}, Café Nord @ Kiel, DE`, amount: '15.00', status: 'payable' },
   ]);
 
   await test.step('a restored wallet can still collect the cash', async () => {

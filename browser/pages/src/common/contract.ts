@@ -33,6 +33,7 @@ export interface ConsoleOperations {
   'drawers': { request: DrawerRequest.Drawers; reply: DrawerRequest.DrawerList; isQuery: true };
   'edit-product': { request: StallRequest.EditProduct; reply: StallRequest.Prices; isQuery: false };
   'edit-stall': { request: StallRequest.EditStall; reply: StallRequest.Stall; isQuery: false };
+  'end-returns': { request: StallRequest.EndReturns; reply: Request.Done; isQuery: false };
   'end-sales': { request: StallRequest.EndSales; reply: StallRequest.SalesState; isQuery: false };
   'export': { request: SalesRequest.Export; reply: SalesRequest.ExportPart; isQuery: true };
   'final-report': { request: PayoutRequest.FinalReport; reply: PayoutRequest.EventReport; isQuery: true };
@@ -69,6 +70,7 @@ export interface TillOperations {
   'card-history': { request: TillRequest.CardHistory; reply: TillRequest.CardStatement; isQuery: true };
   'card-move': { request: Holder.CardMove; reply: DeskCardRequest.MovedBalance; isQuery: false };
   'card-pay': { request: TillRequest.CardPay; reply: TillRequest.CardOutcome; isQuery: false };
+  'card-payout': { request: Holder.CardPayout; reply: DeskCardRequest.MovedBalance; isQuery: false };
   'card-sale': { request: TillRequest.CardSale; reply: TillRequest.CardOutcome; isQuery: false };
   'confirm-payee': { request: PayeeRequest.ConfirmPayee; reply: PayeeRequest.StallPayee; isQuery: false };
   'login': { request: TillRequest.Login; reply: TillRequest.Session; isQuery: true };
@@ -343,6 +345,14 @@ export declare namespace Holder {
     address: string;
     attempt?: string;
   }
+  interface CardPayout {
+    key: string;
+    card: string;
+    stubCode: string;
+    pin?: string;
+    recipient: string;
+    attempt: string;
+  }
 }
 
 export declare namespace LoginRequest {
@@ -396,6 +406,7 @@ export declare namespace PayoutRequest {
     order?: string;
     again?: string;
     withdrawals?: string[];
+    later?: boolean;
   }
   interface BankOrderSummary {
     order: string;
@@ -529,6 +540,7 @@ export declare namespace PayoutRequest {
     period: number;
     salesUnits: Decimal;
     refundsUnits: Decimal;
+    depositsUnits: Decimal;
     feeUnits: Decimal;
     payoutUnits: Decimal;
     status: PayoutRequest.PayoutStatus;
@@ -578,9 +590,11 @@ export declare namespace PayoutRequest {
     feeBasisPoints: number;
     salesUnits: Decimal;
     refundsUnits: Decimal;
+    depositsUnits: Decimal;
     feeUnits: Decimal;
     payoutUnits: Decimal;
     balanceUnits: Decimal;
+    unsettledDepositsUnits: Decimal;
     periods: PayoutRequest.Period[];
     next: PayoutRequest.Period;
   }
@@ -666,6 +680,7 @@ export declare namespace SalesRequest {
     depositUnits: Decimal;
     tipUnits: Decimal;
     returnedUnits: Decimal;
+    otherUnits: Decimal;
     refundUnits: Decimal;
     netUnits: Decimal;
   }
@@ -772,6 +787,8 @@ export declare namespace StallRequest {
     payeeName?: string;
     iban?: string;
     refundLimitUnits?: Decimal;
+    returnLimitUnits?: Decimal;
+    town?: string;
   }
   interface AddTerminal {
     key: string;
@@ -802,6 +819,12 @@ export declare namespace StallRequest {
     payeeName?: string;
     iban?: string;
     refundLimitUnits?: Decimal;
+    returnLimitUnits?: Decimal;
+    town?: string;
+  }
+  interface EndReturns {
+    key?: string;
+    ended?: boolean;
   }
   interface EndSales {
     key?: string;
@@ -855,6 +878,8 @@ export declare namespace StallRequest {
     payeeName: string;
     iban: string;
     refundLimitUnits: Decimal;
+    returnLimitUnits: Decimal;
+    town: string;
   }
   interface SettingsChange {
     before: StallRequest.Settings;
@@ -870,6 +895,9 @@ export declare namespace StallRequest {
     iban: string;
     refundLimitUnits: Decimal;
     refundRemainingUnits: Decimal;
+    returnLimitUnits: Decimal;
+    returnRemainingUnits: Decimal;
+    town: string;
     terminals: StallRequest.Terminal[];
     pendingPayee?: StallRequest.PendingPayee;
   }
@@ -878,6 +906,7 @@ export declare namespace StallRequest {
     token: string;
     timeZone: string;
     salesEnded: boolean;
+    returnsEnded: boolean;
     restoreUnconfirmed: boolean;
     stalls: StallRequest.Stall[];
   }
@@ -897,6 +926,7 @@ export declare namespace TillRequest {
     returns: TillRequest.ReturnedDeposit[];
     keypadUnits: Decimal;
     tipUnits: Decimal;
+    otherUnits?: Decimal;
   }
   interface Card {
     card: string;
@@ -948,6 +978,9 @@ export declare namespace TillRequest {
     token: string;
     payments: TillRequest.CardEntry[];
   }
+  interface Deposit {
+    units: Decimal;
+  }
   interface Line {
     name: string;
     priceUnits: Decimal;
@@ -970,6 +1003,11 @@ export declare namespace TillRequest {
     number: number;
     pin: string;
     attempt?: string;
+  }
+  interface RefundTerms {
+    contact: string;
+    deadline: string;
+    terms: string;
   }
   interface Refunded {
     units: Decimal;
@@ -1007,6 +1045,9 @@ export declare namespace TillRequest {
     token: string;
     refundRemainingUnits: Decimal;
     salesEnded: boolean;
+    deposits: TillRequest.Deposit[];
+    returnRemainingUnits: Decimal;
+    restores: number;
   }
   interface SignedName {
     address: string;
@@ -1025,6 +1066,8 @@ export declare namespace TillRequest {
     withdrawn: string[];
     salesEnded: boolean;
     cashOnly?: boolean;
+    needsTown?: boolean;
+    refunds?: TillRequest.RefundTerms;
   }
   interface StallNames {}
   interface Terminal {

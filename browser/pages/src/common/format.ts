@@ -7,6 +7,8 @@ export interface Format {
   readonly money: (amount: bigint, token: Denomination) => string;
   readonly time: (millis: bigint | number) => string;
   readonly dateTime: (millis: bigint | number) => string;
+  /** Spells out a calendar date such as `2027-08-31`, which no time zone may shift. */
+  readonly day: (isoDate: string) => string;
 }
 
 function dateFormatter(locale: string, options: Intl.DateTimeFormatOptions): Format['time'] {
@@ -28,6 +30,8 @@ export function useFormat(): Format {
       money: (amount, token) => isolate(formatMoney(amount, token, locale), direction),
       time: dateFormatter(locale, { timeStyle: 'short' }),
       dateTime: dateFormatter(locale, { dateStyle: 'medium', timeStyle: 'short' }),
+      day: (isoDate) =>
+        dateFormatter(locale, { dateStyle: 'long', timeZone: 'UTC' })(Date.parse(isoDate)),
     }),
     [locale, direction],
   );

@@ -19,6 +19,10 @@ export interface Site {
   /** Whether the organiser has no bank account, and so can pay no transfer. */
   readonly cashOnly: boolean;
 
+  /** Whether the organiser's bank wants the town of each recipient. */
+  readonly needsTown: boolean;
+  /** What the organiser tells visitors about the money that they have left. A part may be empty. */
+  readonly refunds: Readonly<Record<'contact' | 'deadline' | 'terms', string>>;
   /** The addresses of stalls that the organiser has closed. */
   readonly closedStalls: readonly string[];
 }
@@ -140,13 +144,31 @@ function parseStalls(committee: Committee, text?: string): Stalls {
   }
 }
 
-function parseClosures(text = ''): Pick<Site, 'salesEnded' | 'cashOnly' | 'closedStalls'> {
+function parseClosures(
+  text = '',
+): Pick<Site, 'salesEnded' | 'cashOnly' | 'needsTown' | 'refunds' | 'closedStalls'> {
   try {
-    const { salesEnded, cashOnly, withdrawn } = JSON.parse(text) as Record<string, unknown>;
-    const closedStalls = Array.isArray(withdrawn) ? withdrawn.map(String) : [];
-    return { salesEnded: salesEnded === true, cashOnly: cashOnly === true, closedStalls };
+    const { salesEnded, cashOnly, needsTown, refunds, withdrawn } = JSON.parse(text) as Record<
+      string,
+      unknown
+    >;
+    const part = (name: string, form: RegExp): string => {
+      const value = (refunds as Record<string, unknown> | undefined)?.[name];
+      return typeof value === 'string' && form.test(value) ? value : '';
+    };
+    return {
+      salesEnded: salesEnded === true,
+      cashOnly: cashOnly === true,
+      needsTown: needsTown === true,
+      refunds: {
+        contact: part('contact', /\S/),
+        deadline: part('deadline', /^\d{4}-\d\d-\d\d$/),
+        terms: part('terms', /^https:\/\//),
+      },
+      closedStalls: Array.isArray(withdrawn) ? withdrawn.map(String) : [],
+    };
   } catch {
-    return { salesEnded: false, cashOnly: false, closedStalls: [] };
+    return parseClosures('{}');
   }
 }
 

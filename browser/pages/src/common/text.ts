@@ -51,7 +51,7 @@ export const useText = defineText(
     committeeChanged: (before: string, now: string) =>
       `This browser last used the payment network of “${before}”. The site now offers a different one, “${now}”.`,
     committeeChangedHelp:
-      'Money on the previous network does not appear on the new one. Your key is kept. If you did not expect this, ask at the cash desk before you top up or accept payments.',
+      'Money on the previous network does not appear on the new one. Your key is kept. If you did not expect this, ask the organiser before you top up or accept payments.',
     committeeAccept: 'Use the new network',
     forkedTitle: 'Payments stopped',
     forked:
@@ -113,7 +113,7 @@ export const useText = defineText(
     committeeChanged: (before, now) =>
       `Dieser Browser hat zuletzt das Zahlungsnetz von „${before}“ genutzt. Jetzt wird ein anderes angeboten: „${now}“.`,
     committeeChangedHelp:
-      'Guthaben aus dem bisherigen Netz erscheint im neuen nicht. Ihr Schlüssel bleibt erhalten. Kommt das unerwartet, fragen Sie am Schalter nach, bevor Sie aufladen oder Zahlungen annehmen.',
+      'Guthaben aus dem bisherigen Netz erscheint im neuen nicht. Ihr Schlüssel bleibt erhalten. Kommt das unerwartet, fragen Sie den Veranstalter, bevor Sie aufladen oder Zahlungen annehmen.',
     committeeAccept: 'Neues Netz verwenden',
     forkedTitle: 'Zahlungen gestoppt',
     forked:

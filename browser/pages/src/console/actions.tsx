@@ -34,6 +34,8 @@ function useDetails(): (entry: Action) => string {
     [labels.payeeName, ({ payeeName, iban }) => (iban ? '' : payeeName)],
     [labels.payout, describePayee],
     [labels.refundLimit, ({ refundLimitUnits }) => money(refundLimitUnits)],
+    [labels.returnLimit, ({ returnLimitUnits }) => money(returnLimitUnits)],
+    [labels.town, ({ town }) => town],
   ];
 
   return ({ action, details, settings, products }) => {
@@ -46,6 +48,9 @@ function useDetails(): (entry: Action) => string {
         .join('; ');
     }
     switch (action) {
+      case 'end-sales':
+      case 'settle-shares':
+        return '';
       case 'move-cash':
         return lookUp({ float, toSafe, fromSafe }, details) ?? details;
       case 'move-to-bank':

@@ -106,6 +106,7 @@ function ReplaceTransfers({ order }: { order: string }): VNode {
   const { money } = useFigures();
   const open = useLive(useSession().api, 'bank-transfers', POLL_MILLIS, { order });
   const [chosen, setChosen] = useState<readonly string[] | 'all'>([]);
+  const [isLater, setLater] = useState(false);
   const numbers = open.value?.transfers.map(({ withdrawal }) => withdrawal) ?? [];
   const withdrawals = numbers.filter((each) => chosen === 'all' || chosen.includes(each));
   const isAll = withdrawals.length === numbers.length;
@@ -116,7 +117,11 @@ function ReplaceTransfers({ order }: { order: string }): VNode {
         ? withdrawals.filter((each) => each !== number)
         : [...withdrawals, number],
     );
-  const body = { again: order, withdrawals: isAll ? undefined : withdrawals };
+  const body = {
+    again: order,
+    withdrawals: isAll ? undefined : withdrawals,
+    later: isLater || undefined,
+  };
   return (
     <CommandForm
       title={t.rejected}
@@ -150,6 +155,12 @@ function ReplaceTransfers({ order }: { order: string }): VNode {
           </div>
         )}
       </Loaded>
+      <div class="card choices">
+        <label>
+          <input type="checkbox" checked={isLater} onChange={() => setLater(!isLater)} />
+          <span>{t.orderLater}</span>
+        </label>
+      </div>
       {withdrawals.length > 0 && !isValid && <Notice>{t.chooseFewer(CHOSEN_MAX)}</Notice>}
     </CommandForm>
   );

@@ -3,14 +3,14 @@ import type { ComponentChildren, VNode } from 'preact';
 import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
 import { StatementExtras } from './product-sales.js';
-import type { FinalReport, Period, Takings } from './responses.js';
+import type { FinalReport, Period, Statement, Takings } from './responses.js';
 import { save } from './results.js';
 import { lookUp, sum, useFigures, useSession } from './session.js';
 import { useReportLabel, useText } from './text/payouts.js';
 import { Badge, PrintButton, Problems, Table } from './ui.js';
 
 const POLL_MILLIS = 60_000;
-const TAKINGS = ['sales', 'refunds', 'fee', 'payout'] as const;
+const TAKINGS = ['sales', 'refunds', 'deposits', 'fee', 'payout'] as const;
 const TONES = {
   open: 'info',
   pending: 'warning',
@@ -25,7 +25,7 @@ const TONES = {
 const hasTakings = (period: Period): boolean =>
   TAKINGS.some((name) => period[`${name}Units`] !== 0n);
 
-/** The four columns of every table of takings. `cells` adds up its arguments. */
+/** The columns of every table of takings. `cells` adds up its arguments. */
 export function useTakingsColumns(): { names: string[]; cells: (...all: Takings[]) => string[] } {
   const t = useText();
   const { amount } = useFigures();
@@ -41,6 +41,18 @@ export function PeriodStatus({ period: { status, method } }: { period: Period })
     <Badge tone={TONES[status]}>
       {t[status === 'payable' || status === 'paid' ? (`${status}-${method}` as const) : status]}
     </Badge>
+  );
+}
+
+function UnsettledDeposits({ statement }: { statement: Statement }): VNode | null {
+  const t = useText();
+  const { money } = useFigures();
+  const { name, unsettledDepositsUnits: units } = statement;
+  if (units === 0n) return null;
+  return (
+    <Notice kind="warning">
+      {units > 0n ? t.depositsOwed(name, money(units)) : t.overReturnLimit(name, money(-units))}
+    </Notice>
   );
 }
 
@@ -88,6 +100,9 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
                 rows={[
                   [t.sales, money(statement.salesUnits)],
                   [t.refundsAndDeposits, money(-statement.refundsUnits)],
+                  ...(statement.depositsUnits === 0n
+                    ? []
+                    : [[t.depositsSettled, money(-statement.depositsUnits)] as const]),
                   [t.feesCharged(percent(statement.feeBasisPoints)), money(-statement.feeUnits)],
                   [t.settledPayouts, money(-statement.payoutUnits)],
                   [t.balance, <strong class="emphasis">{money(statement.balanceUnits)}</strong>],
@@ -104,6 +119,7 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
                   <PeriodStatus period={period} />,
                 ])}
               />
+              <UnsettledDeposits statement={statement} />
               <StatementExtras totals={statement.items} />
             </Document>
           </>
@@ -161,6 +177,9 @@ export function FinalReportScreen(): VNode {
                   amount(sum(report.stalls.map((each) => each.balanceUnits))),
                 ]}
               />
+              {report.stalls.map((each) => (
+                <UnsettledDeposits key={each.stall} statement={each} />
+              ))}
               {report.closing.map(section)}
               <p class="muted small">{t.holdingsHelp}</p>
             </Document>

@@ -30,6 +30,10 @@ export function useMoney(): Live<Money> {
   };
 }
 
+/** The site issues money for returned cups, which nobody has paid in. */
+const advancedUnits = ({ signedUnits, owed }: Money): bigint =>
+  (signedUnits ?? 0n) + owed.withdrawalsUnits - owed.totalUnits;
+
 export function MoneyTab(): VNode {
   const t = useText();
   const { money: withSymbol } = useFigures();
@@ -56,6 +60,9 @@ export function MoneyTab(): VNode {
               ]}
             />
 
+            {money.status === 'balanced' && advancedUnits(money) > 0n && (
+              <p class="muted small">{t.advanced(withSymbol(advancedUnits(money)))}</p>
+            )}
             <OwedPanel money={money} />
             <FundsPanel money={money} />
           </>

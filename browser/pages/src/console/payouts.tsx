@@ -18,8 +18,11 @@ import { Changes, Opens, OpensForm, Panel, StallProblems, Table } from './ui.js'
 
 const POLL_MILLIS = 10_000;
 
-const isDue = ({ next, periods }: Statement): boolean =>
-  next.payoutUnits > 0n || next.feeUnits > 0n || periods.some(({ status }) => status === 'pending');
+const isDue = ({ next, periods, balanceUnits }: Statement): boolean =>
+  balanceUnits > 0n ||
+  next.payoutUnits > 0n ||
+  next.feeUnits > 0n ||
+  periods.some(({ status }) => status === 'pending');
 
 export function PayoutsTab(): VNode {
   const t = useText();
@@ -37,10 +40,25 @@ export function PayoutsTab(): VNode {
       <p>{ended ? t.endSalesHelp : t.resumeSalesHelp}</p>
     </CommandForm>
   );
+  const endsReturns = !stalls.value?.returnsEnded;
+  const returnsLabel = endsReturns ? t.endReturns : t.resumeReturns;
+  const endReturns = (
+    <CommandForm
+      title={returnsLabel}
+      label={returnsLabel}
+      isDangerous={endsReturns}
+      command={{ operation: 'end-returns', body: { ended: endsReturns } }}
+    >
+      <p>{endsReturns ? t.endReturnsHelp : t.resumeReturnsHelp}</p>
+    </CommandForm>
+  );
   return (
     <Screen title={t.payouts}>
       <div class="toolbar">
         {!refundsOnly && <OpensForm label={label} screen={endSales} />}
+        {!refundsOnly && !(ended && endsReturns) && (
+          <OpensForm label={returnsLabel} screen={endReturns} />
+        )}
         <Opens label={t.finalReport} screen={<FinalReportScreen />} />
       </div>
       <Loaded live={useLive(api, 'payouts', POLL_MILLIS)}>
@@ -89,6 +107,9 @@ function Preview({ stalls }: { stalls: readonly Statement[] }): VNode {
         ])}
         total={[t.total, ...takings.cells(...stalls.map(({ next }) => next)), undefined]}
       />
+      {stalls.some((each) => !isDue(each) && each.next.depositsUnits < 0n) && (
+        <p class="muted small">{t.returnsNeedNoSettling}</p>
+      )}
       <div class="inline">
         <Changes>
           <Button disabled={due.length === 0} onClick={() => open(<Settle stalls={due} />)}>

@@ -35,7 +35,7 @@ export type TextFile = Read<PayoutRequest.TextFile>;
 export type FinalReport = Read<PayoutRequest.EventReport>;
 
 export type DrawerShift = Drawer['open'];
-export type Takings = Pick<Period, 'salesUnits' | 'refundsUnits' | 'feeUnits' | 'payoutUnits'>;
+export type Takings = Pick<Period, `${'sales' | 'refunds' | 'deposits' | 'fee' | 'payout'}Units`>;
 
 export const CREDITORS = ['visitors', 'stalls', 'vouchers', 'fees', 'withdrawals'] as const;
 export const SOURCES = [
@@ -54,6 +54,7 @@ export const ITEM_KINDS = [
   'tip',
   'deposit',
   'returned',
+  'other',
   'refund',
 ] as const;
 

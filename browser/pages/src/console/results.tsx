@@ -160,10 +160,11 @@ function Settled({ value: { complete, stalls } }: Props<Results['settle']>): VNo
   );
 }
 
-function BankFile({ value: { order, file } }: Props<Results['bank-file']>): VNode {
+function BankFile({ value: { order, file }, command }: Props<Results['bank-file']>): VNode {
   const t = useText();
   const { money } = useFigures();
-  if (!order || !file) return <Notice>{t.nothingToPay}</Notice>;
+  const isLater = 'later' in command.body && command.body.later;
+  if (!order || !file) return <Notice>{isLater ? t.unpaidAgain : t.nothingToPay}</Notice>;
   return (
     <>
       <Facts

@@ -2,7 +2,7 @@ import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatTypedAmount } from '../common/amounts.js';
-import { Facts, TextField, useLocale } from '../common/index.js';
+import { Facts, TextField, useLocale, useSite } from '../common/index.js';
 import { CommandForm } from './command.js';
 import type { Command } from './outbox.js';
 import { usePayee } from './payee.js';
@@ -17,12 +17,15 @@ const FEE_MAX = 10_000n;
 const PAYEE = ['payeeName', 'iban'];
 /** In whole units of the currency, as in site.toml. */
 const REFUND_LIMIT_DEFAULT = 50n;
+const RETURN_LIMIT_DEFAULT = 200n;
 const newStall = (decimals: number): StallSettings => ({
   name: '',
   feeBasisPoints: 0,
   payeeName: '',
   iban: '',
   refundLimitUnits: REFUND_LIMIT_DEFAULT * 10n ** BigInt(decimals),
+  returnLimitUnits: RETURN_LIMIT_DEFAULT * 10n ** BigInt(decimals),
+  town: '',
 });
 
 /** An edit sends only what was changed, so that it does not undo another organiser's. */
@@ -51,6 +54,7 @@ export function StallForm({
 }): VNode {
   const t = useText();
   const locale = useLocale();
+  const { needsTown } = useSite();
   const { money, percent } = useFigures();
   const describePayee = usePayee();
   const { decimals } = useSession().token;
@@ -61,6 +65,8 @@ export function StallForm({
     payeeName: initial.payeeName,
     iban: formatIban(initial.iban),
     refundLimit: formatTypedAmount(initial.refundLimitUnits, decimals, locale),
+    returnLimit: formatTypedAmount(initial.returnLimitUnits, decimals, locale),
+    town: initial.town,
   });
   const field = (name: keyof typeof typed) => ({
     label: t[name],
@@ -72,6 +78,7 @@ export function StallForm({
   const fee = parseNumber(typed.fee, FEE_DECIMALS);
   const iban = readIban(typed.iban);
   const refundLimitUnits = parseNumber(typed.refundLimit, decimals);
+  const returnLimitUnits = parseNumber(typed.returnLimit, decimals);
   const errors = {
     fee: fee !== undefined && fee > FEE_MAX ? t.feeTooHigh : undefined,
     iban: iban === undefined ? t.invalidIban : undefined,
@@ -79,8 +86,20 @@ export function StallForm({
   };
   const isValid = name !== '' && !errors.fee && !errors.payeeName;
   const settings =
-    isValid && fee !== undefined && iban !== undefined && refundLimitUnits !== undefined
-      ? { name, feeBasisPoints: Number(fee), payeeName, iban, refundLimitUnits }
+    isValid &&
+    fee !== undefined &&
+    iban !== undefined &&
+    refundLimitUnits !== undefined &&
+    returnLimitUnits !== undefined
+      ? {
+          name,
+          feeBasisPoints: Number(fee),
+          payeeName,
+          iban,
+          refundLimitUnits,
+          returnLimitUnits,
+          town: typed.town.trim(),
+        }
       : undefined;
 
   const review = (
@@ -90,6 +109,7 @@ export function StallForm({
         [t.fee, percent(Number(fee ?? 0))],
         [t.payout, describePayee({ payeeName, iban: iban ?? '' })],
         [t.refundLimit, money(refundLimitUnits ?? 0n)],
+        [t.returnLimit, money(returnLimitUnits ?? 0n)],
       ]}
     />
   );
@@ -104,7 +124,9 @@ export function StallForm({
       <NumberField {...field('fee')} hint={t.feeHint} error={errors.fee} decimals={FEE_DECIMALS} />
       <TextField {...field('iban')} hint={t.ibanHint} error={errors.iban} maxLength={50} verbatim />
       <TextField {...field('payeeName')} error={errors.payeeName} maxLength={70} />
+      {needsTown && iban && <TextField {...field('town')} hint={t.townHint} maxLength={39} />}
       <NumberField {...field('refundLimit')} hint={t.refundLimitHint} />
+      <NumberField {...field('returnLimit')} hint={t.returnLimitHint} />
     </CommandForm>
   );
 }

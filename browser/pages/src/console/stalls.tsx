@@ -95,6 +95,8 @@ function Terms({ stall }: { stall: Stall }): VNode {
           [t.payout, payee(stall)],
           [t.refundLimit, money(stall.refundLimitUnits)],
           [t.refundRemaining, money(stall.refundRemainingUnits)],
+          [t.returnLimit, money(stall.returnLimitUnits)],
+          [t.returnRemaining, money(stall.returnRemainingUnits)],
         ]}
       />
       <div class="inline">

@@ -71,7 +71,8 @@ export function MoveToBank(): VNode {
   const { api } = useSession();
   const [move, setMove] = useState<Move>();
   const [units, amountField] = useAmount(t.amount);
-  const hasTerminal = Boolean(useLive(api, 'money', LOG_POLL_MILLIS).value?.held.terminal.inUnits);
+  const held = useLive(api, 'money', LOG_POLL_MILLIS).value?.held;
+  const hasTerminal = Boolean(held?.terminal.inUnits);
   const moves = (Object.keys(MOVES) as Move[]).filter(
     (each) => hasTerminal || MOVES[each].source === 'safe',
   );
@@ -92,6 +93,9 @@ export function MoveToBank(): VNode {
       review={
         <>
           <Facts rows={[[move ? t[move] : '', money(units ?? 0n)]]} />
+          {move === 'safeToBank' && held && (units ?? 0n) > held.cash.netUnits && (
+            <Notice kind="warning">{t.exceedsCash(money(held.cash.netUnits))}</Notice>
+          )}
           {twin && (
             <Notice kind="warning">{t.resembles(twin.caller, dateTime(twin.atMillis))}</Notice>
           )}

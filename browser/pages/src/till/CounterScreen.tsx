@@ -1,4 +1,4 @@
-import type { Token } from '@meshpay/client';
+import { type Token, randomOrderId } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import {
@@ -27,6 +27,7 @@ import {
   LINES_MAX,
   describe,
   isItemised,
+  netReturnOf,
   referenceOf,
   totalOf,
 } from './basket.js';
@@ -92,14 +93,26 @@ export function CounterScreen(props: {
   const token = (draft.token ?? lastToken ?? tokens[0]) as Token;
   const words = useWording(token);
   const [page, setPage] = useState<'basket' | 'return'>();
-  const hasKeypad = !paid && (products.length === 0 || draft.hasKeypad);
+  const deposits = login?.deposits?.map(({ units }) => BigInt(units)) ?? [
+    ...new Set(products.map(({ deposit }) => deposit).filter((each) => each > 0n)),
+  ];
+  const hasButtons = products.length + deposits.length > 0;
+  const hasKeypad =
+    !paid && !hasEnded && (!hasButtons || (draft.hasKeypad ?? products.length === 0));
+  const isClosed = hasEnded && deposits.length === 0;
+  const returnLimit = login?.returnRemainingUnits;
+  const isOverLimit = returnLimit !== undefined && netReturnOf(basket) > BigInt(returnLimit);
   const isFull = open.length >= OPEN_SALES_MAX;
   const total = totalOf(basket);
   const edit: EditBasket = (change) => onDraft((old) => ({ ...old, basket: change(old.basket) }));
   const showKeypad = (shown: boolean): void => onDraft((old) => ({ ...old, hasKeypad: shown }));
 
   function clear(): void {
-    onDraft(() => ({ basket: EMPTY_BASKET }));
+    // A stall that only takes cups back keeps its buttons.
+    onDraft((old) => ({
+      basket: EMPTY_BASKET,
+      hasKeypad: products.length === 0 ? old.hasKeypad : undefined,
+    }));
     setPage(undefined);
   }
 
@@ -112,6 +125,12 @@ export function CounterScreen(props: {
     props.onSale(orderId);
   }
 
+  /** No money moves, but the site owes the stall the deposits that have paid for its goods. */
+  async function setOff(): Promise<void> {
+    if (basket.returns.length > 0) await session?.report(randomOrderId(), basket);
+    clear();
+  }
+
   function leavePaid(): void {
     if (!paid) return;
     void model.closeSale(paid);
@@ -119,6 +138,7 @@ export function CounterScreen(props: {
   }
 
   function mainButton(): VNode {
+    if (isOverLimit) return <Button disabled>{t.overReturnLimit}</Button>;
     if (total > 0n) {
       return (
         <Button disabled={isFull || hasEnded} onClick={charge}>
@@ -129,7 +149,9 @@ export function CounterScreen(props: {
     if (total < 0n) {
       return <Button onClick={() => setPage('return')}>{t.payOut(f.money(-total, token))}</Button>;
     }
-    if (isItemised(basket)) return <Button onClick={clear}>{t.nothingToPay}</Button>;
+    if (isItemised(basket)) return <Button onClick={setOff}>{t.nothingToPay}</Button>;
+    if (hasEnded || (!hasKeypad && products.length === 0))
+      return <Button disabled>{t.countCups}</Button>;
     return <Button disabled>{hasKeypad ? t.enterAmount : t.chooseProducts}</Button>;
   }
 
@@ -162,9 +184,11 @@ export function CounterScreen(props: {
     <>
       {!hasKeypad && (
         <div class="till-tools">
-          <button type="button" onClick={() => showKeypad(true)}>
-            {t.keypad}
-          </button>
+          {!hasEnded && (
+            <button type="button" onClick={() => showKeypad(true)}>
+              {t.keypad}
+            </button>
+          )}
           <button type="button" class="till-summary" onClick={() => setPage('basket')}>
             {t.basket} <bdi>{describe(basket, words)}</bdi>
           </button>
@@ -178,7 +202,7 @@ export function CounterScreen(props: {
     <Screen
       title={paid ? t.paid : (login?.stall.name ?? signedName ?? t.newSale)}
       tone={paid && 'success'}
-      actions={!hasEnded && actions}
+      actions={!isClosed && actions}
     >
       {paid ? (
         <div class="till-paid" role="status">
@@ -194,11 +218,15 @@ export function CounterScreen(props: {
         <Notice kind="warning">{t.refundPendingHelp}</Notice>
       )}
       {isGatewayDown && <Notice kind="warning">{t.gatewayDown}</Notice>}
-      {hasEnded ? (
+      {isOverLimit && (
+        <Notice kind="warning">{t.returnLimitHelp(f.money(BigInt(returnLimit), token))}</Notice>
+      )}
+      {hasEnded && (
         <Notice kind="info">
-          <strong>{t.salesEnded}.</strong> {t.salesEndedHelp}
+          <strong>{t.salesEnded}.</strong> {isClosed ? t.salesEndedHelp : t.returnsContinue}
         </Notice>
-      ) : hasKeypad ? (
+      )}
+      {hasKeypad ? (
         <>
           <TokenPicker
             tokens={tokens}
@@ -220,11 +248,12 @@ export function CounterScreen(props: {
               compact
               maxLength={DESCRIPTION_CHARACTERS_MAX}
             />
-            {products.length > 0 ? (
+            {hasButtons && (
               <button type="button" onClick={() => showKeypad(false)}>
-                {t.products}
+                {products.length > 0 ? t.products : t.cups}
               </button>
-            ) : (
+            )}
+            {products.length === 0 && (
               <button type="button" onClick={() => setPage('basket')}>
                 {basket.tip > 0n ? `${t.tip} ${words.number(basket.tip)}` : t.tip}
               </button>
@@ -233,7 +262,8 @@ export function CounterScreen(props: {
         </>
       ) : (
         <ProductGrid
-          products={products}
+          products={hasEnded ? [] : products}
+          deposits={deposits}
           basket={basket}
           token={token}
           onEdit={(change) => {

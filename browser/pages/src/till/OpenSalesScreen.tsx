@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { Button, List, Money, Row, Screen, useFormat } from '../common/index.js';
-import type { SaleState } from './ledger.js';
+import { type SaleState, restOf } from './ledger.js';
 import { useSaleText } from './sale-text.js';
 import { useText } from './text.js';
 import type { Completeness } from './till-model.js';
@@ -14,16 +14,13 @@ export function OpenSalesScreen(props: {
   const t = { ...useText(), ...useSaleText() };
   const f = useFormat();
 
-  function summary({
-    sale,
-    status,
-    surplus,
-  }: SaleState): [string, 'check' | 'alert' | 'refund' | 'clock' | 'help'] {
+  function summary(state: SaleState): [string, 'check' | 'alert' | 'refund' | 'clock' | 'help'] {
+    const { sale, status, surplus } = state;
     switch (status) {
       case 'paid':
         return surplus.length > 0 ? [t.paidRepeatedly, 'alert'] : [t.paid, 'check'];
       case 'wrongAmount':
-        return [t.wrongAmount, 'alert'];
+        return [restOf(state) ? t.partlyPaid : t.wrongAmount, 'alert'];
       case 'cancelled':
         return [sale.cancellation === 'accepted' ? t.beingRefunded : t.saleCancelled, 'refund'];
       case 'refunded':

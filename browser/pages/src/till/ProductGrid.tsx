@@ -6,16 +6,16 @@ import type { EditBasket } from './BasketScreen.js';
 import { type Basket, addProduct, addReturn } from './basket.js';
 import { useSaleText } from './sale-text.js';
 
-/** One button for each product, and one for each deposit that the stall takes back. */
+/** One button for each product, and one for each deposit that any stall of the site takes. */
 export function ProductGrid(props: {
   products: readonly Product[];
+  deposits: readonly bigint[];
   basket: Basket;
   token: Token;
   onEdit: EditBasket;
 }): VNode {
-  const { products, basket, token, onEdit } = props;
+  const { products, deposits, basket, token, onEdit } = props;
   const t = useSaleText();
-  const deposits = new Set(products.map(({ deposit }) => deposit).filter((each) => each > 0n));
   const countOf = (items: readonly { quantity: number }[]): number | undefined =>
     items.reduce((count, { quantity }) => count + quantity, 0) || undefined;
 
@@ -36,7 +36,7 @@ export function ProductGrid(props: {
           </span>
         </button>
       ))}
-      {[...deposits].map((deposit) => (
+      {deposits.map((deposit) => (
         <button
           key={`return ${deposit}`}
           type="button"

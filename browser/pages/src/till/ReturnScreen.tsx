@@ -12,7 +12,6 @@ import {
   Screen,
   useSite,
 } from '../common/index.js';
-import { PIN_DIGITS_MIN, PinField } from './PinField.js';
 import { cardProblem } from './StepNotice.js';
 import type { Recipient } from './api.js';
 import { type Basket, totalOf } from './basket.js';
@@ -37,7 +36,6 @@ export function ReturnScreen(props: {
   const t = { ...useText(), ...useLoginText(), ...useSaleText() };
   const [orderId] = useState(randomOrderId);
   const [recipient, setRecipient] = useState<{ to: Recipient; label: VNode }>();
-  const [pin, setPin] = useState('');
   const [problem, setProblem] = useState<string>();
   const [isSending, setSending] = useState(false);
 
@@ -57,8 +55,7 @@ export function ReturnScreen(props: {
   function explain(result: ReturnResult): string {
     if (result.kind !== 'refused') return t.notSent;
     const texts: Record<string, string | undefined> = {
-      WRONG_PIN: t.wrongPin,
-      PIN_LOCKED: t.pinLocked,
+      RETURNS_ENDED: t.returnsEnded,
       REFUND_LIMIT: t.returnLimit,
       INSUFFICIENT_BALANCE: t.returnNoFunds,
       RESTORE_UNCONFIRMED: t.paused,
@@ -74,12 +71,11 @@ export function ReturnScreen(props: {
     setProblem(undefined);
     setSending(true);
     try {
-      const result = await session.payOut(orderId, basket, recipient.to, pin);
+      const result = await session.payOut(orderId, basket, recipient.to);
       if (result.kind === 'ok' || result.kind === 'unknown') props.onSent(orderId);
       else setProblem(explain(result));
     } finally {
       setSending(false);
-      setPin('');
     }
   }
 
@@ -89,7 +85,7 @@ export function ReturnScreen(props: {
       // The basket must not be offered again while it may be being paid.
       onBack={() => isSending || props.onBack()}
       actions={
-        <Button disabled={!recipient || pin.length < PIN_DIGITS_MIN} onClick={payOut}>
+        <Button disabled={!recipient} onClick={payOut}>
           {t.payOutNow}
         </Button>
       }
@@ -99,7 +95,6 @@ export function ReturnScreen(props: {
       {recipient ? (
         <>
           <Facts rows={[['card' in recipient.to ? t.toCard : t.toWallet, recipient.label]]} />
-          <PinField label={t.pin} hint={t.pinHint} value={pin} onInput={setPin} />
           <Button kind="quiet" disabled={isSending} onClick={() => setRecipient(undefined)}>
             {t.scanOther}
           </Button>

@@ -20,7 +20,7 @@ import { useWording } from './BasketScreen.js';
 import { StepNotice } from './StepNotice.js';
 import { describe } from './basket.js';
 import type { Checkout } from './checkout.js';
-import type { Payment, Sale, SaleState } from './ledger.js';
+import { type Payment, type Sale, type SaleState, restOf } from './ledger.js';
 import { useSaleText } from './sale-text.js';
 import { useText } from './text.js';
 import type { Completeness } from './till-model.js';
@@ -64,6 +64,27 @@ export function SaleScreen(props: SaleProps): VNode {
       {t.closeSale}
     </Button>
   );
+
+  const rest = restOf(state);
+  if (rest !== undefined) {
+    const accept = (): Promise<void> => props.checkout.acceptPart(state).then(close);
+    const [received, due] = [request.amount - rest, request.amount];
+    return (
+      <Screen
+        title={t.partlyPaid}
+        onBack={onBack}
+        actions={<Button onClick={accept}>{t.restPaid}</Button>}
+      >
+        <p class="center muted">{t.stillToPay}</p>
+        <Money amount={rest} token={request.token} size="large" />
+        {description}
+        <Notice kind="warning">
+          {t.partlyPaidHelp(f.money(received, request.token), f.money(due, request.token))}
+        </Notice>
+        {surplus}
+      </Screen>
+    );
+  }
 
   switch (state.status) {
     case 'paid': {

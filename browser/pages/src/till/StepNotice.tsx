@@ -73,12 +73,23 @@ export function StepNotice(props: {
       return (
         <div class="stack">
           {step.isWrong && <Notice kind="error">{t.wrongCardPin}</Notice>}
-          <PinForm onPin={(pin) => void checkout.chargeCard(orderId, step.card, pin)} />
+          <PinForm onPin={(pin) => void checkout.chargeCard(orderId, step.card, pin, step.part)} />
           <Button kind="quiet" onClick={() => checkout.dismiss(orderId)}>
             {t.payOtherwise}
           </Button>
         </div>
       );
+    case 'cardTooLow': {
+      const balance = f.money(step.balance, token);
+      return (
+        <div class="stack">
+          <Notice kind="error">{`${t.lowBalance} ${t.leftOnCard(balance)}`}</Notice>
+          <Button onClick={() => checkout.chargeCard(orderId, step.card, undefined, step.balance)}>
+            {t.takeRest(balance)}
+          </Button>
+        </div>
+      );
+    }
     case 'cardRefused':
       return <Notice kind="error">{explain(step)}</Notice>;
     case 'orderRefused':

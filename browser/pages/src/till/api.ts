@@ -3,8 +3,11 @@ import type { TillOperations, TillRequest } from '../common/contract.js';
 import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
 
-/** The fields of a session that the till stores. An earlier page has stored no price list. */
-export type LoginResponse = Omit<TillRequest.Session, 'priceList'> & { priceList?: unknown };
+type LaterFields = 'deposits' | 'returnRemainingUnits' | 'restores';
+
+/** The fields of a session that the till stores. An earlier page has stored fewer. */
+export type LoginResponse = Omit<TillRequest.Session, 'priceList' | LaterFields> &
+  Partial<Pick<TillRequest.Session, LaterFields>> & { priceList?: unknown };
 export type RefundResponse = TillRequest.Refunded;
 export type ReturnResponse = TillRequest.Returned;
 export type BasketReport = TillRequest.Basket;

@@ -5,14 +5,21 @@ import { type BasketReport, reportBasket } from './api.js';
 const BASKETS_MAX = 10_000;
 const RECORD_VERSION = 1;
 
-/** Keeps the baskets of a stall's sales until the gateway has them. A repeated report is harmless. */
+/**
+ * Sends the baskets of a stall's sales to the gateway. They decide whose money a deposit is, so
+ * the sent ones are kept for a ledger that is restored. A repeated report is harmless.
+ */
 export class BasketOutbox {
   private readonly prefix: string;
+  private readonly sentPrefix: string;
+  private readonly restoresKey: string;
   private count = 0;
   private isSending = false;
 
   constructor(stallAddress: string) {
     this.prefix = `till/baskets/${stallAddress}/`;
+    this.sentPrefix = `till/sent-baskets/${stallAddress}/`;
+    this.restoresKey = `till/restores/${stallAddress}`;
   }
 
   async load(): Promise<void> {
@@ -21,8 +28,20 @@ export class BasketOutbox {
 
   async add(basket: BasketReport): Promise<void> {
     if (this.count >= BASKETS_MAX) return;
-    await keyValues.put(this.prefix + basket.orderId, { version: RECORD_VERSION, basket });
+    // The report of a part payment sorts after the sale's first one, which it replaces.
+    const key = this.prefix + basket.orderId + (basket.otherUnits ? '/part' : '');
+    await keyValues.put(key, { version: RECORD_VERSION, basket });
     this.count++;
+  }
+
+  /** Queues the sent baskets again, once for each restore of the gateway's ledger. */
+  async repeatAfter(restores: number): Promise<void> {
+    if (((await keyValues.get(this.restoresKey)) ?? 0) === restores) return;
+    for (const [key, value] of await keyValues.entries(this.sentPrefix)) {
+      await keyValues.put(this.prefix + key.slice(this.sentPrefix.length), value);
+    }
+    await keyValues.put(this.restoresKey, restores);
+    await this.load();
   }
 
   /** Stops at the first basket that gets no answer. */
@@ -35,6 +54,8 @@ export class BasketOutbox {
         if (version !== RECORD_VERSION) continue;
         const { kind } = await reportBasket(loginCode, basket);
         if (kind !== 'ok' && kind !== 'refused') return;
+        if (kind === 'ok')
+          await keyValues.put(this.sentPrefix + key.slice(this.prefix.length), value);
         await keyValues.delete(key);
         this.count = Math.max(0, this.count - 1);
       }

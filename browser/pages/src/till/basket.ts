@@ -45,6 +45,10 @@ export function totalOf({ lines, returns, keypad, tip }: Basket): bigint {
   return sum(lines, ({ price, deposit }) => price + deposit) - depositsOf(returns) + keypad + tip;
 }
 
+/** The deposits that it gives back beyond those that it takes, which the return limit counts. */
+export const netReturnOf = ({ lines, returns }: Basket): bigint =>
+  depositsOf(returns) - depositsOf(lines);
+
 /** Whether the basket holds more than a keypad amount. */
 export const isItemised = ({ lines, returns, tip }: Basket): boolean =>
   lines.length > 0 || returns.length > 0 || tip > 0n;

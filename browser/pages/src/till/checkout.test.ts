@@ -11,7 +11,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { USD, World } from '../../../client/test/wallet/world.js';
 import { isSaleOf, saleId } from '../common/sale-id.js';
 import { Checkout } from './checkout.js';
-import type { SaleState } from './ledger.js';
+import { type SaleState, restOf } from './ledger.js';
 import { TillModel } from './till-model.js';
 import { type Login, TillSession } from './session.js';
 
@@ -196,6 +196,25 @@ it('resolves a lost card payment by its sale alone, and stores neither secret no
   expect(till.attempts).toEqual([ended, ended, second, second]);
   expect(ended).toMatch(/^[0-9a-f]{32}$/);
   expect(second).not.toBe(ended);
+});
+
+it('takes what is left on a card or in an offline wallet, and knows the rest', async () => {
+  const till = await new Counter().reload();
+  const part = (id: string): TransferOrder =>
+    till.world.order(till.world.fundedKey(), till.stall.publicKey, 7n, 0n, { id });
+  const byCard = await till.open();
+  till.answers = {
+    'card-pay': { code: 'INSUFFICIENT_BALANCE', message: '' },
+    card: { balanceUnits: '7' },
+  };
+  expect(await till.present(byCard, CARD)).toEqual(['waiting', 'cardTooLow']);
+  till.answers = { 'card-pay': till.paid(part(byCard)) };
+  expect(
+    await till.after(till.checkout.chargeCard(byCard, CARD_LINK, undefined, 7n), byCard),
+  ).toEqual(['wrongAmount']);
+  const byCode = await till.open();
+  expect(await till.present(byCode, part(byCode))).toEqual(['wrongAmount']);
+  expect([byCard, byCode].map((id) => restOf(till.state(id)))).toEqual([3n, 3n]);
 });
 
 it('says that a card was not charged if the gateway has ended the attempt', async () => {

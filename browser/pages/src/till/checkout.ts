@@ -40,7 +40,7 @@ import {
   requestCardPayment,
   requestCardSale,
 } from './api.js';
-import { type Payment, type Sale, type SaleState, isCancelled } from './ledger.js';
+import { type Payment, type Sale, type SaleState, isCancelled, restOf } from './ledger.js';
 import type { TillSession } from './session.js';
 import type { TillModel } from './till-model.js';
 
@@ -56,8 +56,9 @@ export type Step = Readonly<
   | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
   | { kind: 'sameCard'; card: CardLink; isStillPresented: boolean }
   | { kind: 'cardBesideOrder'; card: CardLink }
-  | { kind: 'pin'; card: CardLink; isWrong: boolean }
+  | { kind: 'pin'; card: CardLink; isWrong: boolean; part?: bigint }
   | { kind: 'cardRefused'; code: string; message: string; available?: bigint }
+  | { kind: 'cardTooLow'; card: CardLink; balance: bigint }
 >;
 
 /** Returns undefined for text that is not a MeshPay code. */
@@ -121,6 +122,13 @@ export class Checkout {
     void this.reportCancellations();
   }
 
+  /** Reports that the rest of a sale was paid by other means, so that its basket is counted. */
+  async acceptPart(state: SaleState): Promise<void> {
+    const { basket, request } = state.sale;
+    const rest = restOf(state);
+    if (basket && rest) await this.session?.report(request.orderId, basket, rest);
+  }
+
   /** Call this while a sale is on screen. Returns the function that forgets its card. */
   show(id: string): () => void {
     this.shown = { id };
@@ -139,9 +147,9 @@ export class Checkout {
     await this.run(id, () => this.takeOrder(id, code.order));
   }
 
-  /** The sale id is the idempotency key, so the card pays the sale at most once. */
-  async chargeCard(id: string, card: CardLink, pin?: string): Promise<void> {
-    if (!this.isWorking(id)) await this.run(id, () => this.takeCard(id, card, pin));
+  /** The sale id is the idempotency key, so the card pays the sale, or a `part` of it, at most once. */
+  async chargeCard(id: string, card: CardLink, pin?: string, part?: bigint): Promise<void> {
+    if (!this.isWorking(id)) await this.run(id, () => this.takeCard(id, card, pin, part));
   }
 
   dismiss(id: string): void {
@@ -230,7 +238,12 @@ export class Checkout {
   private async takeOrder(id: string, order: TransferOrder): Promise<Step | undefined> {
     const { model } = this;
     const { request, attempt, waitingCode } = model.saleOf(id);
-    if (request.isPaidBy(order)) {
+    const isPart =
+      order.id === id &&
+      order.amount < request.amount &&
+      order.token === request.token.id &&
+      equalBytes(order.recipient, request.payee);
+    if (request.isPaidBy(order) || isPart) {
       // A signed order will be paid in any case, so it is delivered even beside another attempt.
       if (!attempt) {
         await model.updateSale(id, { attempt: { kind: 'order', code: formatOrderCode(order) } });
@@ -307,7 +320,12 @@ export class Checkout {
     return result.status === 'refused' ? { kind: 'orderRefused', code: result.code } : undefined;
   }
 
-  private async takeCard(id: string, card: CardLink, pin?: string): Promise<Step | undefined> {
+  private async takeCard(
+    id: string,
+    card: CardLink,
+    pin?: string,
+    part?: bigint,
+  ): Promise<Step | undefined> {
     const { model, session } = this;
     if (!session) return { kind: 'noLogin' };
     // Asking first keeps a payment from becoming uncertain merely because the gateway is down.
@@ -317,7 +335,7 @@ export class Checkout {
 
     const attempt = randomOrderId().replaceAll('-', '');
     await model.updateSale(id, { attempt: { kind: 'card', id: attempt }, cardSerial: card.serial });
-    const units = String(model.saleOf(id).request.amount);
+    const units = String(part ?? model.saleOf(id).request.amount);
     const payment = { card: card.digits, orderId: id, units, pin, attempt };
     const reply = await requestCardPayment(session.login.code, payment);
     if (reply.kind === 'ok') return this.accept(id, reply.value);
@@ -330,9 +348,14 @@ export class Checkout {
     const { code, message } = reply;
     if (code === 'ATTEMPT_ENDED') return { kind: 'cardNotCharged' };
     if (code === 'PIN_REQUIRED' || code === 'WRONG_PIN') {
-      return { kind: 'pin', card, isWrong: code === 'WRONG_PIN' };
+      return { kind: 'pin', card, isWrong: code === 'WRONG_PIN', part };
     }
-    return { kind: 'cardRefused', code, message, available: await available(session, card, code) };
+    const most = await available(session, card, code);
+    const isTooLow =
+      code === 'INSUFFICIENT_BALANCE' && most && most < model.saleOf(id).request.amount;
+    return isTooLow
+      ? { kind: 'cardTooLow', card, balance: most }
+      : { kind: 'cardRefused', code, message, available: most };
   }
 
   private isPayable(id: string): boolean {

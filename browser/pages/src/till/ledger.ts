@@ -165,6 +165,18 @@ export function isCancelled(sale: Sale | undefined): boolean {
   return sale?.cancellation === 'accepted' || sale?.cancellation === 'unanswered';
 }
 
+/** Returns what is still to pay if a sale's only payment has used up a balance. */
+export function restOf({ sale: { request }, status, surplus }: SaleState): bigint | undefined {
+  const [part] = surplus;
+  const isPart =
+    status === 'wrongAmount' &&
+    surplus.length === 1 &&
+    part?.entry.token.id === request.token.id &&
+    part.refunds.length === 0 &&
+    part.entry.amount < request.amount;
+  return isPart ? request.amount - part.entry.amount : undefined;
+}
+
 function toSaleState(sale: Sale, payments: readonly Payment[]): SaleState {
   const isExact = ({ entry }: Payment): boolean => sale.request.isPaidBy(entry.order);
   const kept = payments.filter(({ refundable }) => refundable > 0n);

@@ -97,11 +97,24 @@ export const useSaleText = defineText(
     noLogin: 'This till cannot take cards. That needs a login from the organiser.',
 
     payOut: (amount: string) => `Pay out ${amount}`,
+    cups: 'Cups',
+    countCups: 'Tap once for each cup',
+    overReturnLimit: 'Too many cups for today',
+    returnLimitHelp: (amount: string) =>
+      `This stall can give back only another ${amount} in deposits today. The organiser can raise its return limit.`,
+    returnsContinue: 'You can still take cups back, see the takings and refund.',
+    returnsEnded: 'Nothing was sent. The organiser has ended the return of deposits.',
+    takeRest: (amount: string) => `Take the ${amount} that is left`,
+    partlyPaid: 'Partly paid',
+    stillToPay: 'Still to pay',
+    partlyPaidHelp: (received: string, due: string) =>
+      `You have received ${received} of ${due}. Take the rest in another way, such as cash, before you hand over the goods.`,
+    restPaid: 'The rest is paid',
     payOutNow: 'Pay out',
     toCard: 'To card',
     toWallet: 'To wallet',
     scanOther: 'Scan another',
-    returnLimit: 'Nothing was sent. It would exceed the stall’s refund limit. Ask the organiser.',
+    returnLimit: 'Nothing was sent. It would exceed the stall’s return limit. Ask the organiser.',
     returnNoFunds: 'Nothing was sent, because the stall’s balance is too low. Ask the organiser.',
     pricesChanged: 'Nothing was sent, because the price list has changed. Fill the basket again.',
     notAVisitor: 'Nothing was sent. This is not a visitor’s card or wallet.',
@@ -212,12 +225,25 @@ export const useSaleText = defineText(
       'Diese Kasse nimmt keine Karten. Dafür braucht sie einen Anmeldecode des Veranstalters.',
 
     payOut: (amount) => `${amount} auszahlen`,
+    cups: 'Pfand',
+    countCups: 'Für jeden Becher einmal tippen',
+    overReturnLimit: 'Zu viele Becher für heute',
+    returnLimitHelp: (amount) =>
+      `Der Stand kann heute nur noch ${amount} Pfand zurückgeben. Der Veranstalter kann das Pfandlimit erhöhen.`,
+    returnsContinue: 'Sie können weiter Becher zurücknehmen, die Einnahmen sehen und erstatten.',
+    returnsEnded: 'Nichts wurde gesendet. Der Veranstalter hat die Pfandrückgabe beendet.',
+    takeRest: (amount) => `Den Rest von ${amount} abbuchen`,
+    partlyPaid: 'Teilweise bezahlt',
+    stillToPay: 'Noch zu zahlen',
+    partlyPaidHelp: (received, due) =>
+      `Sie haben ${received} von ${due} erhalten. Kassieren Sie den Rest anders, etwa bar, bevor Sie die Ware ausgeben.`,
+    restPaid: 'Der Rest ist bezahlt',
     payOutNow: 'Auszahlen',
     toCard: 'Auf die Karte',
     toWallet: 'In das Wallet',
     scanOther: 'Anderen Code scannen',
     returnLimit:
-      'Nichts wurde gesendet. Das Limit des Stands für Erstattungen reicht nicht. Fragen Sie den Veranstalter.',
+      'Nichts wurde gesendet. Das Pfandlimit des Stands reicht nicht. Fragen Sie den Veranstalter.',
     returnNoFunds:
       'Nichts wurde gesendet, weil das Guthaben des Stands nicht reicht. Fragen Sie den Veranstalter.',
     pricesChanged:

@@ -45,6 +45,8 @@ export function loginOf(code: string, response: LoginResponse): Login {
     isRevoked: false,
     ...known,
     priceList: response.priceList,
+    deposits: response.deposits,
+    returnRemainingUnits: response.returnRemainingUnits,
   };
 }
 
@@ -67,7 +69,7 @@ export interface RefundIntent {
 
 export type RefundResult = Reply<RefundResponse> | { readonly kind: 'notSent' };
 
-/** What is stored before returned deposits are paid out. The PIN and the recipient are not. */
+/** What is stored before returned deposits are paid out. The recipient is not. */
 export interface ReturnIntent {
   readonly orderId: string;
   readonly amount: bigint;
@@ -122,21 +124,27 @@ export class TillSession {
   async check(): Promise<void> {
     const reply = await requestLogin(this.login.code);
     this.isGatewayDown = reply.kind !== 'ok' && reply.kind !== 'unauthorized';
-    if (reply.kind === 'ok') await this.update(loginOf(this.login.code, reply.value));
+    if (reply.kind === 'ok') {
+      await this.outbox.repeatAfter(reply.value.restores ?? 0);
+      await this.update(loginOf(this.login.code, reply.value));
+    }
     if (reply.kind === 'unauthorized') await this.update({ ...this.login, isRevoked: true });
     this.onChange();
     if (reply.kind === 'ok')
       void Promise.all([this.outbox.send(this.login.code), this.settleReturns()]);
   }
 
-  /** Resolves once the report is durable. The sale does not wait for the gateway. */
-  async report(orderId: string, basket: Basket): Promise<void> {
-    await this.outbox.add(basketReport(orderId, basket));
+  /**
+   * Resolves once the report is durable. The sale does not wait for the gateway. `other` is the part
+   * that the customer has paid by other means.
+   */
+  async report(orderId: string, basket: Basket, other?: bigint): Promise<void> {
+    await this.outbox.add({ ...basketReport(orderId, basket), otherUnits: other?.toString() });
     if (!this.isGatewayDown) void this.outbox.send(this.login.code);
   }
 
   /** Pays out a basket with a negative total. Repeating the call with the same id never pays twice. */
-  async payOut(orderId: string, basket: Basket, to: Recipient, pin: string): Promise<ReturnResult> {
+  async payOut(orderId: string, basket: Basket, to: Recipient): Promise<ReturnResult> {
     await this.check();
     if (this.login.isRevoked) return { kind: 'unauthorized' };
     if (this.isGatewayDown) return { kind: 'notSent' };
@@ -145,7 +153,7 @@ export class TillSession {
     try {
       const intent: ReturnIntent = { orderId, amount: -totalOf(basket) };
       await this.saveReturn(intent);
-      const request = { ...basketReport(orderId, basket), ...to, pin };
+      const request = { ...basketReport(orderId, basket), ...to };
       const reply = await requestReturn(this.login.code, request);
       if (reply.kind === 'ok') await this.saveReturn({ ...intent, outcome: 'paid' });
       else if (reply.kind !== 'unknown') await keyValues.delete(this.returnPrefix + orderId);

@@ -24,7 +24,7 @@ export interface Total {
 export interface Reconciliation {
   readonly otherDays: bigint;
   readonly topUps: bigint;
-  /** Returned deposits that were paid out, and not set off against goods. */
+  /** Deposits that were paid out or handed over to the site, less the site's advances. */
   readonly deposits: bigint;
   /** Withdrawals, and all other payments that are not refunds. */
   readonly spent: bigint;
@@ -85,9 +85,14 @@ export function reconcile(
       (order.kind === 'withdrawal' || !equalBytes(order.sender, order.recipient)),
   );
   const takings = net([...byDay.values()].flat());
-  const topUps = sum(moved.filter(({ kind }) => kind === 'received'));
-  const deposits = sum(moved.filter(({ kind, id }) => kind === 'sent' && isDepositReturn(id)));
-  const spent = sum(moved) - topUps - deposits;
+  const sumOf = (isReceived: boolean, isDeposit: boolean): bigint =>
+    sum(
+      moved.filter(
+        ({ kind, id }) => (kind === 'received') === isReceived && isDepositReturn(id) === isDeposit,
+      ),
+    );
+  const [topUps, spent] = [sumOf(true, false), sumOf(false, false)];
+  const deposits = sumOf(false, true) - sumOf(true, true);
   const otherDays = takings - net(byDay.get(day) ?? []);
   return { otherDays, topUps, deposits, spent, balance: takings + topUps - deposits - spent };
 }

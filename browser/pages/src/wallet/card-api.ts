@@ -17,5 +17,11 @@ const failure = (status: number, code: string): Failure | undefined =>
 export const requestHistory = (card: string): Promise<Reply<CardHistory>> =>
   post('/api/card/history', { card }, { failure });
 
+/** Withdraws the whole balance to a bank account, once for each key. */
+export const requestPayout = (
+  payout: TillOperations['card-payout']['request'],
+): Promise<Reply<TillOperations['card-payout']['reply']>> =>
+  post('/api/card/payout', payout, { failure });
+
 export const requestMove = (move: CardMove): Promise<Reply<TillOperations['card-move']['reply']>> =>
   post('/api/card/move', move, { failure });

@@ -1,9 +1,8 @@
 // The page of a card's holder. It may run on a borrowed phone, so it stores nothing, and it opens
 // or creates a wallet only to move the money there.
-import { formatAddress, randomBytes, toHex, type Token } from '@meshpay/client';
+import { formatAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { toAsciiDigits } from '../common/amounts.js';
 import {
   Button,
   Card,
@@ -11,44 +10,32 @@ import {
   List,
   Money,
   Notice,
-  Outcome,
   Row,
   Screen,
   Spinner,
-  TextField,
   WalletGate,
   useFormat,
   useResume,
   useSite,
 } from '../common/index.js';
-import {
-  type CardHistory,
-  type CardPayment,
-  type Reply,
-  requestHistory,
-  requestMove,
-} from './card-api.js';
+import { type CardHistory, type CardPayment, type Reply, requestHistory } from './card-api.js';
+import { MoveScreen, PayoutScreen } from './card-move.js';
 import { useCardText, useProblem } from './card-text.js';
+import { RefundTerms } from './refund-terms.js';
 
-const KEY_BYTES = 16;
-const newKey = (): string => toHex(randomBytes(KEY_BYTES));
-const STUB_CODE = /^\d{10}$/;
-const PIN = /^\d{4,8}$/;
 const INCOMING: readonly CardPayment['kind'][] = ['refund', 'top-up', 'received'];
-
-const digitsOf = (typed: string): string => toAsciiDigits(typed).replace(/\D/g, '');
 
 export function CardPage({ code, onClose }: { code: string; onClose: () => void }): VNode {
   const t = useCardText();
-  const { committee } = useSite();
+  const { committee, desk, salesEnded, refundsOnly, cashOnly } = useSite();
   const [reply, setReply] = useState<Reply<CardHistory>>();
   // The card as it was when the holder chose to move its money; later replies must not end that.
-  const [moving, setMoving] = useState<CardHistory>();
+  const [moving, setMoving] = useState<{ card: CardHistory; to: 'phone' | 'bank' }>();
   const problem = useProblem(reply);
   const load = (): Promise<void> => requestHistory(code).then(setReply);
   useResume(load);
 
-  const card = moving ?? (reply?.kind === 'ok' ? reply.value : undefined);
+  const card = moving?.card ?? (reply?.kind === 'ok' ? reply.value : undefined);
   const token = committee.tokens.find(({ symbol }) => symbol === card?.token);
   const close = (
     <Button kind="quiet" onClick={onClose}>
@@ -74,6 +61,8 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
       setReply(undefined);
       void load();
     };
+    if (moving.to === 'bank')
+      return <PayoutScreen code={code} card={card} token={token} onBack={back} />;
     const leave = (
       <Button kind="quiet" onClick={back}>
         {t.backToCard}
@@ -96,10 +85,16 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
   }
 
   const balance = BigInt(card.balanceUnits);
+  const hasMoney = card.state === 'active' && balance > 0n;
   const actions = (
     <>
-      {card.state === 'active' && balance > 0n && (
-        <Button kind="secondary" onClick={() => setMoving(card)}>
+      {hasMoney && (salesEnded || refundsOnly) && !cashOnly && (
+        <Button icon="bank" onClick={() => setMoving({ card, to: 'bank' })}>
+          {t.toBank}
+        </Button>
+      )}
+      {hasMoney && (
+        <Button kind="secondary" onClick={() => setMoving({ card, to: 'phone' })}>
           {t.move}
         </Button>
       )}
@@ -118,6 +113,8 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
           <Facts rows={[[t.serial, serial]]} />
         </div>
       </Card>
+      {hasMoney && refundsOnly && cashOnly && <Notice kind="warning">{t.noBank}</Notice>}
+      <RefundTerms how={hasMoney && desk && t.atDesk} />
       <h2>{t.history}</h2>
       {card.payments.length === 0 ? (
         <p class="muted">{t.empty}</p>
@@ -151,80 +148,5 @@ function PaymentRow({ payment, token }: { payment: CardPayment; token: Token }):
       detail={useFormat().dateTime(atMillis)}
       end={<Money amount={amount} token={token} signed />}
     />
-  );
-}
-
-function MoveScreen(props: {
-  code: string;
-  card: CardHistory;
-  token: Token;
-  address: string;
-  onBack: () => void;
-  onDone: () => void;
-}): VNode {
-  const { card, token, address } = props;
-  const t = useCardText();
-  // After a reload the key is another one, but the card is then empty.
-  const [key] = useState(newKey);
-  const [attempt, setAttempt] = useState(newKey);
-  const [stubCode, setStubCode] = useState('');
-  const [pin, setPin] = useState('');
-  const [reply, setReply] = useState<Reply<{ units: string }>>();
-  const problem = useProblem(reply);
-
-  if (reply?.kind === 'ok') {
-    return (
-      <Screen title={t.moved} actions={<Button onClick={props.onDone}>{t.openWallet}</Button>}>
-        <Outcome kind="success">
-          <Money amount={BigInt(reply.value.units)} token={token} size="large" />
-          <p>{t.movedHint}</p>
-        </Outcome>
-      </Screen>
-    );
-  }
-  async function move(): Promise<void> {
-    setReply(undefined);
-    const proof = { card: props.code, stubCode, pin: pin || undefined };
-    const received = await requestMove({ key, attempt, address, ...proof });
-    if (received.kind === 'refused') setAttempt(newKey());
-    setReply(received);
-  }
-  const actions = (
-    <>
-      {reply?.kind === 'unknown' && <Notice kind="warning">{t.moveUnknown}</Notice>}
-      {reply?.kind === 'refused' && <Notice kind="error">{problem}</Notice>}
-      <Button
-        disabled={!STUB_CODE.test(stubCode) || (card.hasPin && !PIN.test(pin))}
-        onClick={move}
-      >
-        {t.moveButton}
-      </Button>
-    </>
-  );
-  return (
-    <Screen title={t.moveTitle} onBack={props.onBack} actions={actions}>
-      <p class="center">
-        <Money amount={BigInt(card.balanceUnits)} token={token} size="large" />
-      </p>
-      <p>{t.moveHint}</p>
-      <TextField
-        label={t.stubCode}
-        hint={t.stubCodeHint}
-        value={stubCode}
-        onInput={(typed) => setStubCode(digitsOf(typed))}
-        inputMode="numeric"
-        verbatim
-      />
-      {card.hasPin && (
-        <TextField
-          label={t.pin}
-          type="password"
-          value={pin}
-          onInput={(typed) => setPin(digitsOf(typed))}
-          inputMode="numeric"
-          verbatim
-        />
-      )}
-    </Screen>
   );
 }

@@ -11,12 +11,12 @@ const useText = defineText(
     refused: 'No money was moved.',
     storage:
       'This phone’s storage failed, so the result is unknown. Reload the page, and check your history before you try again.',
-    other: 'The wallet cannot do this. Check the details, or ask at the desk.',
+    other: 'The wallet cannot do this. Check the details, or ask the organiser.',
     insufficientFunds: 'Your balance is too low. Top up, or choose a smaller amount.',
     noQuorum: 'The payment network does not answer. Check the Wi-Fi, and try again.',
     earlierOrderPending: 'An earlier payment is still pending. Try again when it has finished.',
     frozen:
-      'This wallet is frozen, because two devices paid from it at the same time. Do not top it up. Ask at the desk.',
+      'This wallet is frozen, because two devices paid from it at the same time. Do not top it up. Ask the organiser.',
     unfreezable:
       'This wallet is frozen, because two devices paid from it at the same time. You can unfreeze it on the start screen.',
     historyUnavailable:
@@ -28,7 +28,7 @@ const useText = defineText(
     withdrawalOpen: 'Another withdrawal is still open. Wait for it, or cancel it.',
     noWithdrawal: 'The withdrawal has already ended.',
     dropped:
-      'The payment network did not accept this, so it was dropped. You can pay as usual. Ask at the desk before you try it again.',
+      'The payment network did not accept this, so it was dropped. You can pay as usual. Ask the organiser before you try it again.',
     voucherEmpty: 'This voucher is empty: it has been redeemed, or was never loaded.',
     notSynced:
       'The wallet must be on the site’s Wi-Fi once before it can pay without a connection.',
@@ -40,14 +40,14 @@ const useText = defineText(
     refused: 'Es wurde kein Geld bewegt.',
     storage:
       'Der Speicher dieses Handys ist ausgefallen, daher ist das Ergebnis unbekannt. Laden Sie die Seite neu und prüfen Sie den Verlauf, bevor Sie es erneut versuchen.',
-    other: 'Das ist nicht möglich. Prüfen Sie die Angaben oder fragen Sie am Schalter.',
+    other: 'Das ist nicht möglich. Prüfen Sie die Angaben oder fragen Sie den Veranstalter.',
     insufficientFunds:
       'Ihr Guthaben reicht nicht. Laden Sie es auf oder wählen Sie einen kleineren Betrag.',
     noQuorum: 'Das Zahlungsnetz antwortet nicht. Prüfen Sie das WLAN und versuchen Sie es erneut.',
     earlierOrderPending:
       'Eine frühere Zahlung steht noch aus. Versuchen Sie es erneut, wenn sie abgeschlossen ist.',
     frozen:
-      'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Laden Sie es nicht auf. Fragen Sie am Schalter.',
+      'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Laden Sie es nicht auf. Fragen Sie den Veranstalter.',
     unfreezable:
       'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Sie können es auf der Startseite entsperren.',
     historyUnavailable:
@@ -62,7 +62,7 @@ const useText = defineText(
     withdrawalOpen: 'Eine andere Auszahlung ist noch offen. Warten Sie, oder stornieren Sie sie.',
     noWithdrawal: 'Die Auszahlung ist schon beendet.',
     dropped:
-      'Das Zahlungsnetz hat den Vorgang nicht angenommen, daher wurde er verworfen. Sie können wie gewohnt zahlen. Fragen Sie vor einem neuen Versuch am Schalter.',
+      'Das Zahlungsnetz hat den Vorgang nicht angenommen, daher wurde er verworfen. Sie können wie gewohnt zahlen. Fragen Sie vor einem neuen Versuch den Veranstalter.',
     voucherEmpty: 'Dieser Gutschein ist leer: Er wurde eingelöst oder nie aufgeladen.',
     notSynced:
       'Das Wallet muss einmal im WLAN vor Ort gewesen sein, bevor es ohne Verbindung zahlen kann.',

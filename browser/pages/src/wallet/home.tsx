@@ -18,6 +18,7 @@ import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
 import { PrivacyNote } from './privacy.js';
 import { TopUpCode } from './receive.js';
+import { RefundTerms } from './refund-terms.js';
 import { useEnding } from './sales-ended.js';
 import { ShownList } from './shown.js';
 
@@ -51,6 +52,7 @@ const useText = defineText(
       'If you have not collected this money yet, tap it to show your pickup code at the desk.',
     uncollectedAfterHint:
       'If you did not collect this money, contact the organiser. Tap it for the code that they will ask for.',
+    withdrawRest: 'Choose “Withdraw” to get back what you do not spend.',
     leaving: 'Withdraw what is left before you leave. That works only on the site’s Wi-Fi.',
   },
   {
@@ -80,13 +82,14 @@ const useText = defineText(
       'Wenn Sie dieses Geld noch nicht abgeholt haben, tippen Sie darauf und zeigen Sie den Abholcode am Schalter.',
     uncollectedAfterHint:
       'Wenn Sie dieses Geld nicht abgeholt haben, wenden Sie sich an den Veranstalter. Tippen Sie darauf, um den Code dafür zu sehen.',
+    withdrawRest: 'Mit „Auszahlen“ bekommen Sie zurück, was Sie nicht ausgeben.',
     leaving: 'Lassen Sie sich den Rest auszahlen, bevor Sie gehen. Das geht nur im WLAN vor Ort.',
   },
 );
 
 export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
-  const { committee, refundsOnly } = useSite();
+  const { committee, refundsOnly, refunds } = useSite();
   const ending = useEnding();
   const hasGateway = committee.gateways.some(({ retired }) => !retired);
   const { withdrawal, sweeps } = view.pending;
@@ -158,9 +161,14 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           {t.receive}
         </Button>
       )}
-      {hasGateway && !ending && holdings(view).length > 0 && (
-        <p class="center muted small">{t.leaving}</p>
-      )}
+      <RefundTerms
+        how={
+          hasGateway &&
+          !ending &&
+          holdings(view).length > 0 &&
+          (refunds.deadline ? t.withdrawRest : t.leaving)
+        }
+      />
       {recent.length > 0 && (
         <section class="stack" aria-label={t.recent}>
           <h2 class="section-title">{t.recent}</h2>

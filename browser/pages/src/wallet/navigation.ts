@@ -13,6 +13,8 @@ export interface Payment {
   /** Whether this page generated the id, rather than reading it from a code. */
   readonly isLocalId?: boolean;
   readonly reference: string;
+  /** The amount of the sale, if the user pays only a part of it. */
+  readonly saleAmount?: bigint;
 }
 
 export type Route = Readonly<

@@ -21,6 +21,7 @@ import {
   Screen,
   defineText,
   useFormat,
+  useSite,
 } from '../common/index.js';
 import { type Failure, FailureNotice } from './failure.js';
 import { FrozenNotice } from './frozen.js';
@@ -51,6 +52,8 @@ const useText = defineText(
     cash: 'Collect your cash',
     cashHint:
       'Show this code only to the cashier. It pays out once, to anyone who has it. It stays here after you have collected the cash.',
+    cashAfterHint:
+      'Send a screenshot of this code only to the organiser. It pays out once, to anyone who has it.',
     pickupCode: 'Pickup code',
     collected: 'I have received the cash',
     corrected: 'Top-up corrected',
@@ -98,6 +101,8 @@ const useText = defineText(
     cash: 'Bargeld abholen',
     cashHint:
       'Zeigen Sie den Code nur am Schalter. Wer ihn hat, kann das Geld einmal abholen. Er bleibt auch danach hier sichtbar.',
+    cashAfterHint:
+      'Schicken Sie ein Bildschirmfoto dieses Codes nur dem Veranstalter. Wer ihn hat, kann das Geld einmal erhalten.',
     pickupCode: 'Abholcode',
     collected: 'Ich habe das Geld erhalten',
     corrected: 'Korrigiert',
@@ -185,7 +190,8 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
   const icon = ICONS[status];
   const hints: Partial<Record<`${Status}Hint`, string>> = t;
   const isFrozen = view.state?.frozen === true && orderKey === pending.order?.key;
-  const hint = isFrozen ? undefined : hints[`${status}Hint`];
+  const isDeskGone = useSite().refundsOnly && status === 'cash';
+  const hint = isFrozen ? undefined : isDeskGone ? t.cashAfterHint : hints[`${status}Hint`];
 
   const cancel = async (): Promise<void> => {
     setWantsCancel(true);

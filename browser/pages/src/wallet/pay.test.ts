@@ -22,6 +22,7 @@ vi.mock('../common/index.js', () => ({
   Outcome: null,
   Party: null,
   defineText: (_section: string, english: unknown) => () => english,
+  useSite: () => ({ refundsOnly: false }),
   useFormat: () => ({ money: String }),
   useStallName: () => () => undefined,
 }));

@@ -51,6 +51,9 @@ const useText = defineText(
     paying: 'Paying…',
     balance: (amount: string) => `Your balance: ${amount}`,
     tooLow: (amount: string) => `Your balance is only ${amount}.`,
+    payPart: (amount: string) => `Pay only ${amount}`,
+    rest: (amount: string) =>
+      `You then still owe ${amount}. Ask the stall first how you can pay that.`,
     topUp: 'Top up',
     items: 'Items',
     final: 'Confirming is final. Only the payee can refund a payment.',
@@ -79,6 +82,9 @@ const useText = defineText(
     paying: 'Zahlung läuft…',
     balance: (amount) => `Ihr Guthaben: ${amount}`,
     tooLow: (amount) => `Ihr Guthaben beträgt nur ${amount}.`,
+    payPart: (amount) => `Nur ${amount} zahlen`,
+    rest: (amount) =>
+      `Danach fehlen noch ${amount}. Fragen Sie vorher am Stand, wie Sie das zahlen können.`,
     topUp: 'Aufladen',
     items: 'Artikel',
     final: 'Die Bestätigung ist endgültig. Nur der Empfänger kann eine Zahlung erstatten.',
@@ -141,7 +147,7 @@ export function AmountScreen(props: ScreenProps & { payee: Uint8Array }): VNode 
 export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode {
   const { view, payment } = props;
   const navigate = useNavigateWhileShown(props.navigate);
-  const { payee, token, amount, orderId, reference } = payment;
+  const { payee, token, amount, orderId, reference, saleAmount = amount } = payment;
   const t = useText();
   const format = useFormat();
   const isVerified = useStallName()(payee) !== undefined;
@@ -213,14 +219,26 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   const isUnsynced = isOffline && view.storage === 'ready' && !view.offline.isSynced;
   const showsCode = isOffline && hasSale && !isUnsynced && !isTooLow;
   // A stall with its own key has no gateway that refunds for it, and uses other ids.
-  const isCompensated = isVerified && hasSale && isSaleOf(orderId, amount);
+  const isCompensated = isVerified && hasSale && isSaleOf(orderId, saleAmount);
   const action =
     step === 'paying' ? (
       <Spinner label={t.paying} />
     ) : isTooLow ? (
-      <Button key="topUp" icon="plus" onClick={() => navigate({ screen: 'receive' })}>
-        {t.topUp}
-      </Button>
+      <>
+        <Button key="topUp" icon="plus" onClick={() => navigate({ screen: 'receive' })}>
+          {t.topUp}
+        </Button>
+        {isCompensated && balance > 0n && (
+          <Button
+            kind="secondary"
+            onClick={() =>
+              navigate({ screen: 'confirm', payment: { ...payment, amount: balance, saleAmount } })
+            }
+          >
+            {t.payPart(format.money(balance, token))}
+          </Button>
+        )}
+      </>
     ) : (
       <Button disabled={isUnsynced || (isOffline && !hasSale)} onClick={pay}>
         {t.pay(format.money(amount, token))}
@@ -239,6 +257,9 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         <Notice kind="error">
           {t.tooLow(format.money(balance, token))} {isOffline && t.topUpUnseen}
         </Notice>
+      )}
+      {amount < saleAmount && (
+        <Notice kind="warning">{t.rest(format.money(saleAmount - amount, token))}</Notice>
       )}
       {isOffline && !hasSale && <Notice kind="warning">{t.needsSale}</Notice>}
       {isUnsynced && hasSale && <ConditionNotice failure="notSynced" />}

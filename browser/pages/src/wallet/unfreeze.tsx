@@ -38,7 +38,7 @@ const useText = defineText(
     planChanged: 'The list of payments has changed, so nothing was paid. Check it again.',
     notFrozen: 'This wallet is not frozen.',
     notUnfreezable:
-      'A withdrawal or many payments are involved, so the organiser must first renew the payment network. Your money is safe. Ask at the desk for a “committee change”, and try again afterwards.',
+      'A withdrawal or many payments are involved, so the organiser must first renew the payment network. Your money is safe. Ask the organiser for a “committee change”, and try again afterwards.',
     cancelled: 'This withdrawal is cancelled, and its amount stays in your wallet:',
     superseded:
       'You have shown a code for this payment, but unfreezing cancels it. Do not show that code again. If you still owe the amount, pay it again afterwards.',
@@ -46,7 +46,7 @@ const useText = defineText(
     unfreezingHint:
       'Do not pay again. Your consent is saved on this phone, and the wallet finishes when the network answers. Keep this page open.',
     rejectedHint:
-      'The network has not accepted this yet. The wallet keeps trying. If it stays frozen, ask at the desk.',
+      'The network has not accepted this yet. The wallet keeps trying. If it stays frozen, ask the organiser.',
     unfrozen: 'Wallet unfrozen',
     unfrozenHint:
       'These payments were made, and you can pay again. Use the wallet on one device at a time.',
@@ -71,7 +71,7 @@ const useText = defineText(
       'Die Liste der Zahlungen hat sich geändert, daher wurde nichts bezahlt. Prüfen Sie sie erneut.',
     notFrozen: 'Dieses Wallet ist nicht gesperrt.',
     notUnfreezable:
-      'Eine Auszahlung oder viele Zahlungen sind betroffen, daher muss der Veranstalter zuerst das Zahlungsnetz erneuern. Ihr Geld ist sicher. Bitten Sie am Schalter um einen „Komiteewechsel“ und versuchen Sie es danach erneut.',
+      'Eine Auszahlung oder viele Zahlungen sind betroffen, daher muss der Veranstalter zuerst das Zahlungsnetz erneuern. Ihr Geld ist sicher. Bitten Sie ihn um einen „Komiteewechsel“ und versuchen Sie es danach erneut.',
     cancelled: 'Diese Auszahlung wird storniert, und ihr Betrag bleibt in Ihrem Wallet:',
     superseded:
       'Für diese Zahlung haben Sie einen Code gezeigt, aber das Entsperren storniert sie. Zeigen Sie den Code nicht mehr. Wenn Sie den Betrag noch schulden, zahlen Sie ihn danach erneut.',
@@ -79,7 +79,7 @@ const useText = defineText(
     unfreezingHint:
       'Zahlen Sie nicht noch einmal. Ihre Zustimmung ist auf diesem Handy gespeichert, und das Wallet schließt den Vorgang ab, sobald das Netz antwortet. Lassen Sie die Seite offen.',
     rejectedHint:
-      'Das Netz hat den Vorgang noch nicht angenommen. Das Wallet versucht es weiter. Wenn es gesperrt bleibt, fragen Sie am Schalter.',
+      'Das Netz hat den Vorgang noch nicht angenommen. Das Wallet versucht es weiter. Wenn es gesperrt bleibt, fragen Sie den Veranstalter.',
     unfrozen: 'Wallet entsperrt',
     unfrozenHint:
       'Diese Zahlungen wurden ausgeführt, und Sie können wieder zahlen. Verwenden Sie das Wallet nicht auf zwei Geräten gleichzeitig.',

@@ -39,7 +39,7 @@ const useText = defineText(
     unfinished: 'The voucher has not been fully redeemed yet. Keep it, and try again.',
     taken: 'This voucher is empty: another phone has just redeemed it and got its value.',
     frozen:
-      'Two phones used this code at the same time, and that has blocked it. Its money is not lost. Show it at the desk, and then try again.',
+      'Two phones used this code at the same time, and that has blocked it. Its money is not lost. Show it to the organiser, and then try again.',
     locked:
       'Some of this money is held for a withdrawal that could not be cancelled yet. Keep the code, and try again later.',
     reference: 'Voucher',
@@ -60,7 +60,7 @@ const useText = defineText(
     taken:
       'Dieser Gutschein ist leer: Ein anderes Handy hat ihn gerade eingelöst und den Wert erhalten.',
     frozen:
-      'Zwei Handys haben diesen Code gleichzeitig verwendet, und das hat ihn gesperrt. Sein Geld ist nicht verloren. Zeigen Sie ihn am Schalter und versuchen Sie es dann erneut.',
+      'Zwei Handys haben diesen Code gleichzeitig verwendet, und das hat ihn gesperrt. Sein Geld ist nicht verloren. Zeigen Sie ihn dem Veranstalter und versuchen Sie es dann erneut.',
     locked:
       'Ein Teil des Geldes ist für eine Auszahlung reserviert, die noch nicht storniert werden konnte. Behalten Sie den Code und versuchen Sie es später erneut.',
     reference: 'Gutschein',

@@ -14,7 +14,6 @@ import {
   Row,
   Screen,
   Spinner,
-  TextField,
   TokenPicker,
   defineText,
   useFormat,
@@ -25,7 +24,8 @@ import { HOME, type ScreenProps, useNavigateWhileShown } from './navigation.js';
 import { useEnding } from './sales-ended.js';
 import { useTokenChoice } from './token-choice.js';
 import { currentBalance } from './account-view.js';
-import { HOLDER_CHARACTERS_MAX, bankRecipient } from './withdrawal-recipient.js';
+import { useBankFields } from './bank-fields.js';
+import { RefundTerms } from './refund-terms.js';
 
 const useText = defineText(
   'withdraw',
@@ -37,10 +37,6 @@ const useText = defineText(
     bankDetail: 'To an IBAN, after a few days',
     amount: 'Amount',
     all: (amount: string) => `Everything (${amount})`,
-    iban: 'IBAN',
-    badIban: 'This IBAN has a wrong or missing character. Check it.',
-    holder: 'Account holder',
-    badHolder: 'Enter only the account holder’s name. Shorten it if it is very long.',
     tooMuch: (amount: string) => `Your balance is only ${amount}.`,
     next: 'Continue',
     confirmTitle: 'Confirm withdrawal',
@@ -64,11 +60,6 @@ const useText = defineText(
     bankDetail: 'Auf eine IBAN, nach einigen Tagen',
     amount: 'Betrag',
     all: (amount) => `Alles (${amount})`,
-    iban: 'IBAN',
-    badIban: 'In dieser IBAN ist ein Zeichen falsch oder es fehlt eines. Bitte prüfen Sie sie.',
-    holder: 'Kontoinhaber',
-    badHolder:
-      'Geben Sie nur den Namen des Kontoinhabers ein. Kürzen Sie ihn, falls er sehr lang ist.',
     tooMuch: (amount) => `Ihr Guthaben beträgt nur ${amount}.`,
     next: 'Weiter',
     confirmTitle: 'Auszahlung bestätigen',
@@ -106,6 +97,7 @@ export function WithdrawScreen(props: ScreenProps): VNode {
     return (
       <Screen title={t.title} onBack={goHome}>
         <Notice kind="warning">{ending?.help}</Notice>
+        <RefundTerms />
       </Screen>
     );
   if (!desk && !cashOnly) return <WithdrawalForm {...props} method="bank" onBack={goHome} />;
@@ -134,9 +126,7 @@ function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => voi
   const format = useFormat();
   const { tokens, token, setToken, amount: typed, setAmount } = useTokenChoice(view);
   const [takesAll, setTakesAll] = useState(false);
-  const [iban, setIban] = useState('');
-  const [holder, setHolder] = useState('');
-  const [showsErrors, setShowsErrors] = useState(false);
+  const bank = useBankFields();
   const [draft, setDraft] = useState<Draft>();
   if (draft)
     return <ConfirmWithdrawal {...props} draft={draft} onBack={() => setDraft(undefined)} />;
@@ -146,12 +136,9 @@ function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => voi
   const isEverything = takesAll && everything !== undefined;
   const amount = isEverything ? everything : typed;
   const isTooMuch = amount !== undefined && balance !== undefined && amount > balance;
-  const recipient = method === 'bank' ? bankRecipient(iban, holder) : undefined;
-  const invalid = showsErrors ? recipient?.invalid : undefined;
   const review = (): void => {
-    setShowsErrors(true);
     const id = randomOrderId();
-    const to = recipient ? recipient.to : cashRecipient(view.signingKey, id);
+    const to = method === 'bank' ? bank.check() : cashRecipient(view.signingKey, id);
     if (amount !== undefined && to !== undefined) setDraft({ to, token, amount, id });
   };
   return (
@@ -182,24 +169,7 @@ function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => voi
         />
       )}
       {isTooMuch && <Notice kind="error">{t.tooMuch(format.money(balance, token))}</Notice>}
-      {method === 'bank' && (
-        <>
-          <TextField
-            label={t.iban}
-            value={iban}
-            onInput={setIban}
-            error={invalid === 'iban' ? t.badIban : undefined}
-            verbatim
-          />
-          <TextField
-            label={t.holder}
-            value={holder}
-            onInput={setHolder}
-            error={invalid === 'holder' ? t.badHolder : undefined}
-            maxLength={HOLDER_CHARACTERS_MAX}
-          />
-        </>
-      )}
+      {method === 'bank' && bank.fields}
     </Screen>
   );
 }

@@ -14,8 +14,18 @@ describe('bankRecipient', () => {
     expect(bankRecipient('DE٠٢١٢٠٣٠٠٠٠٠٠٠٠٢٠٢٠٥١', 'Café')).toEqual({ to: `${IBAN}, Café` });
   });
 
+  it('adds the town that some banks want', () => {
+    const withTown = (town: string, country: string): unknown =>
+      bankRecipient(IBAN, 'Café', { town, country });
+    expect(withTown(' St. Gallen', 'ch')).toEqual({ to: `${IBAN}, Café @ St. Gallen, CH` });
+    expect(withTown('9000 St. Gallen', 'CH')).toEqual({ invalid: 'town' });
+    expect(withTown('London', 'UK')).toEqual({ invalid: 'country' });
+  });
+
   it('refuses an IBAN with a wrong digit', () => {
     expect(bankRecipient(IBAN.replace('51', '52'), 'Café Nord')).toEqual({ invalid: 'iban' });
+    const qrIban = 'CH44 3199 9123 0008 8901 2';
+    expect(bankRecipient(qrIban, 'Café Nord')).toEqual({ invalid: 'iban' });
   });
 
   it.each([

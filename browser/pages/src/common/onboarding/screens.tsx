@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { useSite } from '../site.js';
 import type { Role } from '../storage/key-store.js';
 import { useText } from '../text.js';
 import { Button, CopyButton } from '../ui/Button.js';
@@ -22,19 +23,20 @@ export function Welcome(props: {
 }): VNode {
   const t = useOnboardingText();
   const isInApp = isInAppBrowser();
+  const topic = useSite().refundsOnly && props.role === 'wallet' ? 'over' : props.role;
   const actions = (
     <>
-      <Button kind={isInApp ? 'secondary' : 'primary'} onClick={props.onCreate}>
+      <Button kind={isInApp || topic === 'over' ? 'secondary' : 'primary'} onClick={props.onCreate}>
         {t.create}
       </Button>
-      <Button kind="secondary" onClick={props.onRestore}>
+      <Button kind={topic === 'over' ? 'primary' : 'secondary'} onClick={props.onRestore}>
         {t.haveBackup}
       </Button>
       {props.extra}
     </>
   );
   return (
-    <Screen title={t[`${props.role}Title`]} actions={actions}>
+    <Screen title={t[`${topic}Title`]} actions={actions}>
       {isInApp && (
         <>
           <Notice kind="warning">{t.webView}</Notice>
@@ -45,7 +47,7 @@ export function Welcome(props: {
       <span class="hero-mark">
         <Icon name={props.role === 'till' ? 'receive' : 'scan'} />
       </span>
-      <p class="hero-text">{t[`${props.role}Intro`]}</p>
+      <p class="hero-text">{t[`${topic}Intro`]}</p>
       {props.savesCard && <p class="center">{t.savesCard}</p>}
       <p class="center muted small">{t.usedBefore}</p>
     </Screen>

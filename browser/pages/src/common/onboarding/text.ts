@@ -6,6 +6,9 @@ export const useOnboardingText = defineText(
     walletTitle: 'Pay with your phone',
     walletIntro:
       'Top up at the cash desk, then scan and pay at any stall. You need no app and no internet.',
+    overTitle: 'Get your money back',
+    overIntro:
+      'The event is over. Open the wallet that you used there, or scan your card with the camera app.',
     tillTitle: 'Set up your till',
     tillIntro: 'Your till needs its own wallet, which receives the stall’s takings.',
     usedBefore:
@@ -78,6 +81,9 @@ export const useOnboardingText = defineText(
   {
     walletTitle: 'Mit dem Handy bezahlen',
     walletIntro: 'Am Schalter aufladen, am Stand scannen und bezahlen. Ohne App und ohne Internet.',
+    overTitle: 'Geld zurückholen',
+    overIntro:
+      'Die Veranstaltung ist vorbei. Öffnen Sie das Wallet, das Sie dort benutzt haben, oder scannen Sie Ihre Karte mit der Kamera-App.',
     tillTitle: 'Standkasse einrichten',
     tillIntro: 'Ihre Standkasse braucht ein eigenes Wallet, das die Einnahmen erhält.',
     usedBefore:

@@ -8,6 +8,8 @@ export const useText = defineText(
     signed: 'Signed by the network',
     withoutWithdrawals: (amount: string) =>
       `You also owe ${amount} of unpaid withdrawals, which have already left the network.`,
+    advanced: (amount: string) =>
+      `The network’s figure includes ${amount} that you have advanced for returned cups. It is deducted from your fees and deposits.`,
     balanced: 'It adds up to what the network has signed.',
     checking: 'Payments are under way. The check follows in a moment.',
     unbalanced: 'It does not add up.',
@@ -21,7 +23,7 @@ export const useText = defineText(
     balance: 'Balance',
     total: 'Total',
     fundsHelp:
-      'Cash is the drawers and the safe, without your own float. Vouchers count at face value, whether sold or not. No money came in for aid: set it aside from your own funds.',
+      'Cash is the drawers and the safe, without your own float; only the final report deducts what is missing from a drawer. Vouchers count at face value, whether sold or not. No money came in for aid: set it aside from your own funds.',
   },
   {
     money: 'Geld',
@@ -30,6 +32,8 @@ export const useText = defineText(
     signed: 'Vom Netz signiert',
     withoutWithdrawals: (amount) =>
       `Dazu schulden Sie ${amount} für offene Auszahlungen, die das Netz schon verlassen haben.`,
+    advanced: (amount) =>
+      `Die Zahl des Netzes enthält ${amount}, die Sie für zurückgegebene Becher vorgestreckt haben. Sie sind von Ihren Gebühren und Ihrem Pfand abgezogen.`,
     balanced: 'Die Summe stimmt mit dem überein, was das Netz signiert hat.',
     checking: 'Zahlungen sind unterwegs. Die Prüfung folgt gleich.',
     unbalanced: 'Die Summe stimmt nicht.',
@@ -43,7 +47,7 @@ export const useText = defineText(
     balance: 'Bestand',
     total: 'Summe',
     fundsHelp:
-      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht. Für Hilfe kam kein Geld herein: Legen Sie es aus eigenen Mitteln zurück.',
+      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld; Kassendifferenzen zieht erst der Abschlussbericht ab. Gutscheine zählen zum Nennwert, ob verkauft oder nicht. Für Hilfe kam kein Geld herein: Legen Sie es aus eigenen Mitteln zurück.',
   },
 );
 
@@ -52,14 +56,14 @@ export const useCreditor = defineText(
     visitors: 'Visitors’ wallets and cards',
     stalls: 'Stalls',
     vouchers: 'Unused vouchers',
-    fees: 'Your fees',
+    fees: 'Your fees and deposits',
     withdrawals: 'Unpaid withdrawals',
   },
   {
     visitors: 'Wallets und Karten der Gäste',
     stalls: 'Stände',
     vouchers: 'Nicht eingelöste Gutscheine',
-    fees: 'Ihre Gebühren',
+    fees: 'Ihre Gebühren und Pfand',
     withdrawals: 'Offene Auszahlungen',
   },
 );

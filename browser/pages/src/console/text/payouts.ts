@@ -5,9 +5,22 @@ export const useText = defineText(
     payouts: 'Payouts',
     endSales: 'End sales',
     endSalesHelp:
-      'Tills stop selling, and the cash desk stops topping up. Visitors can still withdraw their money.',
+      'Tills stop selling, and the cash desk stops topping up. Visitors can still return cups and withdraw their money.',
     resumeSales: 'Resume sales',
     resumeSalesHelp: 'Tills and the cash desk work again.',
+    endReturns: 'End cup returns',
+    endReturnsHelp:
+      'Tills stop giving deposits back. You keep the deposits of the cups that are still out.',
+    resumeReturns: 'Resume cup returns',
+    resumeReturnsHelp: 'Tills give deposits back again.',
+    deposits: 'Deposits',
+    depositsOwed: (name: string, amount: string) =>
+      `${name} owes you ${amount} in deposits that its tills reported after the payout. They come out of its next sales, or you collect them in cash.`,
+    overReturnLimit: (name: string, amount: string) =>
+      `${name} has taken back ${amount} in deposits beyond its return limit. If they are real, raise the limit and settle again.`,
+    depositsSettled: 'Deposits settled with the organiser',
+    returnsNeedNoSettling:
+      'A stall that has only paid cups back has nothing to settle, because you have advanced that money.',
     preview: 'Not settled yet',
     stall: 'Stall',
     sales: 'Sales',
@@ -22,7 +35,7 @@ export const useText = defineText(
     settleAll: 'Settle all stalls',
     settleNow: 'Settle now',
     settleHelp:
-      'This takes your fee and sets the rest aside for the payout. Sales since this preview are included. You cannot undo it, and a stall can make refunds only from later sales.',
+      'This takes your fee and the cup deposits, and sets the rest aside for the payout. Sales since this preview are included. You cannot undo it, and a stall can make refunds only from later sales.',
     unpaid: 'Settled, but not paid yet',
     open: 'Not settled',
     pending: 'Not confirmed yet',
@@ -51,6 +64,7 @@ export const useText = defineText(
     saveAgainHelp: 'This is the same file. If your bank already has it, do not upload it again.',
     rejectedHelp:
       'Choose only transfers that the bank has rejected, or that you have deleted there. They go into a new file, so a transfer that the bank still executes is paid twice.',
+    orderLater: 'Make no new file yet, because I will pay some by hand',
     allTransfers: 'All transfers',
     chooseFewer: (count: number) => `Choose all transfers, or at most ${count} at a time.`,
     rejected: 'Replace',
@@ -75,9 +89,22 @@ export const useText = defineText(
     payouts: 'Auszahlung',
     endSales: 'Verkauf beenden',
     endSalesHelp:
-      'Die Kassen verkaufen nichts mehr, und der Schalter lädt nichts mehr auf. Gäste können sich ihr Geld weiter auszahlen lassen.',
+      'Die Kassen verkaufen nichts mehr, und der Schalter lädt nichts mehr auf. Gäste können weiter Becher zurückgeben und sich ihr Geld auszahlen lassen.',
     resumeSales: 'Verkauf fortsetzen',
     resumeSalesHelp: 'Kassen und Schalter arbeiten wieder.',
+    endReturns: 'Pfandrückgabe beenden',
+    endReturnsHelp:
+      'Die Kassen geben kein Pfand mehr zurück. Das Pfand der Becher, die noch unterwegs sind, bleibt Ihnen.',
+    resumeReturns: 'Pfandrückgabe fortsetzen',
+    resumeReturnsHelp: 'Die Kassen geben wieder Pfand zurück.',
+    deposits: 'Pfand',
+    depositsOwed: (name, amount) =>
+      `${name} schuldet Ihnen ${amount} Pfand, das seine Kassen erst nach der Auszahlung gemeldet haben. Es geht von den nächsten Verkäufen ab, oder Sie kassieren es bar.`,
+    overReturnLimit: (name, amount) =>
+      `${name} hat ${amount} Pfand über sein Pfandlimit hinaus zurückgegeben. Stimmt das, erhöhen Sie das Limit und rechnen Sie erneut ab.`,
+    depositsSettled: 'Mit dem Veranstalter abgerechnetes Pfand',
+    returnsNeedNoSettling:
+      'Ein Stand, der nur Pfand ausgezahlt hat, muss nichts abrechnen, weil Sie dieses Geld vorgestreckt haben.',
     preview: 'Noch nicht abgerechnet',
     stall: 'Stand',
     sales: 'Verkäufe',
@@ -92,7 +119,7 @@ export const useText = defineText(
     settleAll: 'Alle Stände abrechnen',
     settleNow: 'Jetzt abrechnen',
     settleHelp:
-      'Das zieht Ihre Gebühr ab und stellt den Rest zur Auszahlung bereit. Verkäufe seit dieser Vorschau zählen mit. Das lässt sich nicht rückgängig machen, und ein Stand kann nur noch aus späteren Verkäufen erstatten.',
+      'Das zieht Ihre Gebühr und das Pfand ab und stellt den Rest zur Auszahlung bereit. Verkäufe seit dieser Vorschau zählen mit. Das lässt sich nicht rückgängig machen, und ein Stand kann nur noch aus späteren Verkäufen erstatten.',
     unpaid: 'Abgerechnet, aber noch nicht gezahlt',
     open: 'Nicht abgerechnet',
     pending: 'Noch nicht bestätigt',
@@ -122,6 +149,7 @@ export const useText = defineText(
       'Das ist dieselbe Datei. Laden Sie sie nicht erneut hoch, wenn Ihre Bank sie schon hat.',
     rejectedHelp:
       'Wählen Sie nur Überweisungen, die die Bank abgelehnt hat oder die Sie dort gelöscht haben. Sie kommen in eine neue Datei; führt die Bank eine davon doch aus, wird sie doppelt gezahlt.',
+    orderLater: 'Noch keine neue Datei erstellen, weil ich einige von Hand auszahle',
     allTransfers: 'Alle Überweisungen',
     chooseFewer: (count) => `Wählen Sie alle Überweisungen oder höchstens ${count} auf einmal.`,
     rejected: 'Ersetzen',
@@ -163,6 +191,7 @@ export const useReportLabel = defineText(
     'out.returned': 'Paid back to you',
     fees: 'Your income',
     'fees.fees': 'Fees',
+    'fees.deposits': 'Cup deposits kept',
     differences: 'Counted, less expected',
     'differences.drawers': 'Cash in the drawers',
     'differences.terminal': 'Card terminal',
@@ -195,6 +224,7 @@ export const useReportLabel = defineText(
     'out.returned': 'An Sie zurückgezahlt',
     fees: 'Ihre Einnahmen',
     'fees.fees': 'Gebühren',
+    'fees.deposits': 'Einbehaltenes Pfand',
     differences: 'Gezählt minus Soll',
     'differences.drawers': 'Bargeld in den Laden',
     'differences.terminal': 'Kartenterminal',

@@ -8,7 +8,7 @@ export const useText = defineText(
     name: 'Name',
     price: 'Price',
     deposit: 'Deposit',
-    depositHint: 'It is charged on top of the price. The stall’s tills also pay this amount back.',
+    depositHint: 'It is charged on top of the price, and belongs to you. Every stall pays it back.',
     withDeposit: (price: string, deposit: string) => `${price} + ${deposit} deposit`,
     position: 'Place on the till',
     positionHint: (count: number) => `From 1 to ${count}.`,
@@ -21,7 +21,7 @@ export const useText = defineText(
     removeHelp: (name: string) =>
       `The tills stop offering “${name}”. Its earlier sales stay in the figures.`,
     removeDeposit:
-      'If no other product has its deposit, this stall can no longer pay that deposit back.',
+      'If no other product of the site has its deposit, no till can pay that deposit back.',
     added: (products: string) => `New: ${products}`,
     removed: (products: string) => `Before: ${products}`,
     byProduct: 'Sales by product',
@@ -32,13 +32,13 @@ export const useText = defineText(
     otherProducts: 'Other products (see the export)',
     takings: 'Takings',
     unitemisedHelp:
-      'A payment is unitemised if no till has reported its items, for example at a sticker. Refunds are not taken off the products.',
+      'A payment is unitemised if no till has reported its items, for example at a sticker. A refund is taken off its items, unless they are unknown.',
     byStall: 'Deposits and tips by stall',
     depositBalance: 'Deposits kept',
     depositHelp:
-      'A stall keeps the deposit of a cup that is returned elsewhere, and the other stall pays it. “Deposits kept” shows what you may want to even out.',
+      'Deposits belong to you. Settling takes them from a stall, or reimburses it for the cups that it has taken back.',
     included: 'Included above, as far as the tills have reported it',
-    feeHelp: 'The fee applies to tips and deposits too. Returned deposits lower it.',
+    feeHelp: 'Deposits belong to the organiser, and bear no fee.',
   },
   {
     priceList: 'Preisliste',
@@ -47,8 +47,7 @@ export const useText = defineText(
     name: 'Name',
     price: 'Preis',
     deposit: 'Pfand',
-    depositHint:
-      'Es kommt zum Preis hinzu. Die Kassen des Stands zahlen diesen Betrag auch zurück.',
+    depositHint: 'Es kommt zum Preis hinzu und gehört Ihnen. Jeder Stand zahlt es zurück.',
     withDeposit: (price, deposit) => `${price} + ${deposit} Pfand`,
     position: 'Platz an der Kasse',
     positionHint: (count) => `Von 1 bis ${count}.`,
@@ -61,7 +60,7 @@ export const useText = defineText(
     removeHelp: (name) =>
       `Die Kassen bieten „${name}“ nicht mehr an. Bisherige Verkäufe bleiben in den Zahlen.`,
     removeDeposit:
-      'Hat kein anderer Artikel dieses Pfand, kann der Stand es nicht mehr zurückzahlen.',
+      'Hat kein anderer Artikel der Veranstaltung dieses Pfand, kann keine Kasse es mehr zurückzahlen.',
     added: (products) => `Neu: ${products}`,
     removed: (products) => `Vorher: ${products}`,
     byProduct: 'Umsatz nach Artikel',
@@ -72,13 +71,13 @@ export const useText = defineText(
     otherProducts: 'Weitere Artikel (siehe Export)',
     takings: 'Umsatz',
     unitemisedHelp:
-      'Eine Zahlung ist ohne Artikel, wenn keine Kasse ihre Artikel gemeldet hat, etwa beim Aufkleber. Erstattungen werden nicht von den Artikeln abgezogen.',
+      'Eine Zahlung ist ohne Artikel, wenn keine Kasse ihre Artikel gemeldet hat, etwa beim Aufkleber. Eine Erstattung wird von ihren Artikeln abgezogen, sofern diese bekannt sind.',
     byStall: 'Pfand und Trinkgeld nach Stand',
     depositBalance: 'Pfandsaldo',
     depositHelp:
-      'Wird ein Becher an einem anderen Stand zurückgegeben, behält der erste das Pfand, und der andere zahlt es. Der Pfandsaldo zeigt, was Sie ausgleichen können.',
+      'Das Pfand gehört Ihnen. Beim Abrechnen gibt ein Stand es ab oder bekommt ersetzt, was er zurückgezahlt hat.',
     included: 'Oben enthalten, soweit die Kassen es gemeldet haben',
-    feeHelp: 'Die Gebühr gilt auch für Trinkgeld und Pfand. Zurückgezahltes Pfand senkt sie.',
+    feeHelp: 'Das Pfand gehört dem Veranstalter und kostet keine Gebühr.',
   },
 );
 
@@ -90,7 +89,8 @@ export const useItemKind = defineText(
     tip: 'Tips',
     deposit: 'Deposits taken',
     returned: 'Deposits returned',
-    refund: 'Refunds',
+    other: 'Paid by other means',
+    refund: 'Other refunds',
   },
   {
     product: 'Artikel',
@@ -99,6 +99,7 @@ export const useItemKind = defineText(
     tip: 'Trinkgeld',
     deposit: 'Pfand eingenommen',
     returned: 'Pfand zurückgezahlt',
-    refund: 'Erstattungen',
+    other: 'Anders bezahlt',
+    refund: 'Übrige Erstattungen',
   },
 );

@@ -21,6 +21,7 @@ export const useText = defineText(
     settled: 'Settled. Now pay in cash or create the bank file.',
     partlySettled: 'Some stalls are not settled yet. Settle again; nothing is paid twice.',
     notSettled: 'Not settled',
+    unpaidAgain: 'These transfers are unpaid again. Pay them by hand, or make a new bank file.',
     nothingToPay: 'Nothing to pay',
     transfers: 'Transfers',
     total: 'Total',
@@ -52,6 +53,8 @@ export const useText = defineText(
     partlySettled:
       'Einige Stände sind noch nicht abgerechnet. Rechnen Sie erneut ab; nichts wird doppelt gezahlt.',
     notSettled: 'Nicht abgerechnet',
+    unpaidAgain:
+      'Diese Überweisungen sind wieder offen. Zahlen Sie sie von Hand aus, oder erstellen Sie eine neue Bankdatei.',
     nothingToPay: 'Nichts zu zahlen',
     transfers: 'Überweisungen',
     total: 'Summe',

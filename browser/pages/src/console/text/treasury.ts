@@ -13,9 +13,9 @@ export const useText = defineText(
     paidTransfers: 'Transfers that the bank has paid',
     newTopUps: (count: number) => `New top-ups (${count})`,
     returned: (amount: string, to: string) =>
-      `The bank has returned ${amount} for ${to}. It goes into the next bank file, so check the account first.`,
+      `The bank has returned ${amount} for ${to}. It goes into the next bank file. First correct a stall’s IBAN, or pay a visitor by hand under Payouts.`,
     skipped:
-      'The following entries were not booked. Those that are neither a top-up nor a payout, such as your own cash deposit, need nothing from you.',
+      'The following entries were not booked. Record your own cash deposit and the card terminal’s takings under Money. Only a top-up among them needs the command “meshpay gateway credit”.',
     moveToBank: 'Record a bank deposit',
     safeToBank: 'Cash from the safe to the bank',
     bankToSafe: 'Cash from the bank to the safe',
@@ -25,6 +25,8 @@ export const useText = defineText(
       'Enter only the event’s money, and not your own float. Undo a mistake with the opposite movement.',
     terminalHelp:
       'Enter the takings before the provider’s charges, which belong in your own accounts.',
+    exceedsCash: (amount: string) =>
+      `The event’s cash is only ${amount}. Leave out your own float.`,
     safe: 'Safe',
     terminal: 'Card terminal',
     bankAccount: 'Your bank account',
@@ -51,7 +53,7 @@ export const useText = defineText(
     cardHelp:
       'Ask to see the card or its stub, and enter its number. The number alone proves nothing, because every till sees it.',
     recipientHelp:
-      'No bank file can pay this recipient. Make the transfer yourself, or pay in cash.',
+      'A bank file cannot reach this recipient. Make the transfer yourself, or pay in cash. Use another account only if it is in the same name.',
     codeRead: 'The code is from the right wallet.',
     otherCode: 'This is not the pickup code of this withdrawal.',
     serial: 'Number of the card',
@@ -75,9 +77,9 @@ export const useText = defineText(
     paidTransfers: 'Ausgeführte Überweisungen',
     newTopUps: (count) => `Neue Aufladungen (${count})`,
     returned: (amount, to) =>
-      `Die Bank hat ${amount} für ${to} zurückgebucht. Der Betrag kommt in die nächste Bankdatei; prüfen Sie also zuerst das Konto.`,
+      `Die Bank hat ${amount} für ${to} zurückgebucht. Der Betrag kommt in die nächste Bankdatei; korrigieren Sie zuerst die IBAN eines Stands, oder zahlen Sie einen Gast unter Auszahlung von Hand aus.`,
     skipped:
-      'Die folgenden Umsätze wurden nicht gebucht. Bei solchen, die weder Aufladung noch Auszahlung sind, etwa Ihrer eigenen Bareinzahlung, müssen Sie nichts tun.',
+      'Die folgenden Umsätze wurden nicht gebucht. Buchen Sie Ihre Bareinzahlung und die Umsätze des Kartenterminals unter Geld. Nur eine Aufladung darunter braucht den Befehl „meshpay gateway credit“.',
     moveToBank: 'Einzahlung bei der Bank buchen',
     safeToBank: 'Bargeld aus dem Tresor zur Bank',
     bankToSafe: 'Bargeld von der Bank in den Tresor',
@@ -87,6 +89,8 @@ export const useText = defineText(
       'Geben Sie nur Geld der Veranstaltung ein, nicht Ihr eigenes Wechselgeld. Einen Fehler heben Sie mit der Gegenbuchung auf.',
     terminalHelp:
       'Geben Sie die Umsätze vor Abzug der Gebühren des Anbieters ein; diese gehören in Ihre eigene Buchhaltung.',
+    exceedsCash: (amount) =>
+      `Die Veranstaltung hat nur ${amount} Bargeld. Lassen Sie Ihr eigenes Wechselgeld weg.`,
     safe: 'Tresor',
     terminal: 'Kartenterminal',
     bankAccount: 'Ihr Bankkonto',
@@ -114,7 +118,7 @@ export const useText = defineText(
     cardHelp:
       'Lassen Sie sich die Karte oder ihren Abschnitt zeigen und geben Sie die Nummer ein. Die Nummer allein beweist nichts, weil jede Kasse sie sieht.',
     recipientHelp:
-      'Keine Bankdatei kann diesen Empfänger bezahlen. Überweisen Sie selbst oder zahlen Sie bar.',
+      'Eine Bankdatei erreicht diesen Empfänger nicht. Überweisen Sie selbst oder zahlen Sie bar. Nutzen Sie ein anderes Konto nur, wenn es auf denselben Namen lautet.',
     codeRead: 'Der Code stammt aus dem richtigen Wallet.',
     otherCode: 'Das ist nicht der Abholcode dieser Auszahlung.',
     serial: 'Nummer der Karte',

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.protocol.text.SavedText;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -16,8 +17,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param iban without spaces, with a valid checksum (ISO 13616)
  * @param name empty if unknown
+ * @param town with its country, as in "Basel, CH"; empty if unknown. These two are the mandatory
+ *     parts of a structured address (Swiss Payment Standards, Implementation Guidelines for Credit
+ *     Transfers)
  */
-public record BankRecipient(String iban, String name) {
+public record BankRecipient(String iban, String name, String town) {
+  /** What separates the town from the rest of a recipient's text. */
+  public static final String BEFORE_TOWN = " @ ";
+
+  /** The maximum length of TwnNm in pain.001.001.09. */
+  private static final int TOWN_MAX = 35;
+
+  private static final Pattern WITH_TOWN =
+      Pattern.compile("(.*)" + BEFORE_TOWN + "([^@\\d]+, [A-Z]{2})");
+  private static final Pattern WITH_COUNTRY = Pattern.compile("(.*?)\\s*,\\s*([A-Za-z]{2})");
+
   /** The maximum length of a name in a SEPA credit transfer (EPC132-08). */
   private static final int NAME_MAX = 70;
 
@@ -28,6 +42,11 @@ public record BankRecipient(String iban, String name) {
                   + " MK MT NL NO PL PT RO RS SE SI SK SM VA")
               .split(" "));
 
+  /**
+   * Its institution id is 30000 to 31999 (SIX, Swiss Implementation Guidelines for the QR-bill).
+   */
+  private static final Pattern QR_IBAN = Pattern.compile("(CH|LI)\\d\\d3[01]\\d{3}.*");
+
   private static final Pattern IBAN_PREFIX =
       Pattern.compile("(?<![\\p{L}\\p{N}])[A-Za-z]{2}[0-9]{2}");
 
@@ -37,16 +56,64 @@ public record BankRecipient(String iban, String name) {
 
   private static final Pattern SEPARATORS = Pattern.compile("^[\\s,;:/)\\]-]+|[\\s,;:/(\\[-]+$");
 
+  public BankRecipient(String iban, String name) {
+    this(iban, name, "");
+  }
+
+  /**
+   * Normalizes a town that a user has typed.
+   *
+   * @param country applies unless the text names one
+   * @throws IllegalArgumentException if no bank file can have it
+   */
+  public static String town(String text, String country) {
+    Matcher parts = WITH_COUNTRY.matcher(text.strip());
+    String name = parts.matches() ? parts.group(1) : text.strip();
+    String code = parts.matches() ? parts.group(2).toUpperCase(Locale.ROOT) : country;
+    if (text.isBlank()) {
+      return "";
+    }
+    if (!name.matches("[^@,\\d]+")
+        || !SavedText.visible(name).equals(name)
+        || !List.of(Locale.getISOCountries()).contains(code)) {
+      throw new IllegalArgumentException(
+          "write only the town and its country's code, such as \"Basel, CH\"");
+    }
+    var _ = latinTown(name);
+    return name + ", " + code;
+  }
+
+  private static String latinTown(String name) {
+    String latin = SepaText.name(name);
+    if (latin.isEmpty() || latin.length() > TOWN_MAX) {
+      throw new IllegalArgumentException(
+          "write the town in at most " + TOWN_MAX + " Latin characters");
+    }
+    return latin;
+  }
+
+  /** Returns the town without its country, as a bank file has it. */
+  String townName() {
+    return latinTown(town.substring(0, town.lastIndexOf(',')));
+  }
+
+  String country() {
+    return town.substring(town.length() - 2);
+  }
+
   /**
    * Extracts the IBAN from free text written by a payer, and uses the remaining text as the name.
    *
    * @return null if the text has no valid IBAN or several, if the remaining text is too long for a
    *     name, or if it has invisible characters, which could hide a second IBAN
    */
-  public static @Nullable BankRecipient find(String text) {
-    if (!SavedText.visible(text).equals(text)) {
+  public static @Nullable BankRecipient find(String whole) {
+    if (!SavedText.visible(whole).equals(whole)) {
       return null;
     }
+    Matcher parts = WITH_TOWN.matcher(whole);
+    String text = parts.matches() ? parts.group(1) : whole;
+    String town = parts.matches() ? parts.group(2) : "";
     BankRecipient found = null;
     Matcher begin = IBAN_PREFIX.matcher(text);
     while (begin.find()) {
@@ -58,7 +125,7 @@ public record BankRecipient(String iban, String name) {
         }
         String name =
             name(text.substring(0, begin.start()), text.substring(end), iban.substring(0, 2));
-        found = new BankRecipient(iban.toString(), name);
+        found = new BankRecipient(iban.toString(), name, town);
       }
     }
     return found == null || found.name.length() > NAME_MAX ? null : found;
@@ -79,7 +146,14 @@ public record BankRecipient(String iban, String name) {
     if (currency.equals("EUR") && !found.isInSepa()) {
       throw new IllegalArgumentException("the IBAN is outside SEPA");
     }
-    return new BankRecipient(found.iban, SepaText.name(found.name));
+    if (QR_IBAN.matcher(found.iban).matches()) {
+      throw new IllegalArgumentException(
+          "a QR-IBAN accepts only QR-bills; use the account's ordinary IBAN");
+    }
+    if (!found.town.isEmpty()) {
+      var _ = town(found.town, "");
+    }
+    return new BankRecipient(found.iban, SepaText.name(found.name), found.town);
   }
 
   /** Whether a SEPA credit transfer can reach the account. */

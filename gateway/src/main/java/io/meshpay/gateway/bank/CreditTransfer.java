@@ -68,7 +68,16 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
 
     /** Returns whether its bank follows the Swiss Payment Standards. */
     public boolean isSwiss() {
+      return isSwiss(iban);
+    }
+
+    private static boolean isSwiss(String iban) {
       return iban.startsWith("CH") || iban.startsWith("LI");
+    }
+
+    /** Returns whether the bank of this account may want addresses for transfers in a currency. */
+    public static boolean needsAddresses(String iban, String currency) {
+      return !iban.isEmpty() && (isSwiss(iban) || !currency.equals(EURO));
     }
   }
 
@@ -290,7 +299,15 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
     out.writeCharacters(payment.amount().toPlainString());
     out.writeEndElement();
     out.writeEndElement();
-    write(out, "Cdtr/Nm", name.isEmpty() ? UNKNOWN : name);
+    out.writeStartElement("Cdtr");
+    write(out, "Nm", name.isEmpty() ? UNKNOWN : name);
+    if (!payment.to().town().isEmpty()) {
+      out.writeStartElement("PstlAdr");
+      write(out, "TwnNm", payment.to().townName());
+      write(out, "Ctry", payment.to().country());
+      out.writeEndElement();
+    }
+    out.writeEndElement();
     write(out, "CdtrAcct/Id/IBAN", payment.to().iban());
     String event = debtor.event().isEmpty() ? "" : debtor.event() + ", ";
     write(out, "RmtInf/Ustrd", event + "MeshPay withdrawal " + payment.withdrawal().id());

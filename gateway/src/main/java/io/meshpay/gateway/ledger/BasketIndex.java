@@ -1,6 +1,8 @@
 package io.meshpay.gateway.ledger;
 
+import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.SaleItem.Kind;
+import io.meshpay.protocol.order.TransferOrder;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,20 +11,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the payments in the {@link SalesIndex} into items. A basket is only a till's word, so it
  * adds no money: it replaces one certified payment of exactly its total with its lines, whichever
- * of the two is recorded first. The items therefore always add up to the sales less the refunds.
+ * of the two is recorded first. Refunds then take {@linkplain RefundedItems items} back. The items
+ * therefore always add up to the sales less the refunds.
  */
 public final class BasketIndex {
   /** A till's older baskets that nobody has paid are deleted. */
   public static final int UNPAID_PER_TILL_MAX = 1_000;
 
-  private record Paid(String paymentId, StallPayment.Kind kind, String day) {}
+  private static final int BASKETS_PER_COMMIT = 500;
+
+  private record Paid(String paymentId, List<SaleItem> items, long refundedUnits) {}
 
   private final TransactionRunner transactions;
 
@@ -50,7 +58,10 @@ public final class BasketIndex {
                   orderId.toString(),
                   terminal,
                   encode(items));
-              match(connection, stall, orderId);
+              StallPayment paid = match(connection, stall, orderId);
+              if (paid != null) {
+                follow(connection, stall, orderId, paid.dated().day().toString());
+              }
               return Sql.update(
                   connection,
                   """
@@ -63,8 +74,31 @@ public final class BasketIndex {
             });
   }
 
-  /** Counts the unpaid basket with this order id, if the index now has its payment. */
-  static void match(Connection connection, String stall, UUID orderId) throws SQLException {
+  /** Counts a payment that the index has just recorded, if it concerns a basket. */
+  static void onPayment(Connection connection, StallPayment payment, TransferOrder order)
+      throws SQLException {
+    String day = payment.dated().day().toString();
+    if (payment.kind() != StallPayment.Kind.REFUND) {
+      var _ = match(connection, payment.stall(), order.orderId());
+      follow(connection, payment.stall(), order.orderId(), day);
+      return;
+    }
+    for (UUID sale :
+        Sql.query(
+            connection,
+            "SELECT order_id FROM stall_payment WHERE refund_group = ? AND stall = ?",
+            row -> UUID.fromString(row.getString(1)),
+            RefundId.group(order.orderId()).toString(),
+            payment.stall())) {
+      follow(connection, payment.stall(), sale, day);
+    }
+  }
+
+  /**
+   * Counts the unpaid basket with this order id, and returns its payment if the index now has it.
+   */
+  private static @Nullable StallPayment match(Connection connection, String stall, UUID orderId)
+      throws SQLException {
     String order = orderId.toString();
     for (List<SaleItem> items :
         Sql.query(
@@ -74,31 +108,41 @@ public final class BasketIndex {
             order,
             stall)) {
       long totalUnits = SaleItem.totalUnits(items);
-      Paid paid = payment(connection, stall, order, totalUnits);
-      if (paid == null) {
-        return;
+      for (StallPayment paid : payments(connection, stall, orderId, totalUnits)) {
+        Sql.update(
+            connection,
+            "UPDATE basket SET payment_id = ? WHERE order_id = ? AND stall = ?",
+            paid.id(),
+            order,
+            stall);
+        String day = paid.dated().day().toString();
+        for (SaleItem item : items) {
+          add(connection, stall, day, item);
+        }
+        add(
+            connection,
+            stall,
+            day,
+            totalUnits > 0
+                ? new SaleItem(Kind.UNITEMISED, "", 0, -1, -totalUnits)
+                : new SaleItem(Kind.RETURNED_DEPOSIT, "", 0, 0, -totalUnits));
+        return paid;
       }
-      Sql.update(
-          connection,
-          "UPDATE basket SET payment_id = ? WHERE order_id = ? AND stall = ?",
-          paid.paymentId(),
-          order,
-          stall);
-      for (SaleItem item : items) {
-        add(connection, stall, paid.day(), item);
-      }
-      add(
-          connection,
-          stall,
-          paid.day(),
-          totalUnits > 0
-              ? new SaleItem(Kind.UNITEMISED, "", 0, -1, -totalUnits)
-              : new SaleItem(Kind.RETURNED_DEPOSIT, "", 0, 0, -totalUnits));
     }
+    return null;
   }
 
-  private static @Nullable Paid payment(
-      Connection connection, String stall, String order, long totalUnits) throws SQLException {
+  /** Returns the payments that a basket with this total can explain. */
+  private static List<StallPayment> payments(
+      Connection connection, String stall, UUID orderId, long totalUnits) throws SQLException {
+    if (totalUnits == 0) {
+      return Sql.query(
+          connection,
+          "SELECT * FROM stall_payment WHERE payment_id = ? AND stall = ?",
+          SalesIndex::payment,
+          StallPayment.offsetId(orderId),
+          stall);
+    }
     StallPayment.Kind kind =
         totalUnits > 0 ? StallPayment.Kind.SALE : StallPayment.Kind.DEPOSIT_RETURN;
     // With the kind in the condition, SQLite could choose the index that has all of a stall's
@@ -106,18 +150,110 @@ public final class BasketIndex {
     return Sql.query(
             connection,
             "SELECT * FROM stall_payment WHERE order_id = ? AND stall = ? AND units = ?",
-            row ->
-                new Paid(
-                    row.getString("payment_id"),
-                    StallPayment.Kind.valueOf(row.getString("kind")),
-                    row.getString("business_day")),
-            order,
+            SalesIndex::payment,
+            orderId.toString(),
             stall,
             Math.abs(totalUnits))
         .stream()
         .filter(each -> each.kind() == kind)
-        .findFirst()
-        .orElse(null);
+        .toList();
+  }
+
+  /** Brings the sums of a paid basket up to date with its refunds, on a business day. */
+  private static void follow(Connection connection, String stall, UUID orderId, String day)
+      throws SQLException {
+    String order = orderId.toString();
+    for (Paid basket :
+        Sql.query(
+            connection,
+            "SELECT * FROM basket WHERE order_id = ? AND stall = ? AND payment_id IS NOT NULL",
+            row ->
+                new Paid(
+                    row.getString("payment_id"),
+                    decode(row.getString("items")),
+                    row.getLong("refunded_units")),
+            order,
+            stall)) {
+      long totalUnits = SaleItem.totalUnits(basket.items());
+      long refundedUnits =
+          totalUnits > 0 ? refundedUnits(connection, stall, orderId, totalUnits) : 0;
+      List<SaleItem> corrections = RefundedItems.of(basket.items(), refundedUnits);
+      if (refundedUnits != basket.refundedUnits()) {
+        for (SaleItem each : RefundedItems.of(basket.items(), basket.refundedUnits())) {
+          add(connection, stall, day, each.negated());
+        }
+        for (SaleItem each : corrections) {
+          add(connection, stall, day, each);
+        }
+      }
+      List<SaleItem> kept = Stream.concat(basket.items().stream(), corrections.stream()).toList();
+      Sql.update(
+          connection,
+          "UPDATE basket SET refunded_units = ? WHERE order_id = ? AND stall = ?",
+          refundedUnits,
+          order,
+          stall);
+      // What was paid out is a payment of its own, which counts even without its basket.
+      Sql.update(
+          connection,
+          "UPDATE stall_payment SET deposit_units = ?, tip_units = ? WHERE payment_id = ? AND stall = ?",
+          SaleItem.depositUnits(kept) - Math.min(0, totalUnits),
+          SaleItem.unitsOf(kept, Kind.TIP),
+          basket.paymentId(),
+          stall);
+    }
+  }
+
+  /** Refunds of a sale that was paid twice count only when less than one payment is left. */
+  private static long refundedUnits(
+      Connection connection, String stall, UUID orderId, long totalUnits) throws SQLException {
+    long keptUnits = 0;
+    for (StallPayment payment : payments(connection, stall, orderId, totalUnits)) {
+      TransferOrder order = Objects.requireNonNull(payment.transfer());
+      Sql.update(
+          connection,
+          "UPDATE stall_payment SET refund_group = ? WHERE payment_id = ? AND stall = ? AND refund_group IS NULL",
+          RefundId.group(order).toString(),
+          payment.id(),
+          stall);
+      keptUnits += totalUnits;
+      for (StallPayment refund :
+          Sql.query(
+              connection,
+              "SELECT * FROM stall_payment WHERE order_id BETWEEN ? AND ?",
+              SalesIndex::payment,
+              RefundId.of(order, 1).toString(),
+              RefundId.of(order, RefundId.NUMBER_MAX).toString())) {
+        keptUnits -=
+            refund.kind() == StallPayment.Kind.REFUND && refund.stall().equals(stall)
+                ? refund.units()
+                : 0;
+      }
+    }
+    return Math.clamp(totalUnits - keptUnits, 0, totalUnits);
+  }
+
+  /** Takes the refunds off the baskets that an earlier version has counted. */
+  public void followEarlierRefunds() throws LedgerException {
+    record Sale(String stall, UUID orderId, String day) {}
+    List<Sale> sales =
+        transactions.query(
+            """
+            SELECT basket.stall, basket.order_id, business_day FROM basket
+            JOIN stall_payment ON stall_payment.payment_id = basket.payment_id AND stall_payment.stall = basket.stall
+            WHERE refunded_units IS NULL""",
+            row -> new Sale(row.getString(1), UUID.fromString(row.getString(2)), row.getString(3)));
+    for (List<Sale> part :
+        sales.stream().gather(Gatherers.windowFixed(BASKETS_PER_COMMIT)).toList()) {
+      var _ =
+          transactions.commit(
+              connection -> {
+                for (Sale each : part) {
+                  follow(connection, each.stall(), each.orderId(), each.day());
+                }
+                return part;
+              });
+    }
   }
 
   private static void add(Connection connection, String stall, String day, SaleItem item)

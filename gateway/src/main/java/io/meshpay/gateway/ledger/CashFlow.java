@@ -7,7 +7,7 @@ import java.util.Map;
 /** All money of one token that has entered and left, summed from the {@link Journal}. */
 public final class CashFlow {
   /**
-   * The sums. Each credit is in one {@code _IN}, and each payout that was made in one {@code _OUT}.
+   * The sums. Each top-up is in one {@code _IN}, and each payout that was made in one {@code _OUT}.
    */
   public enum Item {
     /** Less the corrections, for which no cash has moved. */
@@ -35,6 +35,10 @@ public final class CashFlow {
     /** What was paid twice, or was not owed. */
     OVERPAID,
     FEES,
+    /** The cup deposits that stalls have handed over to the fee account. */
+    CUPS_COLLECTED,
+    /** The credits with which stalls pay cup deposits back. No money comes in for them. */
+    CUPS_ADVANCED,
     /** All credits, whether or not they are paid on the mesh or corrected. */
     CREDITED,
     /** The credits that are known to be paid on the mesh. */
@@ -101,6 +105,7 @@ public final class CashFlow {
       case "ISSUE" -> add(Item.ISSUED, units);
       case "RETURN" -> add(Item.RETURNED, units);
       case "FEE" -> add(Item.FEES, units);
+      case "CUP_DEPOSITS" -> add(Item.CUPS_COLLECTED, units);
       case "WITHDRAWAL" -> add(Item.WITHDRAWN, units).add(Item.UNPAID, units);
       case "PAYOUT", "CORRECTION" -> {
         add(Item.UNPAID, -units).add(Item.FROM_SAFE, row.channel() == Channel.SAFE ? units : 0);
@@ -130,6 +135,7 @@ public final class CashFlow {
       case BANK -> Item.BANK_IN;
       case VOUCHER -> Item.VOUCHERS_IN;
       case AID -> Item.AID_IN;
+      case CUPS -> Item.CUPS_ADVANCED;
       case RECOVERED -> Item.RECOVERED_IN;
       case TERMINAL -> Item.TERMINAL_IN;
       case OTHER -> Item.OTHER_IN;

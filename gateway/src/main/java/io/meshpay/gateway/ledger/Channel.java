@@ -17,6 +17,8 @@ public enum Channel {
   VOUCHER("assets:vouchers"),
   /** No money comes in for aid; the organiser funds it. */
   AID("assets:aid"),
+  /** The site advances a stall the deposits that it pays back, out of those that it keeps. */
+  CUPS(Posting.CUP_DEPOSITS),
   /** A restore has found the credit on the mesh, and its request has not been repeated yet. */
   RECOVERED("assets:unidentified"),
   OTHER("assets:other");

@@ -27,9 +27,11 @@ public final class CreditOrderId {
 
   public static UUID of(String requestId) {
     ByteBuffer hash = ByteBuffer.wrap(sha256(DOMAIN + requestId));
-    return new UUID(
-        (hash.getLong() & ~VERSION_MASK) | VERSION_BITS,
-        (hash.getLong() & ~VARIANT_MASK & ~REFUND_NUMBER_MASK) | VARIANT_BITS);
+    UUID id =
+        new UUID(
+            (hash.getLong() & ~VERSION_MASK) | VERSION_BITS,
+            (hash.getLong() & ~VARIANT_MASK & ~REFUND_NUMBER_MASK) | VARIANT_BITS);
+    return DepositReturnId.isAdvance(requestId) ? DepositReturnId.marked(id) : id;
   }
 
   /** False for the random ids of earlier versions and of manual payments. */

@@ -27,6 +27,9 @@ public record Posting(
 
   public static final String FEES = "income:fees";
 
+  /** The deposits that stalls have handed over, less those that the site has paid back. */
+  public static final String CUP_DEPOSITS = "income:cup-deposits";
+
   /** What the organiser has given in return for payments to a gateway's account. */
   public static final String RETURNED = "assets:returned";
 
@@ -44,6 +47,8 @@ public record Posting(
     /** A payment to a gateway's account. */
     RETURN,
     FEE,
+    /** A stall hands the deposits that it has taken over to the site. */
+    CUP_DEPOSITS,
     WITHDRAWAL,
     PAYOUT,
     /** The payout that takes back a mistyped top-up. */

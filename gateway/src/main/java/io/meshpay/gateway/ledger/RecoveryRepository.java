@@ -198,14 +198,18 @@ public final class RecoveryRepository {
   private static long insertRecovered(Connection connection, MeshPayment payment)
       throws SQLException {
     String placeholder = "recovered: " + payment.gateway() + "/" + payment.number();
-    Credit credit =
-        new Credit(placeholder, payment.account(), payment.token(), payment.amount(), "");
+    boolean isAdvance = DepositReturnId.marks(payment.orderId());
+    String key = isAdvance ? DepositReturnId.recoveredAdvanceKey(placeholder) : placeholder;
+    Channel channel = isAdvance ? Channel.CUPS : Channel.RECOVERED;
     long id =
         JdbcLedger.insert(
             connection,
-            credit,
-            new JdbcLedger.Origin(Channel.RECOVERED, Channel.RECOVERED.account()),
+            new Credit(key, payment.account(), payment.token(), payment.amount(), ""),
+            new JdbcLedger.Origin(channel, channel.account()),
             payment.signedMillis());
+    if (isAdvance) {
+      return id; // Its order id says what it is, and nobody repeats its request.
+    }
     Sql.update(
         connection,
         "INSERT INTO recovered_credit (credit_id, order_id) VALUES (?, ?)",

@@ -20,6 +20,9 @@ public record SaleItem(Kind kind, String name, long priceUnits, long quantity, l
     TIP,
     /** A deposit that was taken off a sale or paid out. */
     RETURNED_DEPOSIT,
+    /** The part of a sale that the customer has paid outside MeshPay. */
+    OTHER_MEANS,
+    /** A refund, as far as it has not been taken off the other items. */
     REFUND
   }
 
@@ -33,6 +36,20 @@ public record SaleItem(Kind kind, String name, long priceUnits, long quantity, l
   /** Returns one amount that has no list price. */
   public static SaleItem amount(Kind kind, long units) {
     return new SaleItem(kind, "", 0, 1, units);
+  }
+
+  /** Returns the sum of the items of some kinds. */
+  public static long unitsOf(List<SaleItem> items, Kind... kinds) {
+    return totalUnits(items.stream().filter(each -> List.of(kinds).contains(each.kind)).toList());
+  }
+
+  /** Returns the deposits that these items take, less those that they return. */
+  public static long depositUnits(List<SaleItem> items) {
+    return unitsOf(items, Kind.DEPOSIT, Kind.RETURNED_DEPOSIT);
+  }
+
+  SaleItem negated() {
+    return new SaleItem(kind, name, priceUnits, -quantity, -units);
   }
 
   public static long totalUnits(List<SaleItem> items) {

@@ -62,7 +62,7 @@ public final class SalesIndex {
               addToHour(connection, payment);
               TransferOrder transfer = payment.transfer();
               if (transfer != null) {
-                BasketIndex.match(connection, payment.stall(), transfer.orderId());
+                BasketIndex.onPayment(connection, payment, transfer);
                 if (payment.kind() == StallPayment.Kind.SALE) {
                   RefundQueue.offer(connection, payment, transfer.orderId());
                 }
@@ -232,7 +232,7 @@ public final class SalesIndex {
             });
   }
 
-  private static StallPayment payment(ResultSet row) throws SQLException {
+  static StallPayment payment(ResultSet row) throws SQLException {
     String transfer = row.getString("transfer");
     return new StallPayment(
         row.getString("stall"),

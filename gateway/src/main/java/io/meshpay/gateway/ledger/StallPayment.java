@@ -2,13 +2,15 @@ package io.meshpay.gateway.ledger;
 
 import io.meshpay.protocol.order.TransferOrder;
 import java.time.LocalDate;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A payment to or from a custodial stall, as the sales index records it.
  *
  * @param stall the stall's id
- * @param id the order's digest in hex; {@code voided:NUMBER} for a voided payout
+ * @param id the order's digest in hex; {@code voided:NUMBER} for a voided payout, and {@code
+ *     offset:SALE} for an offset
  * @param units the amount that it moved. This is below the order's amount only if a thaw has paid
  *     it together with a duplicate.
  * @param number the payer's sequence number
@@ -22,14 +24,29 @@ public record StallPayment(
     long number,
     @Nullable TransferOrder transfer,
     Dated dated) {
+  /** Returns the entry for a sale that returned deposits have paid exactly. */
+  public static StallPayment offset(String stall, UUID saleId, Dated dated) {
+    return new StallPayment(stall, offsetId(saleId), Kind.OFFSET, 0, 0, null, dated);
+  }
+
+  static String offsetId(UUID saleId) {
+    return "offset:" + saleId;
+  }
+
   /** What a payment means for the stall. The ledger stores these names. */
   public enum Kind {
-    /** Any payment to the stall. */
+    /** Any payment to the stall but an advance. */
     SALE(1),
     /** A transfer to any account but the fee account, unless it pays out deposits. */
     REFUND(-1),
     /** A transfer with a {@link DepositReturnId}. The totals count it as a refund. */
     DEPOSIT_RETURN(-1),
+    /** Deposits that go from the stall to the site. */
+    DEPOSIT_HANDOVER(-1),
+    /** A credit from the site, for the deposits that the stall pays back. */
+    DEPOSIT_ADVANCE(1),
+    /** A sale that returned deposits have paid exactly. No money moves. */
+    OFFSET(0),
     FEE(-1),
     /** A withdrawal. */
     PAYOUT(-1),

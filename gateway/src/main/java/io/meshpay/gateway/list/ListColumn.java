@@ -31,6 +31,8 @@ enum ListColumn {
   IBAN("iban,bank account,bankverbindung"),
   TILLS("tills,terminals,number of tills,kassen,anzahl kassen"),
   REFUND_LIMIT("refund limit,refundlimit,erstattungslimit,stornolimit"),
+  RETURN_LIMIT("return limit,returnlimit,pfandlimit"),
+  TOWN("town,payee town,wohnort"),
   PRODUCT("product,product name,item,article,produkt,produktname,artikel,bezeichnung"),
   PRICE("price,unit price,preis,einzelpreis,verkaufspreis"),
   DEPOSIT("deposit,cup deposit,pfand,becherpfand"),

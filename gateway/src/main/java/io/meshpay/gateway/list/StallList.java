@@ -23,13 +23,24 @@ public final class StallList {
   public static final StallList STALLS =
       new StallList(
           Map.of(
-              ListColumn.STALL, "name",
-              ListColumn.STALL_ID, "id",
-              ListColumn.FEE, "feePercent",
-              ListColumn.PAYEE, "payee",
-              ListColumn.IBAN, "iban",
-              ListColumn.TILLS, "tills",
-              ListColumn.REFUND_LIMIT, "refundLimit"),
+              ListColumn.STALL,
+              "name",
+              ListColumn.STALL_ID,
+              "id",
+              ListColumn.FEE,
+              "feePercent",
+              ListColumn.PAYEE,
+              "payee",
+              ListColumn.IBAN,
+              "iban",
+              ListColumn.TILLS,
+              "tills",
+              ListColumn.REFUND_LIMIT,
+              "refundLimit",
+              ListColumn.RETURN_LIMIT,
+              "returnLimit",
+              ListColumn.TOWN,
+              "town"),
           ListColumn.STALL,
           Set.of(ListColumn.STALL, ListColumn.FEE),
           "stall,fee,iban,payee,tills");
@@ -56,9 +67,15 @@ public final class StallList {
 
   private static final int TITLE_CHARS_MAX = 100;
   private static final List<ListColumn> NUMBERS =
-      List.of(ListColumn.PRICE, ListColumn.DEPOSIT, ListColumn.FEE, ListColumn.REFUND_LIMIT);
+      List.of(
+          ListColumn.PRICE,
+          ListColumn.DEPOSIT,
+          ListColumn.FEE,
+          ListColumn.REFUND_LIMIT,
+          ListColumn.RETURN_LIMIT);
   private static final Set<ListColumn> AMOUNTS =
-      Set.of(ListColumn.PRICE, ListColumn.DEPOSIT, ListColumn.REFUND_LIMIT);
+      Set.of(
+          ListColumn.PRICE, ListColumn.DEPOSIT, ListColumn.REFUND_LIMIT, ListColumn.RETURN_LIMIT);
 
   /**
    * A row of the list.

@@ -35,6 +35,10 @@ public record SiteLedger(
     return ledger.transactions();
   }
 
+  public void pause(long millis) throws LedgerException {
+    var _ = await(() -> false, millis);
+  }
+
   /** Polls for something that another thread is about to commit, and returns whether it has. */
   public boolean await(
       TransactionRunner.Decision<Boolean, RuntimeException> condition, long millisMax)

@@ -82,11 +82,12 @@ final class CreditTransferTest {
     String file =
         write(
             new Debtor("Verein", "CH9300762011623852957", address, "Seefest"),
-            payment(7, CHF, 50_000, "Raclette CH5604835012345678009"));
+            payment(7, CHF, 50_000, "Raclette CH5604835012345678009 @ Gen\u00e8ve, CH"));
     for (String part :
         List.of(
             "<ClrSysMmbId><ClrSysId><Cd>CHBCC</Cd></ClrSysId><MmbId>00762</MmbId></ClrSysMmbId>",
             "<StrtNm>Seeweg 1</StrtNm><PstCd>8001</PstCd><TwnNm>Zurich</TwnNm><Ctry>CH</Ctry>",
+            "<Nm>Raclette</Nm><PstlAdr><TwnNm>Geneve</TwnNm><Ctry>CH</Ctry></PstlAdr>",
             "<Ustrd>Seefest, MeshPay withdrawal 7</Ustrd>")) {
       assertTrue(file.contains(part), file);
     }
@@ -125,6 +126,10 @@ final class CreditTransferTest {
             "the name has 72 characters in Latin letters, and banks accept 70"
           },
           {iban + "Li \u660e", "the name has letters that cannot be transliterated"},
+          {
+            "CH4431999123000889012 Deniz",
+            "a QR-IBAN accepts only QR-bills; use the account's ordinary IBAN"
+          },
           {"TR330006100519786457841326 Deniz", "the IBAN is outside SEPA"}
         }) {
       assertNull(Payment.of(withdrawal(1, EUR, 1, each[0]), EUR));

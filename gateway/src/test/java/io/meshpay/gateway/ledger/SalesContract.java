@@ -3,6 +3,7 @@ package io.meshpay.gateway.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.StallPayment.Kind;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -11,8 +12,10 @@ import io.meshpay.testing.TestCommittee;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +40,7 @@ interface SalesContract {
     assertEquals(2, index.record(payments));
     assertEquals(0, index.record(payments));
 
-    StallTotals totals = new StallTotals(2, 340, 0, 0, 5, 0, 1);
+    StallTotals totals = new StallTotals(2, 340, 0, 0, 5, 0, 1, 0);
     SalesIndex.Breakdown sums = index.breakdown(SALES_DAY);
     assertEquals(Map.of(SALES_DAY, totals), sums.days());
     assertEquals(Map.of("bar", totals), sums.stalls());
@@ -105,6 +108,80 @@ interface SalesContract {
     assertEquals(index.totals("bar").netUnits(), SaleItem.totalUnits(sums));
     assertEquals(Map.of("bar", sums), baskets.sums(null, null));
     assertEquals(Map.of(), baskets.sums(null, SALES_DAY.plusDays(1)));
+  }
+
+  private static StallPayment refund(StallPayment sale, int number, long units) {
+    return transfer(
+        sale.id() + " refund " + number,
+        Kind.REFUND,
+        units,
+        RefundId.of(Objects.requireNonNull(sale.transfer()), number));
+  }
+
+  /** Fault V4. */
+  @Test
+  default void everyBreakdownFollowsRefunds() throws Exception {
+    SalesIndex index = new SalesIndex(ledger());
+    BasketIndex baskets = new BasketIndex(ledger().transactions());
+    SaleItem cups = SaleItem.of(SaleItem.Kind.DEPOSIT, "", 200, 2);
+    SaleItem tip = SaleItem.amount(SaleItem.Kind.TIP, 50);
+    UUID id = UUID.randomUUID();
+    StallPayment sale = transfer("sale", Kind.SALE, 1_250, id);
+    StallPayment duplicate = transfer("duplicate", Kind.SALE, 1_250, id);
+
+    index.record(List.of(sale, duplicate, refund(sale, 1, 1_250), refund(duplicate, 1, 400)));
+    baskets.report(
+        "bar", "till", id, List.of(SaleItem.of(SaleItem.Kind.PRODUCT, "Beer", 400, 2), cups, tip));
+    assertTrue(
+        baskets
+            .of("bar", null)
+            .containsAll(List.of(SaleItem.of(SaleItem.Kind.PRODUCT, "Beer", 400, 1), cups, tip)));
+    assertEquals(
+        new StallShares(400, 1, 1, 50, 0, 0, 0),
+        StallShares.read(ledger().transactions(), "bar", SALES_DAY));
+
+    index.record(List.of(refund(duplicate, 2, 650)));
+    List<SaleItem> left = baskets.of("bar", null);
+    assertEquals(
+        List.of(0L, 200L, 200L),
+        List.of(
+            SaleItem.unitsOf(left, SaleItem.Kind.PRODUCT, SaleItem.Kind.TIP),
+            SaleItem.depositUnits(left),
+            SaleItem.totalUnits(left)));
+
+    index.record(List.of(refund(duplicate, 255, 200)));
+    assertEquals(
+        Set.of(SaleItem.Kind.UNITEMISED, SaleItem.Kind.REFUND),
+        baskets.of("bar", null).stream().map(SaleItem::kind).collect(Collectors.toSet()));
+    assertEquals(0, StallShares.read(ledger().transactions(), "bar", SALES_DAY).dueUnits(0));
+  }
+
+  @Test
+  default void theSiteReimbursesBasketsOnlyUpToTheReturnLimit() throws Exception {
+    UUID id = UUID.randomUUID();
+    new SalesIndex(ledger())
+        .record(
+            List.of(
+                StallPayment.offset("bar", id, new StallPayment.Dated(7, SALES_DAY, 5)),
+                payment("out", Kind.DEPOSIT_RETURN, 200),
+                payment("in", Kind.DEPOSIT_ADVANCE, 300)));
+    new BasketIndex(ledger().transactions())
+        .report(
+            "bar",
+            "till",
+            id,
+            List.of(
+                SaleItem.amount(SaleItem.Kind.KEYPAD, 9_000),
+                SaleItem.of(SaleItem.Kind.RETURNED_DEPOSIT, "", 200, 45)));
+
+    StallShares shares = StallShares.read(ledger().transactions(), "bar", SALES_DAY);
+    assertEquals(new StallShares(-9_000, 1, 1, 0, 200, -300, 1), shares);
+    assertEquals(
+        List.of(-8_900L, -900L), List.of(shares.dueUnits(Long.MAX_VALUE), shares.dueUnits(1_000)));
+    assertEquals(
+        100,
+        StallShares.read(ledger().transactions(), "bar", SALES_DAY.minusDays(1)).dueUnits(1_000));
+    assertEquals(9_000, StallShares.setOffUnits(ledger().transactions(), "bar", SALES_DAY));
   }
 
   @Test

@@ -5,8 +5,11 @@ import static io.meshpay.simulator.event.SiteClient.units;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.SiteClient.Call;
@@ -14,6 +17,7 @@ import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.site.accounts.custody.StallSettings;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -32,7 +36,11 @@ record EventAudit(EventWorld world) {
     world.cashiers.forEach(each -> each.addTo(counted));
     ClientCalls calls = world.phones.calls(FlowSettings.DEFAULT);
     long feeUnits = Phone.signedUnits(calls, world.keys.feeAccount());
-    counted.put(Posting.FEES, -feeUnits);
+    long handedOverUnits = depositUnits(order -> order.recipient().equals(world.keys.feeAccount()));
+    long advancedUnits =
+        depositUnits(order -> world.mesh.committee().issuers().contains(order.payer()));
+    counted.put(Posting.FEES, handedOverUnits - feeUnits);
+    counted.put(Posting.CUP_DEPOSITS, advancedUnits - handedOverUnits);
     counted.put(
         Posting.CIRCULATION,
         Phone.signedUnits(calls, world.mesh.committee().issuers().getFirst()) + feeUnits);
@@ -42,6 +50,23 @@ record EventAudit(EventWorld world) {
     requireEqual(
         "the sum of all accounts", booked.values().stream().mapToLong(Long::longValue).sum(), 0);
     requireSame(booked, counted);
+  }
+
+  private long depositUnits(Predicate<TransferOrder> filter) {
+    return world.mesh.orders().stream()
+        .filter(
+            each ->
+                each instanceof TransferOrder order
+                    && DepositReturnId.marks(order)
+                    && filter.test(order))
+        .mapToLong(Order::amount)
+        .sum();
+  }
+
+  /** A stall that is owed nothing may still hold the site's deposits. */
+  boolean areStallsEmpty() {
+    ClientCalls calls = world.phones.calls(FlowSettings.DEFAULT);
+    return world.stalls.stream().allMatch(each -> Phone.signedUnits(calls, each.account) == 0);
   }
 
   private static void requireSame(Map<String, Long> booked, Map<String, Long> counted) {
@@ -76,8 +101,11 @@ record EventAudit(EventWorld world) {
             .filter(each -> each instanceof WithdrawalOrder && each.payer().equals(stall.account))
             .count();
     long units = stall.party.feeUnits();
+    long exemptUnits = world.gateway.plan.feeOnTips() ? 0 : stall.tipUnits;
     if (units
-            < stall.party.creditUnits * stall.feeBasisPoints / StallSettings.FEE_BASIS_POINTS_MAX
+            < (stall.party.creditUnits - exemptUnits)
+                    * stall.feeBasisPoints
+                    / StallSettings.FEE_BASIS_POINTS_MAX
                 - periods
         || units > stall.grossUnits * stall.feeBasisPoints / StallSettings.FEE_BASIS_POINTS_MAX) {
       throw Invariant.BOOKS_BALANCE.violation(
@@ -103,7 +131,9 @@ record EventAudit(EventWorld world) {
       Party stall = world.stalls.get(i).party;
       requireEqual(
           "the takings of " + stall.name,
-          units(figures, "salesUnits") - units(figures, "refundsUnits"),
+          units(figures, "salesUnits")
+              - units(figures, "refundsUnits")
+              - units(figures, "depositsUnits"),
           stall.creditUnits);
     }
     if (SeededRandom.oneIn(4, world.random("audit"))) {

@@ -110,6 +110,12 @@ public final class EventSimulation {
     if (random.nextBoolean()) {
       world.cashiers.forEach(Cashier::closeShift);
     }
+    var _ =
+        world
+            .site
+            .change(Call.console("organiser", "end-returns", "key", world.site.key()))
+            .required();
+    world.haveReturnsEnded = true;
     world.stopFaults();
     world.site.deliverCopies();
     for (int round = 0; ; round++) {
@@ -117,7 +123,8 @@ public final class EventSimulation {
       world.gateway.finishWork();
       audit.checkJournal();
       if (round == CLOSING_ROUNDS_MAX
-          || world.parties().stream().allMatch(each -> each.owedUnits() == 0)) {
+          || (world.parties().stream().allMatch(each -> each.owedUnits() == 0)
+              && audit.areStallsEmpty())) {
         break;
       }
       close();

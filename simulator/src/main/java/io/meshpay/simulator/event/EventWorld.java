@@ -16,6 +16,7 @@ import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -66,6 +67,8 @@ final class EventWorld {
    * The pickup secrets that visitors would show the treasurer, by their withdrawals' recipients.
    */
   final Map<String, String> pickups = new HashMap<>();
+
+  boolean haveReturnsEnded;
 
   private final EventTrace trace;
   private final SplittableRandom faultRandom;
@@ -122,7 +125,9 @@ final class EventWorld {
             new CardLimits(20_00, random.nextBoolean() ? 20_00 : 150_00),
             SeededRandom.oneIn(4, random) ? 80_00 : 0,
             DebtorDetails.NONE,
-            /* cardTerminal= */ true);
+            /* cardTerminal= */ true,
+            /* feeOnTips= */ random.nextBoolean(),
+            TillRequest.RefundTerms.NONE);
     limits = new LimitChecker(this, plan);
     for (int i = random.nextInt(scenario.wallets()); i >= 0; i--) {
       visitors.add(new Visitor(this, visitors.size() + 1));

@@ -1,6 +1,7 @@
 package io.meshpay.simulator.event;
 
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -74,7 +75,11 @@ final class Party {
 
   long feeUnits() {
     PublicKey fees = world.keys.feeAccount();
-    return sent(each -> each instanceof TransferOrder order && order.recipient().equals(fees));
+    return sent(
+        each ->
+            each instanceof TransferOrder order
+                && order.recipient().equals(fees)
+                && !DepositReturnId.marks(order));
   }
 
   long owedUnits() {

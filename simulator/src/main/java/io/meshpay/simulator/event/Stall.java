@@ -16,8 +16,10 @@ import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.StallSettings;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -29,14 +31,30 @@ final class Stall {
   private static final String PIN = "4711";
   private static final long DEPOSIT_UNITS = 2_00;
 
+  private static final long TEA_UNITS = 3_00;
+
+  /** What a sale has beside its goods: at most one cup each way, a tip, and cash for the rest. */
+  private record Basket(long takenUnits, long returnedUnits, long tipUnits, long otherUnits) {
+    static final Basket NONE = new Basket(0, 0, 0, 0);
+
+    /** Returns the site's part of a payment. A partial refund comes off its deposit last. */
+    long depositUnits(long paidUnits, long keptUnits) {
+      long depositlessUnits = paidUnits + returnedUnits + otherUnits - takenUnits;
+      long refundedUnits = Math.clamp(paidUnits - keptUnits - depositlessUnits, 0, takenUnits);
+      return keptUnits == 0 ? 0 : takenUnits - refundedUnits - returnedUnits;
+    }
+  }
+
   /** A sale that the till has shown as paid. */
   static final class Sale {
     final Stall stall;
     private final TransferOrder payment;
     private long unrefundedUnits;
     private int refunds;
+    private final Basket basket;
 
-    private Sale(Stall stall, TransferOrder payment) {
+    private Sale(Stall stall, TransferOrder payment, Basket basket) {
+      this.basket = basket;
       this.stall = stall;
       this.payment = payment;
       unrefundedUnits = payment.amount();
@@ -48,12 +66,16 @@ final class Stall {
   final PublicKey account;
   final int feeBasisPoints;
 
-  /** All payments that it has received, including those that it has refunded. */
+  /** All that it has earned without deposits, including those that it has refunded. */
   long grossUnits;
 
   /** The payments that the gateway must refund by itself. */
   long surplusUnits;
 
+  long tipUnits;
+
+  private final Map<UUID, Basket> baskets = new HashMap<>();
+  private boolean isReturnLimitLow;
   private final EventWorld world;
   private final SplittableRandom random;
   private final String login;
@@ -72,10 +94,18 @@ final class Stall {
   }
 
   SitePlan.PlannedStall planned() {
+    isReturnLimitLow = SeededRandom.oneIn(4, random);
     return new SitePlan.PlannedStall(
         id,
-        new StallSettings(id, feeBasisPoints, id, party.iban, random.nextBoolean() ? 5_00 : 100_00),
-        List.of(new SitePlan.Product("Tea", 3_00, DEPOSIT_UNITS)),
+        new StallSettings(
+            id,
+            feeBasisPoints,
+            id,
+            party.iban,
+            random.nextBoolean() ? 5_00 : 100_00,
+            isReturnLimitLow ? 3_00 : 500_00,
+            ""),
+        List.of(new SitePlan.Product("Tea", TEA_UNITS, DEPOSIT_UNITS)),
         List.of(new SitePlan.PlannedTerminal("Till", CustodialKeys.loginHash(login), PIN)));
   }
 
@@ -98,6 +128,71 @@ final class Stall {
         units,
         random.nextInt(),
         (int) TimeUnit.MILLISECONDS.toSeconds(world.trueMillis()));
+  }
+
+  /** Reports the items of some sales, before their code is shown. */
+  void itemise(UUID sale, long units) {
+    if (random.nextBoolean()) {
+      return;
+    }
+    long returnedUnits = !isReturnLimitLow && SeededRandom.oneIn(3, random) ? DEPOSIT_UNITS : 0;
+    long otherUnits = SeededRandom.oneIn(5, random) ? 1_50 : 0;
+    boolean hasTea =
+        units + returnedUnits + otherUnits > TEA_UNITS + DEPOSIT_UNITS && random.nextBoolean();
+    Basket basket =
+        new Basket(hasTea ? DEPOSIT_UNITS : 0, returnedUnits, random.nextInt(2) * 40L, otherUnits);
+    baskets.put(sale, basket);
+    report(sale, units, basket);
+  }
+
+  private void report(UUID sale, long units, Basket basket) {
+    boolean hasTea = basket.takenUnits() > 0;
+    long keypadUnits =
+        units
+            + basket.returnedUnits()
+            + basket.otherUnits()
+            - basket.tipUnits()
+            - (hasTea ? TEA_UNITS + DEPOSIT_UNITS : 0);
+    Call request =
+        call(
+            "basket",
+            "orderId",
+            sale,
+            "lines",
+            hasTea
+                ? List.of(
+                    SiteClient.object(
+                        "name",
+                        "Tea",
+                        "priceUnits",
+                        TEA_UNITS,
+                        "depositUnits",
+                        DEPOSIT_UNITS,
+                        "quantity",
+                        1))
+                : List.of(),
+            "returns",
+            basket.returnedUnits() > 0 ? List.of(oneCup()) : List.of(),
+            "keypadUnits",
+            keypadUnits,
+            "tipUnits",
+            basket.tipUnits(),
+            "otherUnits",
+            basket.otherUnits());
+    var _ = world.site.change(request).required();
+  }
+
+  private static JsonNode oneCup() {
+    return SiteClient.object("depositUnits", DEPOSIT_UNITS, "quantity", 1);
+  }
+
+  /** Sells something that a returned cup pays exactly. */
+  void exchangeCup(Party visitor) {
+    if (!isReturnLimitLow) {
+      report(new UUID(random.nextLong(), random.nextLong()), 0, new Basket(0, DEPOSIT_UNITS, 0, 0));
+      grossUnits += DEPOSIT_UNITS;
+      take(visitor, 0, -DEPOSIT_UNITS);
+    }
   }
 
   /** Scans a card, and tries a payment without a PIN that must be refused. */
@@ -147,32 +242,17 @@ final class Stall {
   Sale showPaid(Party visitor, TransferOrder payment) {
     long units = payment.amount();
     world.log(id, "shows %d as paid by %s", units, visitor.name);
-    grossUnits += units;
-    take(visitor, units);
-    if (SeededRandom.oneIn(4, random)) {
-      var _ =
-          world
-              .site
-              .change(
-                  call(
-                      "basket",
-                      "orderId",
-                      payment.orderId(),
-                      "lines",
-                      List.of(),
-                      "returns",
-                      List.of(),
-                      "keypadUnits",
-                      units - 1,
-                      "tipUnits",
-                      1L))
-              .required();
-    }
-    return new Sale(this, payment);
+    Basket basket = baskets.getOrDefault(payment.orderId(), Basket.NONE);
+    long depositUnits = basket.depositUnits(units, units);
+    grossUnits += units - depositUnits;
+    tipUnits += basket.tipUnits();
+    take(visitor, units, depositUnits);
+    return new Sale(this, payment, basket);
   }
 
-  private void take(Party visitor, long units) {
-    party.creditUnits += units;
+  private void take(Party visitor, long units, long depositUnits) {
+    party.creditUnits += units - depositUnits;
+    world.count.report("fees/deposits", depositUnits);
     visitor.creditUnits -= units;
   }
 
@@ -204,7 +284,12 @@ final class Stall {
                 "number",
                 ++sale.refunds));
     if (reply.isDone()) {
-      take(visitor, -units);
+      long paidUnits = payment.amount();
+      take(
+          visitor,
+          -units,
+          sale.basket.depositUnits(paidUnits, sale.unrefundedUnits - units)
+              - sale.basket.depositUnits(paidUnits, sale.unrefundedUnits));
       sale.unrefundedUnits -= units;
     }
     if (sale.unrefundedUnits < 0) {
@@ -224,19 +309,19 @@ final class Stall {
             "lines",
             List.of(),
             "returns",
-            List.of(SiteClient.object("depositUnits", DEPOSIT_UNITS, "quantity", 1)),
+            List.of(oneCup()),
             "keypadUnits",
             0L,
             "tipUnits",
             0L,
-            "pin",
-            pin(),
             "attempt",
             world.site.key(),
             field,
             recipient);
-    if (world.site.change(request, call("return", "orderId", sale)).isDone()) {
-      take(visitor, -DEPOSIT_UNITS);
+    if (world.haveReturnsEnded) {
+      world.site.requireRefused(request);
+    } else if (world.site.change(request, call("return", "orderId", sale)).isDone()) {
+      take(visitor, -DEPOSIT_UNITS, -DEPOSIT_UNITS);
     }
   }
 

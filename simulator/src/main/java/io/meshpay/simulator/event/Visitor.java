@@ -207,6 +207,7 @@ final class Visitor {
       return;
     }
     UUID sale = stall.open(units);
+    stall.itemise(sale, units);
     if (world.strikes(Fault.MISTAKES, 4, random)) {
       payCancelledSale(stall, sale, units);
       return;
@@ -263,14 +264,20 @@ final class Visitor {
   }
 
   private void getMoneyBack() {
-    if (purchases.isEmpty() || SeededRandom.oneIn(3, random)) {
-      EventWorld.any(world.stalls, random)
-          .returnDeposit(
-              party, usesCard ? "card" : "address", usesCard ? card.digits() : phone.account);
+    if (SeededRandom.oneIn(8, random)) {
+      EventWorld.any(world.stalls, random).exchangeCup(party);
+    } else if (purchases.isEmpty() || SeededRandom.oneIn(3, random)) {
+      returnCup();
     } else {
       Stall.Sale sale = EventWorld.any(purchases, random);
       sale.stall.refund(party, sale);
     }
+  }
+
+  private void returnCup() {
+    EventWorld.any(world.stalls, random)
+        .returnDeposit(
+            party, usesCard ? "card" : "address", usesCard ? card.digits() : phone.account);
   }
 
   private void changeCard() {
@@ -382,6 +389,29 @@ final class Visitor {
 
   /** Withdraws everything from the card and the phone. */
   void leave() {
+    if (SeededRandom.oneIn(4, random)) {
+      returnCup();
+    }
+    if (hasUsedCard && SeededRandom.oneIn(4, random)) {
+      var _ =
+          world.site.change(
+              Call.of(
+                  party.name,
+                  "",
+                  "/till/card-payout",
+                  "attempt",
+                  world.site.key(),
+                  "key",
+                  world.site.key(),
+                  "card",
+                  card.digits(),
+                  "stubCode",
+                  card.stubCode(),
+                  "pin",
+                  pin.isEmpty() ? null : pin,
+                  "recipient",
+                  party.iban + ", " + party.name));
+    }
     if (hasUsedCard && world.strikes(Fault.MISTAKES, 4, random)) {
       Stall stall = EventWorld.any(world.stalls, random);
       stall.failToCharge(stall.open(1_00), 1_00, card);

@@ -21,6 +21,7 @@ import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.LogCopyFile;
 import io.meshpay.site.accounts.custody.SiteFiles;
+import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.desk.DeskOperations;
 import io.meshpay.site.accounts.payout.PayoutOperations;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
@@ -143,7 +144,6 @@ public final class SiteAccounts implements GatewaySite {
             host.calls().apply(CUSTODIAL_FLOWS),
             host.gateway().publicKey(),
             check::requireVerified);
-    custody.serve(operations, host.gateway());
     CardOperations.register(operations, custody, host.calls().apply(FlowSettings.DEFAULT));
     SalesSubsystem sales =
         new SalesSubsystem(
@@ -152,10 +152,12 @@ public final class SiteAccounts implements GatewaySite {
             host.calls().apply(SalesSubsystem.SETTINGS),
             host.readers(),
             host.ledger().waiting());
+    StallDeposits deposits = new StallDeposits(custody, sales, host.onCreditBooked());
+    custody.serve(operations, host.gateway(), deposits);
     sales.register(
         operations,
         () -> DeskOperations.shifts(custody.ledger(), files.logCopy(), custody.token().symbol()));
-    AutomaticRefunds refunds = new AutomaticRefunds(custody, sales);
+    AutomaticRefunds refunds = new AutomaticRefunds(deposits);
     refunds.register(operations);
     new PayoutOperations(
             custody, sales, ledger, host.marker(), check::requireVerified, host.onCreditBooked())

@@ -44,7 +44,11 @@ final class CardPrinter {
   private String html(Entry card) {
     CardCode code = card.code();
     return sheet.paymentCard(
-        code.link(issuer.url()), code.serial(), code.stubCode(), card.recipient());
+        code.link(issuer.url()),
+        code.serial(),
+        code.stubCode(),
+        card.recipient(),
+        issuer.refunds());
   }
 
   private static Path write(Path wanted, byte[] page) throws IOException {

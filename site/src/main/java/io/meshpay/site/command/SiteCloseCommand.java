@@ -6,6 +6,7 @@ import io.meshpay.command.Confirmation;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.committee.setup.AuthorityPorts;
+import io.meshpay.gateway.site.Request;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
@@ -149,9 +150,9 @@ final class SiteCloseCommand extends JsonCommand {
     long deadlineNanos = System.nanoTime() + GATEWAY_TIMEOUT.toNanos();
     while (true) {
       try {
-        var _ =
-            new GatewayConsole()
-                .call(new StallRequest.EndSales(null, true), StallRequest.SalesState.class);
+        GatewayConsole gateway = new GatewayConsole();
+        var _ = gateway.call(new StallRequest.EndSales(null, true), StallRequest.SalesState.class);
+        var _ = gateway.call(new StallRequest.EndReturns(null, true), Request.Done.class);
         return;
       } catch (CommandFailure e) {
         if (e.exitCode() != ExitCode.NO_QUORUM || System.nanoTime() - deadlineNanos > 0) {

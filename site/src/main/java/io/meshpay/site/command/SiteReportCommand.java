@@ -62,13 +62,14 @@ final class SiteReportCommand extends JsonCommand {
     addSections(lines, report.sections(), token);
     Table stalls =
         new Table(
-            "%-32s %12s %10s %10s %12s %10s",
-            "stall", "sales", "refunds", "fees", "payouts", "balance");
+            "%-32s %12s %10s %10s %10s %12s %10s",
+            "stall", "sales", "refunds", "deposits", "fees", "payouts", "balance");
     for (StallFigures each : report.stalls()) {
       stalls.row(
           each.name(),
           token.format(each.salesUnits()),
           token.format(each.refundsUnits()),
+          token.format(each.depositsUnits()),
           token.format(each.feeUnits()),
           token.format(each.payoutUnits()),
           token.format(each.balanceUnits()));

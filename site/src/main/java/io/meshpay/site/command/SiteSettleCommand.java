@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "settle",
     description = {
-      "Pay each stall its sales less refunds and its fee, and write the file for the bank.",
+      "Pay each stall its sales less refunds, deposits and its fee, and write the file for the bank.",
       "Run it on the gateway's machine, as often as you like: it pays nothing twice. The bank file"
           + " also pays visitors' withdrawals. Record cash payouts in the console."
     },
@@ -81,7 +81,7 @@ final class SiteSettleCommand extends JsonCommand {
     PayoutOverview before = payouts();
     Token token = GatewayConsole.token(before.heading());
     if (order != null) {
-      writeBankFile(token, new BankFile(null, order, null, null));
+      writeBankFile(token, new BankFile(null, order, null, null, null));
     } else if (isDryRun) {
       showStalls(token, preview(before));
       lines.add("This was a dry run, so nothing was paid.");
@@ -92,7 +92,7 @@ final class SiteSettleCommand extends JsonCommand {
               .call(new PayoutRequest.Settle(GatewayConsole.newKey(), stall), Settlements.class)
               .stalls());
       BankOrderSummary written =
-          writeBankFile(token, new BankFile(GatewayConsole.newKey(), null, null, null));
+          writeBankFile(token, new BankFile(GatewayConsole.newKey(), null, null, null, null));
       showWhatRemains(token, payouts(), written);
     }
     String status = isDryRun ? "dry_run" : order == null ? "settled" : "written";
@@ -118,7 +118,7 @@ final class SiteSettleCommand extends JsonCommand {
           new StallResult(
               each.stall(),
               each.name(),
-              each.balanceUnits() == 0 ? null : each.next(),
+              each.balanceUnits() + each.next().payoutUnits() == 0 ? null : each.next(),
               null,
               null));
     }
@@ -136,8 +136,8 @@ final class SiteSettleCommand extends JsonCommand {
     put("stalls", stalls);
     Table table =
         new Table(
-            "%-24s %6s %10s %10s %10s %10s  %s",
-            "stall", "period", "sales", "refunds", "fee", "payout", "to");
+            "%-24s %6s %10s %10s %10s %10s %10s  %s",
+            "stall", "period", "sales", "refunds", "deposits", "fee", "payout", "to");
     List<String> problems = new ArrayList<>();
     for (StallResult each : stalls) {
       Period period = each.settled();
@@ -151,6 +151,7 @@ final class SiteSettleCommand extends JsonCommand {
             period.period(),
             token.format(period.salesUnits()),
             token.format(period.refundsUnits()),
+            token.format(period.depositsUnits()),
             token.format(period.feeUnits()),
             token.format(period.payoutUnits()),
             payee.isEmpty() ? "cash" : payee);

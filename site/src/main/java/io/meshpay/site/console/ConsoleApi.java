@@ -13,6 +13,7 @@ import io.meshpay.site.desk.DeskFiles;
 import io.meshpay.site.desk.GatewayException;
 import io.meshpay.site.forwarding.Forwarder;
 import io.meshpay.site.forwarding.GatewayConnection;
+import io.meshpay.site.forwarding.LoginApi;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -68,10 +69,19 @@ public final class ConsoleApi implements AutoCloseable {
     this.tokenFile = tokenFile;
     this.desk = desk;
     this.health = health;
-    Set<String> names = new HashSet<>(operations.keySet());
-    names.add("health");
     server =
-        new ApiServer("console", names, BODY_BYTES_MAX, logins::nameOf, this::dispatch, registry);
+        new ApiServer("console", names(), BODY_BYTES_MAX, logins::nameOf, this::dispatch, registry);
+  }
+
+  /** Returns the API of a node that forwards it to the desk's, and knows no login itself. */
+  public static LoginApi remote(GatewayConnection desk, MeterRegistry registry) {
+    return LoginApi.ofRemoteConsole(desk, names(), STATEMENT_BYTES_MAX, registry);
+  }
+
+  private static Set<String> names() {
+    Set<String> names = new HashSet<>(Operations.forwarded("console").keySet());
+    names.add("health");
+    return names;
   }
 
   /** Serves a request. Call it on the event loop, before the body is read. */

@@ -108,6 +108,26 @@ public sealed interface DeskCardRequest {
         SiteJson.requireKey("key", key);
       }
     }
+
+    /**
+     * Withdraws the whole balance to a bank account, once for its key.
+     *
+     * @param recipient an IBAN and a name, as a wallet writes them
+     */
+    @Request.Internal
+    record CardPayout(
+        String key,
+        String card,
+        String stubCode,
+        @Nullable String pin,
+        String recipient,
+        String attempt)
+        implements Request<MovedBalance>, Holder {
+      public CardPayout {
+        SiteJson.requireKey("attempt", attempt);
+        SiteJson.requireKey("key", key);
+      }
+    }
   }
 
   enum DeskCardState {

@@ -44,13 +44,15 @@ public sealed interface PayoutRequest {
    * @param again an order whose transfers the bank has rejected, and that the new one replaces
    * @param withdrawals the numbers of those transfers' withdrawals, if the bank has rejected only
    *     some
+   * @param later true makes no new order, so that those transfers can be paid in another way
    */
   @Request.Slow
   record BankFile(
       @Nullable String key,
       @Nullable String order,
       @Nullable String again,
-      @Nullable List<String> withdrawals)
+      @Nullable List<String> withdrawals,
+      @Nullable Boolean later)
       implements Request<WrittenOrder>, PayoutRequest {
     public BankFile {
       SiteJson.requireKey("key", key);
@@ -171,12 +173,14 @@ public sealed interface PayoutRequest {
   /**
    * Everything that a stall took between two payouts.
    *
+   * @param depositsUnits the cup deposits that go to the site; negative if it reimburses the stall
    * @param paidBy who handed out the cash, if it was paid from the safe
    */
   record Period(
       long period,
       @Decimal long salesUnits,
       @Decimal long refundsUnits,
+      @Decimal long depositsUnits,
       @Decimal long feeUnits,
       @Decimal long payoutUnits,
       PayoutStatus status,
@@ -191,6 +195,8 @@ public sealed interface PayoutRequest {
   /**
    * A stall's totals.
    *
+   * @param unsettledDepositsUnits what it owes the site but lacks; negative for returns beyond its
+   *     limit
    * @param next the open period, as it would be settled now
    */
   record StallFigures(
@@ -199,9 +205,11 @@ public sealed interface PayoutRequest {
       int feeBasisPoints,
       @Decimal long salesUnits,
       @Decimal long refundsUnits,
+      @Decimal long depositsUnits,
       @Decimal long feeUnits,
       @Decimal long payoutUnits,
       @Decimal long balanceUnits,
+      @Decimal long unsettledDepositsUnits,
       List<Period> periods,
       Period next) {}
 

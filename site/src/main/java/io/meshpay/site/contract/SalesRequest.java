@@ -97,7 +97,10 @@ public sealed interface SalesRequest {
 
   record ProductReport(ItemTotals total, List<SoldProduct> products, List<StallItems> stalls) {}
 
-  /** Returned deposits and refunds are negative, so the kinds add up to {@code netUnits}. */
+  /**
+   * Returned deposits, payments by other means and refunds are negative, so the kinds add up to
+   * {@code netUnits}.
+   */
   record ItemTotals(
       @Decimal long productUnits,
       @Decimal long keypadUnits,
@@ -105,6 +108,7 @@ public sealed interface SalesRequest {
       @Decimal long depositUnits,
       @Decimal long tipUnits,
       @Decimal long returnedUnits,
+      @Decimal long otherUnits,
       @Decimal long refundUnits,
       @Decimal long netUnits) {}
 
@@ -141,6 +145,7 @@ public sealed interface SalesRequest {
       Funds held,
       List<MoneyReason> reasons) {}
 
+  /** The fees include the cup deposits that the site has kept. */
   record Owed(
       @Decimal long visitorsUnits,
       @Decimal long stallsUnits,

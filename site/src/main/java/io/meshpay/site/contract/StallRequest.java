@@ -27,11 +27,14 @@ public sealed interface StallRequest {
       @Nullable Integer feeBasisPoints,
       @Nullable String payeeName,
       @Nullable String iban,
-      @Decimal @Nullable Long refundLimitUnits)
+      @Decimal @Nullable Long refundLimitUnits,
+      @Decimal @Nullable Long returnLimitUnits,
+      @Nullable String town)
       implements Request<NewTerminal>, StallRequest {
     public AddStall {
       SiteJson.requireKey("key", key);
       SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
+      SiteJson.requireRange("returnLimitUnits", returnLimitUnits, 0, UNITS_MAX);
     }
   }
 
@@ -46,11 +49,14 @@ public sealed interface StallRequest {
       @Nullable Integer feeBasisPoints,
       @Nullable String payeeName,
       @Nullable String iban,
-      @Decimal @Nullable Long refundLimitUnits)
+      @Decimal @Nullable Long refundLimitUnits,
+      @Decimal @Nullable Long returnLimitUnits,
+      @Nullable String town)
       implements Request<Stall>, StallRequest {
     public EditStall {
       SiteJson.requireKey("key", key);
       SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
+      SiteJson.requireRange("returnLimitUnits", returnLimitUnits, 0, UNITS_MAX);
     }
   }
 
@@ -104,10 +110,18 @@ public sealed interface StallRequest {
     }
   }
 
-  /** Ends sales, or resumes them if {@code ended} is false. */
+  /** Ends sales, or resumes them and returns if {@code ended} is false. */
   record EndSales(@Nullable String key, @Nullable Boolean ended)
       implements Request<SalesState>, StallRequest {
     public EndSales {
+      SiteJson.requireKey("key", key);
+    }
+  }
+
+  /** Ends the return of cup deposits, or resumes it if {@code ended} is false. */
+  record EndReturns(@Nullable String key, @Nullable Boolean ended)
+      implements Request<Request.Done>, StallRequest {
+    public EndReturns {
       SiteJson.requireKey("key", key);
     }
   }
@@ -155,6 +169,7 @@ public sealed interface StallRequest {
       String token,
       String timeZone,
       boolean salesEnded,
+      boolean returnsEnded,
       boolean restoreUnconfirmed,
       List<Stall> stalls) {}
 
@@ -180,6 +195,9 @@ public sealed interface StallRequest {
       String iban,
       @Decimal long refundLimitUnits,
       @Decimal long refundRemainingUnits,
+      @Decimal long returnLimitUnits,
+      @Decimal long returnRemainingUnits,
+      String town,
       List<Terminal> terminals,
       @Nullable PendingPayee pendingPayee) {}
 
@@ -235,7 +253,9 @@ public sealed interface StallRequest {
       int feeBasisPoints,
       String payeeName,
       String iban,
-      @Decimal long refundLimitUnits) {}
+      @Decimal long refundLimitUnits,
+      @Decimal long returnLimitUnits,
+      String town) {}
 
   record SettingsChange(Settings before, Settings after) {}
 

@@ -47,18 +47,25 @@ public sealed interface TillRequest {
     }
   }
 
-  /** Itemises a sale. */
+  /**
+   * Itemises a sale.
+   *
+   * @param otherUnits the part of it that the customer has paid by other means
+   */
   record Basket(
       UUID orderId,
       List<Line> lines,
       List<ReturnedDeposit> returns,
       @Decimal long keypadUnits,
-      @Decimal long tipUnits)
+      @Decimal long tipUnits,
+      @Decimal @Nullable Long otherUnits)
       implements Request<Request.Done>, TillRequest {}
 
   /**
    * Pays out a basket whose returned deposits exceed its price, to an address or a card. Without a
    * basket, it asks for the outcome, and a sale that is not paid then never will be.
+   *
+   * @param pin ignored; the tills of 1.0.0 send it
    */
   record Return(
       UUID orderId,
@@ -78,7 +85,7 @@ public sealed interface TillRequest {
     /** Returns null if the request only asks for the outcome. */
     public @Nullable Basket basket() {
       if (lines != null && returns != null && keypadUnits != null && tipUnits != null) {
-        return new Basket(orderId, lines, returns, keypadUnits, tipUnits);
+        return new Basket(orderId, lines, returns, keypadUnits, tipUnits, null);
       }
       if (Stream.of(lines, returns, keypadUnits, tipUnits, pin, address, card)
           .anyMatch(Objects::nonNull)) {
@@ -130,6 +137,9 @@ public sealed interface TillRequest {
    * What a till learns at its login.
    *
    * @param readKey can only read the stall's account; in hexadecimal
+   * @param deposits those that the till may take back; none once returns have ended
+   * @param restores how many restores of the ledger are confirmed. After another one, the till
+   *     reports its baskets again
    */
   record Session(
       Terminal terminal,
@@ -138,7 +148,12 @@ public sealed interface TillRequest {
       String readKey,
       String token,
       @Decimal long refundRemainingUnits,
-      boolean salesEnded) {}
+      boolean salesEnded,
+      List<Deposit> deposits,
+      @Decimal long returnRemainingUnits,
+      int restores) {}
+
+  record Deposit(@Decimal long units) {}
 
   record Terminal(String id, String name) {}
 
@@ -155,12 +170,26 @@ public sealed interface TillRequest {
    *
    * @param withdrawn the addresses of the stalls that are not open
    * @param cashOnly true if the organiser has no bank account, and otherwise absent
+   * @param needsTown true if its bank wants the town of each recipient, and otherwise absent
+   * @param refunds absent if the site file has none
    */
   record StallDirectory(
       List<SignedName> stalls,
       List<String> withdrawn,
       boolean salesEnded,
-      @Nullable Boolean cashOnly) {}
+      @Nullable Boolean cashOnly,
+      @Nullable Boolean needsTown,
+      @Nullable RefundTerms refunds) {}
+
+  /**
+   * What visitors are told about the money that they have left. What is not given is empty.
+   *
+   * @param deadline a date such as 2027-08-31
+   * @param terms the address of a web page
+   */
+  record RefundTerms(String contact, String deadline, String terms) {
+    public static final RefundTerms NONE = new RefundTerms("", "", "");
+  }
 
   record Refunded(@Decimal long units, boolean repeated, @Decimal long refundRemainingUnits) {}
 

@@ -19,6 +19,11 @@ public final class DeskApi {
 
   private DeskApi() {}
 
+  /** Returns the API of a node that forwards it to the desk's. */
+  public static LoginApi remote(GatewayConnection desk, MeterRegistry registry) {
+    return LoginApi.ofRemoteDesk(desk, BODY_BYTES_MAX, registry);
+  }
+
   public static LoginApi open(
       WebConfig.Desk settings, DeskFiles files, GatewayConnection gateway, MeterRegistry registry) {
     JsonNode policy =

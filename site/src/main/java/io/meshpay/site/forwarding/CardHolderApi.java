@@ -25,7 +25,7 @@ public final class CardHolderApi implements AutoCloseable {
   private static final int BURST_REQUESTS = 20;
   private static final int SOURCES_MAX = 10_000;
   private static final int BODY_BYTES_MAX = 1_024;
-  private static final List<String> OPERATIONS = List.of("history", "move");
+  private static final List<String> OPERATIONS = List.of("history", "move", "payout");
 
   private final Forwarder forwarder;
   private final ApiServer server;

@@ -19,12 +19,18 @@ public final class Forwarder {
 
   private final GatewayConnection gateway;
   private final String api;
+  private final Duration usualTimeout;
   private final Semaphore turns = new Semaphore(TURNS_MAX, /* fair= */ true);
 
   /**
    * @param api the first segment of the path at the gateway
    */
   public Forwarder(GatewayConnection gateway, String api) {
+    this(gateway, api, GatewayConnection.TIMEOUT);
+  }
+
+  Forwarder(GatewayConnection gateway, String api, Duration usualTimeout) {
+    this.usualTimeout = usualTimeout;
     this.api = api;
     this.gateway = gateway;
   }
@@ -32,7 +38,7 @@ public final class Forwarder {
   /** Returns the result, or throws the gateway's refusal. */
   public JsonNode forward(String operation, String caller, String body)
       throws ApiRefusal, IOException {
-    return forward(operation, caller, body, GatewayConnection.TIMEOUT);
+    return forward(operation, caller, body, usualTimeout);
   }
 
   public JsonNode forward(String operation, String caller, String body, Duration timeout)

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,19 +55,33 @@ public final class GatewayConnection implements AutoCloseable {
 
   private final URI origin;
   private final Path tokenFile;
-  private final String authorization;
+
+  /** Null at the desk's node, where each request has the login of its caller instead. */
+  private final @Nullable String authorization;
+
   private final HttpClient http;
 
-  private GatewayConnection(WebConfig.Gateway settings, String apiToken, HttpClient http) {
+  private GatewayConnection(
+      WebConfig.Gateway settings, @Nullable String apiToken, HttpClient http) {
     origin = settings.url();
     tokenFile = settings.tokenFile();
-    authorization = "Bearer " + apiToken;
+    authorization = apiToken == null ? null : "Bearer " + apiToken;
     this.http = http;
   }
 
   /** Reads the API token and the certificate. Does not contact the gateway. */
   public static GatewayConnection open(WebConfig.Gateway settings) throws OperatorException {
-    String apiToken = readToken(settings.tokenFile());
+    return open(settings, readToken(settings.tokenFile()));
+  }
+
+  /** Opens a connection to the desk's node instead, which has the gateway's certificate. */
+  public static GatewayConnection openToDesk(WebConfig.Gateway settings, URI desk)
+      throws OperatorException {
+    return open(new WebConfig.Gateway(desk, settings.tokenFile(), settings.certificate()), null);
+  }
+
+  private static GatewayConnection open(WebConfig.Gateway settings, @Nullable String apiToken)
+      throws OperatorException {
     HttpClient.Builder http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -122,7 +137,13 @@ public final class GatewayConnection implements AutoCloseable {
    */
   public Reply call(String path, String caller, String json, Duration timeout) throws IOException {
     String encoded = URLEncoder.encode(caller, StandardCharsets.UTF_8).replace("+", "%20");
-    Reply reply = send(postRequest(path, json).header("X-Caller", encoded), timeout);
+    HttpRequest.Builder request = postRequest(path, json);
+    Reply reply =
+        send(
+            authorization == null
+                ? request.header("Authorization", "Bearer " + encoded)
+                : request.header("X-Caller", encoded),
+            timeout);
     if (reply.status() != 200 && !reply.json().has("code")) {
       throw unexpected(reply);
     }
@@ -147,11 +168,12 @@ public final class GatewayConnection implements AutoCloseable {
             ? "it rejects the API token; check " + tokenFile
             : body.path("error").asString(body.path("message").asString(""));
     return new IOException(
-        "the gateway at %s responded with HTTP %d: %s".formatted(origin, reply.status(), reason));
+        "%s responded with HTTP %d: %s".formatted(peer(), reply.status(), reason));
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(origin + path)).header("Authorization", authorization);
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(origin + path));
+    return authorization == null ? request : request.header("Authorization", authorization);
   }
 
   private HttpRequest.Builder postRequest(String path, String json) {
@@ -172,10 +194,14 @@ public final class GatewayConnection implements AutoCloseable {
       throw new IOException(explain(e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for the gateway at " + origin, e);
+      throw new IOException("interrupted while waiting for " + peer(), e);
     } finally {
       exchange.cancel(true);
     }
+  }
+
+  private String peer() {
+    return (authorization == null ? "the desk's web node at " : "the gateway at ") + origin;
   }
 
   private String explain(Exception failure) {
@@ -187,8 +213,8 @@ public final class GatewayConnection implements AutoCloseable {
             + " the certificate in the gateway's tls.identity";
       }
     }
-    return "no response from the gateway at "
-        + origin
+    return "no response from "
+        + peer()
         + "; check that it is running and that web.toml has its HTTP address";
   }
 

@@ -9,6 +9,7 @@ import io.meshpay.site.contract.Operations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Forwards the requests of tills or of cashiers to the gateway, which alone decides whether a login
- * is valid.
+ * Forwards the requests of tills or of staff to the gateway or the desk's node, which alone decides
+ * whether a login is valid.
  *
  * <p>Any phone can send a made-up login, so there are two queues. Logins that the gateway has
  * accepted before are limited one by one. All others are limited by source address and take turns
@@ -31,6 +32,9 @@ public final class LoginApi implements AutoCloseable {
 
   /** A basket of 50 lines fits. */
   private static final int TILL_BODY_BYTES_MAX = 16 << 10;
+
+  /** Longer than the desk's node waits for a slow operation, and shorter than the page does. */
+  private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(57);
 
   /** Prepares an admitted request, and returns the body to forward. */
   @FunctionalInterface
@@ -61,9 +65,15 @@ public final class LoginApi implements AutoCloseable {
     this.preparation = preparation;
     confirmed =
         new ApiServer(name, operations, bodyBytesMax, LoginCodes::hash, this::forward, registry);
+    // The body is read before admission, so only a known login may send a large one.
     unconfirmed =
         new ApiServer(
-            name, operations, bodyBytesMax, _ -> null, this::forwardUnconfirmed, registry);
+            name,
+            operations,
+            Math.min(bodyBytesMax, TILL_BODY_BYTES_MAX),
+            _ -> null,
+            this::forwardUnconfirmed,
+            registry);
   }
 
   /** Returns the API of tills, {@code /api/till/*}. */
@@ -73,6 +83,33 @@ public final class LoginApi implements AutoCloseable {
         Operations.forwarded("till").keySet(),
         TILL_BODY_BYTES_MAX,
         new Forwarder(gateway, "till"),
+        Call::body,
+        registry);
+  }
+
+  /** Returns {@code /api/desk/*} of a node that forwards it to the desk's. */
+  public static LoginApi ofRemoteDesk(
+      GatewayConnection desk, int bodyBytesMax, MeterRegistry registry) {
+    return new LoginApi(
+        "desk",
+        Operations.forwarded("cashier").keySet(),
+        bodyBytesMax,
+        new Forwarder(desk, "api/desk"),
+        Call::body,
+        registry);
+  }
+
+  /** Returns {@code /api/console/*} of a node that forwards it to the desk's. */
+  public static LoginApi ofRemoteConsole(
+      GatewayConnection desk,
+      Collection<String> operations,
+      int bodyBytesMax,
+      MeterRegistry registry) {
+    return new LoginApi(
+        "console",
+        operations,
+        bodyBytesMax,
+        new Forwarder(desk, "api/console", CONSOLE_TIMEOUT),
         Call::body,
         registry);
   }

@@ -2,8 +2,10 @@ package io.meshpay.site.print;
 
 import io.meshpay.client.request.QrCode;
 import io.meshpay.protocol.text.Html;
+import io.meshpay.site.contract.TillRequest;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders cards as a self-contained HTML page. Ten pieces of 86 by 51 mm fit on A4 and on Letter
@@ -29,7 +31,7 @@ public final class CardSheet {
       p { margin: 0.8mm 0 }
       h1 { margin: 0.8mm 0; font-size: 9pt }
       code { font: bold 10pt monospace }
-      small { font-size: 6pt }
+      small, .refunds { font-size: 6pt }
       </style>
       """;
 
@@ -52,14 +54,36 @@ public final class CardSheet {
    *
    * @param recipient who gets it, or empty. Stalls see the card, so only the stub names them.
    */
-  public String paymentCard(String link, String serial, String stubCode, String recipient) {
+  public String paymentCard(
+      String link,
+      String serial,
+      String stubCode,
+      String recipient,
+      TillRequest.RefundTerms refunds) {
     String stub =
         heading(recipient)
             + texts("stub", "stubHelp")
             + labelled("serial", serial)
-            + labelled("stubCode", stubCode);
+            + labelled("stubCode", stubCode)
+            + refundNotice(refunds);
     return "<article>%s<section><div>%s</div></section></article>"
         .formatted(front(link, code(serial), texts("card", "cardHelp", "cardSecret")), stub);
+  }
+
+  private String refundNotice(TillRequest.RefundTerms refunds) {
+    Stream<String> help =
+        languages.stream()
+            .map(
+                each ->
+                    "<bdi %s>%s</bdi>"
+                        .formatted(
+                            attributes(each), Html.escape(each.refundHelp(refunds.deadline()))));
+    Stream<String> details =
+        Stream.of(refunds.contact(), refunds.terms())
+            .filter(each -> !each.isEmpty())
+            .map(each -> "<bdi>" + Html.escape(each) + "</bdi>");
+    return Stream.concat(help, details)
+        .collect(Collectors.joining(" · ", "<p class=\"refunds\">", "</p>"));
   }
 
   /** Renders a voucher; {@code label} tells it from the others of its batch. */

@@ -8,7 +8,11 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -83,6 +87,23 @@ public final class Language {
 
   public boolean machineTranslated() {
     return file.required("machineTranslated").asBoolean();
+  }
+
+  /**
+   * Tells a card's holder how to get the rest of their money.
+   *
+   * @param deadline an ISO date, or empty
+   */
+  String refundHelp(String deadline) {
+    return deadline.isEmpty() ? text("refund") : text("refundUntil").replace("{0}", date(deadline));
+  }
+
+  /** Spells out the month, so that no reader swaps it with the day. */
+  String date(String isoDate) {
+    Locale locale = tag.equals(ENGLISH) ? Locale.UK : Locale.forLanguageTag(tag);
+    return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
+        .withLocale(locale)
+        .format(LocalDate.parse(isoDate));
   }
 
   /** Returns plain text, in English if this language lacks it. */

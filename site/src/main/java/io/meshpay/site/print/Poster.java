@@ -2,7 +2,10 @@ package io.meshpay.site.print;
 
 import io.meshpay.client.request.QrCode;
 import io.meshpay.protocol.text.Html;
+import io.meshpay.site.contract.TillRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param password null for an open network
  */
 public record Poster(
-    String site, String url, String ssid, @Nullable String password, boolean isDemo) {
+    String site,
+    String url,
+    String ssid,
+    @Nullable String password,
+    boolean isDemo,
+    TillRequest.RefundTerms refunds) {
   private static final String STYLE =
       """
       @page { margin: 12mm }
@@ -24,9 +32,12 @@ public record Poster(
       header p { font-size: 20pt; margin: 0 }
       main, footer { display: grid; grid-template-columns: 1fr 1fr; gap: 10mm; margin-top: 7mm }
       section p { font-size: 14pt; margin: 0 }
-      svg { width: 82mm; shape-rendering: crispEdges }
+      svg { width: 56mm; shape-rendering: crispEdges }
       code { font-size: 15pt; font-weight: bold; white-space: pre-wrap }
       footer { border-top: 1mm solid; padding-top: 4mm }
+      footer { row-gap: 2mm }
+      footer p { margin: 0 }
+      address { grid-column: 1 / -1; font-style: normal; text-align: center }
       ul { margin: 0; padding-left: 5mm }
       li { margin-bottom: 2mm }
       .demo { border: 1mm solid; font-weight: bold; margin-top: 3mm }
@@ -75,7 +86,7 @@ public record Poster(
     </section>
     </main>
     <footer>
-    %9$s</footer>
+    %9$s%10$s</footer>
     </html>
     """
         .formatted(
@@ -92,7 +103,37 @@ public record Poster(
                     .formatted(Html.escape(password)),
             svg(url + "/"),
             Html.escape(url),
-            ADVICE);
+            ADVICE,
+            refundAdvice());
+  }
+
+  private String refundAdvice() {
+    String deadline = refunds.deadline();
+    String details =
+        Stream.of(refunds.contact(), refunds.terms())
+            .filter(each -> !each.isEmpty())
+            .map(Html::escape)
+            .collect(Collectors.joining(" · "));
+    return """
+        <p><b>Money left?</b> Choose “Withdraw” in your wallet, or take your card to the cash desk.%s</p>
+        <p lang="de"><b>Geld übrig?</b> Wählen Sie im Wallet „Auszahlen“ oder gehen Sie mit Ihrer Karte zum Schalter.%s</p>
+        %s"""
+        .formatted(
+            deadline.isEmpty()
+                ? ""
+                : " For a bank transfer afterwards, open your wallet or scan your card <b>by "
+                    + Language.of("en").date(deadline)
+                    + "</b>.",
+            deadline.isEmpty()
+                ? ""
+                : " Für eine Überweisung öffnen Sie danach <b>bis zum "
+                    + Language.of("de").date(deadline)
+                    + "</b> Ihr Wallet oder scannen Sie Ihre Karte.",
+            details.isEmpty()
+                ? ""
+                : "<address>Contact and terms · <span lang=\"de\">Kontakt und Bedingungen</span>: <b>"
+                    + details
+                    + "</b></address>\n");
   }
 
   /** Returns the text of the Wi-Fi code, in the format of ZXing's WifiResultParser. */

@@ -3,6 +3,7 @@ package io.meshpay.site.print;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.site.contract.TillRequest;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.config.WebSubcommand;
@@ -59,7 +60,14 @@ public final class WebPoster extends WebSubcommand {
     if (password != null && !password.matches(PASSPHRASE)) {
       throw CommandFailure.usage("invalid --wifi-password: expected 8 to 63 ASCII characters");
     }
-    Poster poster = new Poster(config.name(), config.origin(), ssid, password, config.isDemo());
+    Poster poster =
+        new Poster(
+            config.name(),
+            config.origin(),
+            ssid,
+            password,
+            config.isDemo(),
+            TillRequest.RefundTerms.NONE);
     Files.writeString(file, poster.html());
     output.result(
         Output.object()

@@ -22,6 +22,7 @@ import io.meshpay.web.site.WebNodeSite.Host;
 import io.meshpay.web.site.WebNodeSiteProvider;
 import io.meshpay.web.status.WebMetrics.Outcome;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,6 +71,10 @@ public final class SiteApis {
     }
     if (config.gateway() != null) {
       openTills(config.gateway());
+      URI remoteDesk = config.gateway().desk();
+      if (remoteDesk != null && config.desk() == null) {
+        forwardStaff(GatewayConnection.openToDesk(config.gateway(), remoteDesk));
+      }
     }
     return new WebNodeSite(
         apis, stalls == null ? () -> PublishedStalls.NONE : stalls::current, this::statusPage);
@@ -104,6 +109,17 @@ public final class SiteApis {
             files,
             () -> watch.assess(host.relay().get(), statusWithReport(watch)),
             host.registry());
+    shutdown.add("console", _ -> console.close());
+    apis.add(new Api("/api/console/", Outcome.CONSOLE, console::serve));
+  }
+
+  /** The logins and the API token that can issue money stay on the desk's machine. */
+  private void forwardStaff(GatewayConnection node) {
+    shutdown.add("desk's node", _ -> node.close());
+    LoginApi cashiers = DeskApi.remote(node, host.registry());
+    shutdown.add("desk", _ -> cashiers.close());
+    apis.add(new Api("/api/desk/", Outcome.DESK, cashiers::serve));
+    LoginApi console = ConsoleApi.remote(node, host.registry());
     shutdown.add("console", _ -> console.close());
     apis.add(new Api("/api/console/", Outcome.CONSOLE, console::serve));
   }

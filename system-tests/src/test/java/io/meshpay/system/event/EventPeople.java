@@ -16,7 +16,9 @@ import io.meshpay.system.harness.TestSite;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
@@ -50,6 +52,7 @@ final class EventPeople {
   private final ExpectedBooks books;
   private final RandomGenerator random;
   private final Map<String, PublicKey> stickers = new HashMap<>();
+  private final List<Map.Entry<String, Map<String, ?>>> baskets = new ArrayList<>();
 
   /** The business day under which sales must appear. */
   String day = "";
@@ -109,6 +112,70 @@ final class EventPeople {
       books.sale(day, stall, cents);
       return new Sale(visitor, stall, order);
     }
+  }
+
+  /**
+   * Buys a beer for 4.00 in a cup for 2.00, with a tip of 0.50.
+   *
+   * @param cupsBack the cups that are set off
+   * @param otherCents what the visitor pays in cash, because the wallet has no more
+   */
+  Sale buyBeer(TillLogin till, Visitor visitor, StallBook stall, int cupsBack, long otherCents)
+      throws Exception {
+    Sale sale = buy(visitor, stall, 650 - 200L * cupsBack - otherCents);
+    Map<String, Object> basket = new HashMap<>(cups(sale.order().orderId().toString(), cupsBack));
+    basket.putAll(
+        Map.of(
+            "lines",
+            List.of(
+                Map.of("name", "Beer", "priceUnits", "400", "depositUnits", "200", "quantity", 1)),
+            "tipUnits",
+            "50",
+            "otherUnits",
+            "" + otherCents));
+    baskets.add(Map.entry(stall.id, basket));
+    api.call("/till/basket", till.code(), basket);
+    books.deposit(stall, 200 - 200L * cupsBack);
+    stall.tips += 50;
+    return sale;
+  }
+
+  /** Tills report their baskets again when a restore is confirmed. */
+  void repeatBaskets(Map<String, TillLogin> tills) {
+    baskets.forEach(
+        each ->
+            api.call(
+                "/till/basket",
+                Objects.requireNonNull(tills.get(each.getKey())).code(),
+                each.getValue()));
+  }
+
+  Response returnCups(TillLogin till, Visitor visitor, StallBook stall, int count) {
+    Map<String, Object> request = new HashMap<>(cups(newKey(), count));
+    request.put("address", visitor.address);
+    Response response = api.attempt("/till/return", till.code(), request);
+    if (response.status() == 200) {
+      visitor.cents += 200L * count;
+      books.refund(day, stall, 200L * count);
+      books.deposit(stall, -200L * count);
+    }
+    return response;
+  }
+
+  private static Map<String, ?> cups(String orderId, int count) {
+    List<?> returns =
+        count == 0 ? List.of() : List.of(Map.of("depositUnits", "200", "quantity", count));
+    return Map.of(
+        "orderId",
+        orderId,
+        "lines",
+        List.of(),
+        "returns",
+        returns,
+        "keypadUnits",
+        "0",
+        "tipUnits",
+        "0");
   }
 
   void buy(CardCode card, StallBook stall, long cents) throws Exception {

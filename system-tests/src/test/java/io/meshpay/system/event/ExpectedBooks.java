@@ -15,11 +15,13 @@ final class ExpectedBooks {
     /** Empty for cash. */
     String iban;
 
-    /** The sales, refunds, fee and payout of each settled period. */
+    /** The sales, refunds, deposits, fee and payout of each settled period. */
     final List<List<Long>> periods = new ArrayList<>();
 
     long sales;
     long refunds;
+    long deposits;
+    long tips;
 
     StallBook(String id, int feeBasisPoints, String iban) {
       this.id = id;
@@ -47,6 +49,7 @@ final class ExpectedBooks {
   long cashToStalls;
   long bankToStalls;
   long fees;
+  long deposits;
 
   void topUp(String cashier, long cents) {
     cashIn += cents;
@@ -78,11 +81,19 @@ final class ExpectedBooks {
     netByDay.merge(day, -cents, Long::sum);
   }
 
-  /** Ends a stall's period, and pays it out. */
+  /** Cups have gone out, or have come back if the amount is negative. */
+  void deposit(StallBook stall, long cents) {
+    stall.deposits += cents;
+    deposits += cents;
+  }
+
+  /** Ends a stall's period, and pays it out. Tips bear no fee. */
   void settle(StallBook stall) {
-    long net = stall.sales - stall.refunds;
-    long fee = net * stall.feeBasisPoints / 10_000;
-    stall.periods.add(List.of(stall.sales, stall.refunds, fee, net - fee));
+    long net = stall.sales - stall.refunds - stall.deposits;
+    long fee = (net - stall.tips) * stall.feeBasisPoints / 10_000;
+    stall.periods.add(List.of(stall.sales, stall.refunds, stall.deposits, fee, net - fee));
+    stall.deposits = 0;
+    stall.tips = 0;
     stall.sales = 0;
     stall.refunds = 0;
     fees += fee;

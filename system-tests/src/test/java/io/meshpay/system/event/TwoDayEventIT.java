@@ -1,16 +1,17 @@
 package io.meshpay.system.event;
 
+import static io.meshpay.system.event.EventReports.DEPOSITED_CENTS;
+import static io.meshpay.system.event.EventReports.MISSING_CENTS;
+import static io.meshpay.system.event.EventReports.UNCHARGED_CENTS;
+import static io.meshpay.system.event.EventReports.cents;
+import static io.meshpay.system.event.EventReports.figures;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.CommandRun;
 import io.meshpay.system.event.EventPeople.Sale;
 import io.meshpay.system.event.EventPeople.TillLogin;
 import io.meshpay.system.event.EventPeople.Visitor;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
-import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
@@ -60,9 +61,6 @@ final class TwoDayEventIT {
   private static final List<Duration> CLOCK_ERRORS =
       Stream.of(0, 0, 0, 0, -5, 26, -24 * 400, 24 * 3_650).map(Duration::ofHours).toList();
   private static final long FLOAT_CENTS = 20_000;
-  private static final long MISSING_CENTS = 200;
-  private static final long UNCHARGED_CENTS = 500;
-  private static final long DEPOSITED_CENTS = 12_345;
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final String FRIDAY = "2026-07-17";
   private static final String SATURDAY = "2026-07-18";
@@ -88,8 +86,11 @@ final class TwoDayEventIT {
                       i % 3 == 0 ? "" : EventBank.iban(100 + i)))
           .toList();
 
+  private final StallBook cupReturn = new StallBook("cups", 500, "");
+
   @AutoClose private TestSite site;
   private EventPeople people;
+  private EventReports reports;
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -107,6 +108,7 @@ final class TwoDayEventIT {
     site.authority(2).kill();
     turnClockTo(SATURDAY + "T01:30");
     visitorsBuy();
+    cupsGoRound();
     assertSalesByDay();
     visitorsLeave(VISITORS / 8);
     countDrawers(MISSING_CENTS, UNCHARGED_CENTS);
@@ -131,6 +133,7 @@ final class TwoDayEventIT {
     visitorsBuy();
     turnClockTo(SUNDAY + "T00:45");
     visitorsBuy();
+    cupsGoRound();
     assertSalesByDay();
 
     // Closing: most visitors take their money back, and settling is interrupted.
@@ -138,6 +141,10 @@ final class TwoDayEventIT {
     countDrawers(0, 0);
     recordFloat(CASHIERS.getLast(), Map.of("shift", "2"));
     people.console("end-sales", Map.of());
+    assertEquals("", returnCups(cupReturn, 1));
+    people.console("end-returns", Map.of());
+    assertEquals("RETURNS_ENDED", returnCups(cupReturn, 1));
+    assertSalesByDay();
     settleAllThroughKills();
     settleAndUploadBankFile();
 
@@ -162,9 +169,10 @@ final class TwoDayEventIT {
     moveToBank("terminal", books.terminalIn - UNCHARGED_CENTS);
 
     assertEquals(books.owedByIban, bank.paidByIban);
-    assertStatements();
-    assertFinalReport();
-    assertSafe();
+    reports.assertStatements(stalls);
+    assertEquals(List.of(0L, 1_000L, -1_000L, 0L, 0L), figures(reports.statement(cupReturn)));
+    reports.assertFinalReport(visitors);
+    reports.assertSafe(FRIDAY);
   }
 
   @BeforeEach
@@ -180,6 +188,7 @@ final class TwoDayEventIT {
             timeZone = "%s"
             businessDayStart = "06:00"
             balanceCap = 150
+            feeOnTips = false
             [organiser]
             name = "Festival Association"
             iban = "%s"
@@ -190,12 +199,13 @@ final class TwoDayEventIT {
     CASHIERS.forEach(each -> toml.append("[[cashier]]\nname = '" + each + "'\nlimit = 50000\n"));
     for (StallBook each : stalls) {
       toml.append(
-          "[[stall]]\nname = '%s'\nfeePercent = %s\niban = '%s'\nrefundLimit = 500\n"
+          "[[stall]]\nname = '%s'\nfeePercent = %s\niban = '%s'\nrefundLimit = 500\nproducts = [{name = 'Beer', price = 4, deposit = 2}]\n"
               .formatted(
                   each.id,
                   BigDecimal.valueOf(each.feeBasisPoints, 2),
                   each.iban.isEmpty() ? "cash" : each.iban));
     }
+    toml.append("[[stall]]\nname = 'cups'\nfeePercent = 5\niban = 'cash'\nreturnLimit = 100\n");
     site = TestSite.event(directory, toml.toString(), "north", "east", "south", "west");
     (LongRun.IS_ON ? site.servers() : List.of(site.authority(2), site.gateway(), site.web()))
         .forEach(Server::asProcess);
@@ -203,6 +213,7 @@ final class TwoDayEventIT {
     site.setClock(localTime(FRIDAY + "T16:00"));
     site.start();
     people = new EventPeople(site, books, random);
+    reports = new EventReports(site, people, books, directory);
   }
 
   private static Instant localTime(String text) {
@@ -214,7 +225,9 @@ final class TwoDayEventIT {
     assertSalesByDay();
     Instant time = localTime(text);
     site.setClock(time);
-    Poll.until(() -> statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
+    Poll.until(
+        () ->
+            reports.statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
   }
 
   private TillLogin printedTill(StallBook stall) {
@@ -282,7 +295,7 @@ final class TwoDayEventIT {
     for (int i = 0; i < count; i++) {
       Visitor visitor = new Visitor(CLOCK_ERRORS.get(i % CLOCK_ERRORS.size()));
       visitors.add(visitor);
-      long cents = 500L * random.nextInt(12, 20);
+      long cents = 500L * random.nextInt(20, 28);
       if (i % 5 == 2) {
         people.topUpOnTerminal(CASHIERS.get(i % 2), visitor, cents);
       } else {
@@ -303,6 +316,33 @@ final class TwoDayEventIT {
         assertEquals("", people.refund(till, sale, refund).code());
       }
     }
+  }
+
+  /**
+   * Every bar sells beer, some of it partly for cash or by mistake, and cups come back anywhere.
+   */
+  private void cupsGoRound() throws Exception {
+    for (int i = 0; i < 3 * STALLS; i++) {
+      StallBook stall = stalls.get(i % STALLS);
+      TillLogin till = Objects.requireNonNull(tills.get(stall.id));
+      Sale sale =
+          people.buyBeer(
+              till, visitors.get(i % visitors.size()), stall, i == 1 ? 3 : 0, i % 5 == 2 ? 475 : 0);
+      if (i == 0) {
+        assertEquals("", people.refund(till, sale, 650).code());
+        books.deposit(stall, -200);
+        stall.tips -= 50;
+      }
+    }
+    assertEquals("", returnCups(stalls.get(0), 3));
+    assertEquals("", returnCups(cupReturn, 2));
+    assertEquals("REFUND_LIMIT", returnCups(cupReturn, 51));
+  }
+
+  private String returnCups(StallBook stall, int count) {
+    return people
+        .returnCups(tills.getOrDefault(stall.id, printedTill(stall)), anyOf(visitors), stall, count)
+        .code();
   }
 
   /** They take their balance in cash or by bank. The others keep theirs. */
@@ -346,13 +386,14 @@ final class TwoDayEventIT {
     }
     site.gateway().json(0, "gateway restore", "--from", backup);
     site.start();
-    assertEquals("RESTORE_UNCONFIRMED", siteCommand(1, "settle").path("code").asString());
+    assertEquals("RESTORE_UNCONFIRMED", reports.siteCommand(1, "settle").path("code").asString());
     people.console("confirm-restore", Map.of());
+    people.repeatBaskets(tills);
     assertEquals("[]", people.console("replay-desk", Map.of()).path("problems").toString());
 
     assertFalse(people.console("bank-file", Map.of("key", people.newKey())).has("file"));
-    assertEquals("paid", statement(stalls.get(0)).at("/periods/0/status").asString());
-    assertEquals("held", statement(stalls.get(1)).at("/periods/0/status").asString());
+    assertEquals("paid", reports.statement(stalls.get(0)).at("/periods/0/status").asString());
+    assertEquals("held", reports.statement(stalls.get(1)).at("/periods/0/status").asString());
     importBankStatement();
   }
 
@@ -375,7 +416,7 @@ final class TwoDayEventIT {
 
   /** Two runs start at once, and the gateway is killed as soon as they begin another stall. */
   private void settleAllThroughKills() throws Exception {
-    JsonNode preview = siteCommand(0, "settle", "--dry-run").path("stalls");
+    JsonNode preview = reports.siteCommand(0, "settle", "--dry-run").path("stalls");
     for (int i = 0; i < STALLS; i++) {
       books.settle(stalls.get(i));
       assertEquals(stalls.get(i).periods.getLast(), figures(preview.path(i).path("settled")));
@@ -412,8 +453,9 @@ final class TwoDayEventIT {
   private void settleAndUploadBankFile() throws Exception {
     Path lost = directory.resolve(people.newKey() + ".xml");
     Path again = directory.resolve(people.newKey() + ".xml");
-    String order = siteCommand(0, "settle", "--out", lost.toString()).at("/order/order").asString();
-    siteCommand(0, "settle", "--order", order, "--out", again.toString());
+    String order =
+        reports.siteCommand(0, "settle", "--out", lost.toString()).at("/order/order").asString();
+    reports.siteCommand(0, "settle", "--order", order, "--out", again.toString());
     assertEquals(Files.readString(lost), Files.readString(again));
     bank.execute(Files.readString(again));
   }
@@ -447,35 +489,6 @@ final class TwoDayEventIT {
     people.console("move-to-bank", request);
   }
 
-  private long safeCents() {
-    return books.cashIn
-        - books.cashToVisitors
-        - books.cashToStalls
-        - MISSING_CENTS
-        - DEPOSITED_CENTS;
-  }
-
-  private long bankCents() {
-    return DEPOSITED_CENTS
-        + books.terminalIn
-        - UNCHARGED_CENTS
-        - books.bankToVisitors
-        - books.bankToStalls;
-  }
-
-  /** Returns the rows of a report's sections that are not zero. */
-  private static Map<String, Long> rows(JsonNode sections) {
-    Map<String, Long> rows = new TreeMap<>();
-    for (JsonNode section : sections) {
-      section
-          .path("rows")
-          .valueStream()
-          .filter(row -> cents(row, "units") != 0)
-          .forEach(row -> assertNull(rows.put(row.path("id").asString(), cents(row, "units"))));
-    }
-    return rows;
-  }
-
   private void assertSalesByDay() throws Exception {
     Map<String, Long> shown = new TreeMap<>();
     long total = books.netByDay.values().stream().mapToLong(each -> each).sum();
@@ -491,152 +504,5 @@ final class TwoDayEventIT {
           return cents(sales.path("total"), "netUnits") == total;
         });
     assertEquals(books.netByDay, shown);
-  }
-
-  private void assertStatements() throws Exception {
-    for (StallBook stall : stalls) {
-      JsonNode statement = statement(stall);
-      JsonNode periods = statement.path("periods");
-      assertEquals(stall.periods, periods.valueStream().map(TwoDayEventIT::figures).toList());
-      periods.forEach(each -> assertEquals("paid", each.path("status").asString(), stall.id));
-      assertEquals(0, cents(statement, "balanceUnits"));
-    }
-  }
-
-  private void assertFinalReport() throws Exception {
-    for (Visitor visitor : visitors) {
-      people.openWallet(visitor).close();
-    }
-    Path csv = directory.resolve("report.csv");
-    JsonNode report = siteCommand(0, "report", "--csv", csv.toString());
-    Map<String, Long> reported = rows(report.path("sections"));
-    assertEquals(
-        Map.of(
-            "cash",
-            books.cashIn,
-            "terminal",
-            books.terminalIn,
-            "visitorsCash",
-            books.cashToVisitors,
-            "visitorsBank",
-            books.bankToVisitors,
-            "stallsCash",
-            books.cashToStalls,
-            "stallsBank",
-            books.bankToStalls,
-            "fees",
-            books.fees,
-            "visitors",
-            visitors.stream().mapToLong(each -> each.cents).sum()),
-        reported);
-    assertEquals(
-        Map.of(
-            "drawers",
-            -MISSING_CENTS,
-            "terminal",
-            -UNCHARGED_CENTS,
-            "safe",
-            safeCents(),
-            "bank",
-            bankCents()),
-        rows(report.path("closing")));
-    assertEquals("balanced", report.path("moneyStatus").asString());
-    assertTrue(Files.readString(csv).contains("stalls\"," + BigDecimal.valueOf(books.fees, 2)));
-    String text = CommandRun.of("site", "report", "--dir=" + site.file("")).out();
-    assertTrue(
-        text.matches(
-            "(?s).*Came in +" + BigDecimal.valueOf(books.cashIn + books.terminalIn, 2) + ".*"),
-        text);
-    System.out.println(text);
-    assertJournal();
-  }
-
-  /** An accounting program accepts the exported journal, and its balances are the test's own. */
-  private void assertJournal() throws Exception {
-    JsonNode export = people.console("export", Map.of("kind", "hledger"));
-    assertTrue(export.path("next").isNull());
-    Path journal =
-        Files.writeString(
-            directory.resolve(export.path("fileName").asString()), export.path("text").asString());
-    var _ = hledger(journal, "check");
-    Map<String, Long> balances = new TreeMap<>();
-    for (String line : hledger(journal, "balance", "--depth=2", "--flat", "--no-total")) {
-      String[] words = line.strip().split(" +");
-      balances.put(words[2], new BigDecimal(words[0]).movePointRight(2).longValueExact());
-    }
-    assertEquals(
-        Map.of(
-            "assets:cash",
-            safeCents(),
-            "assets:bank",
-            bankCents(),
-            "expenses:cash-differences",
-            MISSING_CENTS,
-            "expenses:card-terminal-differences",
-            UNCHARGED_CENTS,
-            "income:fees",
-            -books.fees,
-            "liabilities:circulation",
-            -visitors.stream().mapToLong(each -> each.cents).sum()),
-        balances);
-    assertEquals(
-        export.path("text").asString().lines().filter(each -> each.startsWith("20")).count() + 1,
-        people
-            .console("export", Map.of("kind", "journal"))
-            .path("text")
-            .asString()
-            .lines()
-            .count());
-  }
-
-  private static List<String> hledger(Path journal, String... arguments) throws Exception {
-    ProcessBuilder command =
-        new ProcessBuilder(
-                Stream.concat(Stream.of("hledger", "-f", journal.toString()), Stream.of(arguments))
-                    .toList())
-            .redirectErrorStream(true);
-    command.environment().put("LC_ALL", "C.UTF-8");
-    Process process = command.start();
-    List<String> lines = process.inputReader().lines().toList();
-    assertEquals(0, process.waitFor(), lines::toString);
-    return lines;
-  }
-
-  private void assertSafe() throws Exception {
-    JsonNode drawers = people.console("drawers", Map.of());
-    assertEquals(
-        books.cashIn - books.cashToVisitors - MISSING_CENTS, cents(drawers, "inSafeUnits"));
-    assertEquals(safeCents(), cents(drawers, "leftInSafeUnits"));
-    assertEquals(0, cents(drawers, "inDrawersUnits"));
-    List<String> shifts =
-        people
-            .console("export", Map.of("kind", "drawers"))
-            .path("text")
-            .asString()
-            .lines()
-            .toList();
-    assertEquals(5, shifts.size());
-    assertTrue(
-        shifts.get(1).matches(FRIDAY + ",.*\"cashier-1\",1,200.00,.*,-2.00,.*,-5.00"),
-        shifts.get(1));
-  }
-
-  private JsonNode statement(StallBook stall) throws Exception {
-    return people.console("statement", Map.of("stall", stall.id));
-  }
-
-  private static List<Long> figures(JsonNode period) {
-    return Stream.of("salesUnits", "refundsUnits", "feeUnits", "payoutUnits")
-        .map(field -> cents(period, field))
-        .toList();
-  }
-
-  private static long cents(JsonNode object, String field) {
-    assertTrue(object.has(field), () -> "no " + field + " in " + object);
-    return Long.parseLong(object.path(field).asString());
-  }
-
-  private JsonNode siteCommand(int exitCode, String... words) {
-    return Commands.json(exitCode, "site", words, "--dir", site.file(""));
   }
 }

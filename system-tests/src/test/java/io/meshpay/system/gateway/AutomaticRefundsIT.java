@@ -24,6 +24,7 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
 import io.meshpay.system.harness.TestSite;
@@ -72,9 +73,11 @@ final class AutomaticRefundsIT {
       Custody custody = site.custody;
       refunds =
           new AutomaticRefunds(
-              custody,
-              new SalesSubsystem(
-                  custody.forSales(), custody.ledger(), calls, Runnable::run, Waiting.ASLEEP));
+              new StallDeposits(
+                  custody,
+                  new SalesSubsystem(
+                      custody.forSales(), custody.ledger(), calls, Runnable::run, Waiting.ASLEEP),
+                  () -> {}));
       refunds.register(operations);
     }
 

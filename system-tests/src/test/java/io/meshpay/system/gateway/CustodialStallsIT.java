@@ -252,7 +252,7 @@ final class CustodialStallsIT {
   }
 
   @Test
-  void depositsArePaidOutOnceAtListedPricesWithinTheRefundLimit() throws Exception {
+  void depositsArePaidOutOnceAtListedPricesWithinTheReturnLimit() throws Exception {
     Order payment = sell(stall, "20");
     PublicKey wallet = SigningKey.generate().publicKey();
     Map<String, ?> request = cups(2, 200, "address", Address.format(wallet));
@@ -262,12 +262,10 @@ final class CustodialStallsIT {
       Map<String, ?> delayed = cups(1, 200, "card", card.digits());
       site.assertRefused("NOT_PAID", RETURN, LOGIN, Map.of("orderId", delayed.get("orderId")));
       site.assertRefused("NOT_PAID", RETURN, LOGIN, delayed);
-      Map<String, ?> guess = with(request, "pin", "0000");
-      assertEquals(
-          "WRONG_PIN",
-          assertThrows(SiteRefusal.class, () -> site.call(RETURN, LOGIN, guess)).code());
+      itemise(site, payment, 4);
       assertFalse(site.call(RETURN, LOGIN, request).path("repeated").asBoolean());
-      assertEquals(site.call(RETURN, LOGIN, query), site.call(RETURN, LOGIN, guess));
+      assertEquals(
+          site.call(RETURN, LOGIN, query), site.call(RETURN, LOGIN, with(request, "pin", PIN)));
       site.call(RETURN, LOGIN, cups(1, 200, "card", card.digits()));
 
       Map<String, Object> other = new HashMap<>(cups(1, 200, "address", Address.format(wallet)));
@@ -275,7 +273,10 @@ final class CustodialStallsIT {
       site.assertRefused("OTHER_RETURN", RETURN, LOGIN, other);
       site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 300, "card", card.digits()));
       site.assertRefused("REFUND_LIMIT", RETURN, LOGIN, cups(3, 200, "card", card.digits()));
-      site.assertRefundRefused("REFUND_LIMIT", refund(payment, 401, 1));
+      site.refund(refund(payment, 500, 1));
+      site.console("end-returns", Map.of());
+      site.assertRefused("RETURNS_ENDED", RETURN, LOGIN, cups(1, 200, "card", card.digits()));
+      site.console("end-returns", Map.of("ended", false));
       for (PublicKey own : List.of(stall, keys.feeAccount(), calls.committee().issuers().get(0))) {
         site.assertRefused(
             "NOT_A_VISITOR", RETURN, LOGIN, cups(1, 200, "address", Address.format(own)));
@@ -288,18 +289,20 @@ final class CustodialStallsIT {
     try (CustodySession site = open("restored")) {
       JsonNode repeat = site.call(RETURN, LOGIN, request);
       assertTrue(repeat.path("repeated").asBoolean());
-      assertEquals("400", repeat.path("refundRemainingUnits").asString());
+      assertEquals("500", repeat.path("refundRemainingUnits").asString());
       site.assertRefused(
           "RESTORE_UNCONFIRMED", RETURN, LOGIN, cups(1, 200, "address", Address.format(wallet)));
     }
     assertEquals(
-        List.of(1_400L, 400L, 200L),
+        List.of(900L, 400L, 200L),
         List.of(balance(stall), balance(wallet), balance(card.account())));
   }
 
   @Test
   void depositsArePaidOutOnceAfterACrashAtEachCommit() throws Exception {
-    sell(stall, "50");
+    try (CustodySession site = open("site")) {
+      itemise(site, sell(stall, "90"), 20);
+    }
     PublicKey wallet = SigningKey.generate().publicKey();
     int round = 0;
     try (CrashingDriver driver = CrashingDriver.install(StatementCachingDriver.urlOf(folder))) {
@@ -318,11 +321,35 @@ final class CustodialStallsIT {
         try (CustodySession site = open("site")) {
           JsonNode result = site.call(RETURN, LOGIN, request);
           assertEquals(200L * round, balance(wallet));
-          assertEquals(800, result.path("refundRemainingUnits").asLong());
+          assertEquals(
+              800,
+              site.call("/till/login", LOGIN, Map.of()).path("returnRemainingUnits").asLong(),
+              result::toString);
         }
       }
     }
     assertTrue(round > 6, "a payout of deposits has three commits");
+  }
+
+  /** Leaves deposits in the stall's account, because no gateway is there to advance them. */
+  private static void itemise(CustodySession site, Order payment, int espressos) throws Exception {
+    Map<String, ?> line =
+        Map.of(
+            "name", "Espresso", "priceUnits", "250", "depositUnits", "200", "quantity", espressos);
+    site.call(
+        "/till/basket",
+        LOGIN,
+        Map.of(
+            "orderId",
+            payment.orderId().toString(),
+            "lines",
+            List.of(line),
+            "returns",
+            List.of(),
+            "keypadUnits",
+            "" + (payment.amount() - 450L * espressos),
+            "tipUnits",
+            "0"));
   }
 
   private static Map<String, ?> cups(int quantity, long units, String field, String recipient) {
@@ -337,8 +364,6 @@ final class CustodialStallsIT {
         "0",
         "tipUnits",
         "0",
-        "pin",
-        PIN,
         field,
         recipient);
   }

@@ -24,7 +24,9 @@ import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
 import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
+import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.sales.SalesSubsystem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,10 @@ final class CustodySession implements AutoCloseable {
             calls,
             gateway.publicKey(),
             () -> {});
-    custody.serve(operations, gateway);
+    SalesSubsystem sales =
+        new SalesSubsystem(
+            custody.forSales(), custody.ledger(), calls, Runnable::run, Waiting.ASLEEP);
+    custody.serve(operations, gateway, new StallDeposits(custody, sales, () -> {}));
     custody.start();
     CardOperations.register(operations, custody, calls);
   }

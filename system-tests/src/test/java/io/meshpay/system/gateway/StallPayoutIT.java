@@ -366,6 +366,31 @@ final class StallPayoutIT {
     String csv = at.call("final-report", Map.of()).at("/file/text").asString();
     assertTrue(csv.contains("\"To stalls by bank\",19.50,"), csv);
     assertTrue(csv.contains("\"Stall '=Bakery\",\"Sales\",20.00,"), csv);
+
+    // A visitor cannot correct the IBAN of a transfer that has failed.
+    at.visitor.withdraw("Moved " + WRONG_IBAN, "2.00");
+    Await.until(() -> at.call("payouts", Map.of()).at("/forBank/payments").asInt() == 1);
+    JsonNode refused = at.call("bank-file", Map.of("key", newKey()));
+    assertEquals(1, at.call("payouts", Map.of()).path("manual").size());
+    assertFalse(
+        at.call("bank-file", Map.of("key", newKey(), "again", id(refused), "later", true))
+            .has("file"));
+    JsonNode moved = at.call("payouts", Map.of()).at("/manual/1");
+    Map<String, Object> byHand =
+        new HashMap<>(
+            Map.of(
+                "account",
+                moved.path("account").asString(),
+                "number",
+                moved.path("number"),
+                "method",
+                "bank",
+                "key",
+                newKey()));
+    assertEquals("200", at.call("pay-withdrawal", byHand).path("units").asString());
+    byHand.put("key", newKey());
+    at.assertRefused("NOT_PAYABLE", "pay-withdrawal", byHand);
+    assertFalse(at.call("bank-file", Map.of("key", newKey())).has("file"));
   }
 
   private void upload(ModelBank bank, JsonNode order) throws Exception {

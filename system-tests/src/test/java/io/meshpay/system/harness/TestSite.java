@@ -108,12 +108,14 @@ public final class TestSite implements AutoCloseable {
    * machine {@code desk} has the gateway and the web node. Nothing is started.
    *
    * @param event the part of {@code site.toml} that is not about machines
-   * @param authorities the machines that run an authority, which may include {@code desk}
+   * @param authorities the machines that run an authority, which may include {@code desk}. One
+   *     named {@code gate} is a second access point instead
    */
   public static TestSite event(Path directory, String event, String... authorities)
       throws IOException {
     Map<String, String> roles = new LinkedHashMap<>();
     Stream.of(authorities).forEach(machine -> roles.put(machine, "'authority', "));
+    roles.computeIfPresent("gate", (_, _) -> "'access-point'");
     roles.merge("desk", "'gateway', 'desk', 'access-point'", String::concat);
     StringBuilder toml = new StringBuilder(event);
     toml.append("[web]\ndomain = 'localhost'\n[network]\nlink = 'loopback'\nfirstPort = ");

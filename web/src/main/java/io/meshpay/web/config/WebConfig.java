@@ -54,6 +54,7 @@ public record WebConfig(
   public static final String HOST_DEFAULT = "127.0.0.1";
   public static final int HTTP_PORT_DEFAULT = 7600;
   public static final int STATUS_PORT_DEFAULT = 7601;
+  public static final int STAFF_PORT_DEFAULT = 7602;
 
   /**
    * A listen address.
@@ -122,6 +123,7 @@ public record WebConfig(
    * @param largeTopUp the smallest top-up about which the page asks again; null for the default
    * @param console null if the console's health page covers only this node and its committee
    * @param certificate the gateway's self-signed certificate, or null
+   * @param staff where other web nodes reach this desk and its console; null if none does
    */
   public record Desk(
       URI gateway,
@@ -129,20 +131,28 @@ public record WebConfig(
       @Nullable String balanceCap,
       @Nullable String largeTopUp,
       @Nullable Console console,
-      @Nullable Path certificate) {
+      @Nullable Path certificate,
+      @Nullable StaffListener staff) {
     public Desk(
         URI gateway,
         Path tokenFile,
         @Nullable String balanceCap,
         @Nullable String largeTopUp,
         @Nullable Console console) {
-      this(gateway, tokenFile, balanceCap, largeTopUp, console, null);
+      this(gateway, tokenFile, balanceCap, largeTopUp, console, null, null);
     }
 
     public Desk(URI gateway, Path tokenFile) {
       this(gateway, tokenFile, null, null, null);
     }
   }
+
+  /**
+   * The TLS listener that serves the APIs of the desk and the console to other web nodes.
+   *
+   * @param identity the gateway's {@code tls.identity}, whose certificate those nodes already pin
+   */
+  public record StaffListener(Listener listener, Path identity) {}
 
   /**
    * The files behind the console's health page.
@@ -158,8 +168,14 @@ public record WebConfig(
    * @param url its origin, without a trailing slash
    * @param tokenFile the file with an API token on the first line
    * @param certificate the only certificate to accept; null for plain HTTP or the public roots
+   * @param desk the {@link StaffListener} of the node that has the site's desk; null if this node
+   *     forwards nothing to it
    */
-  public record Gateway(URI url, Path tokenFile, @Nullable Path certificate) {}
+  public record Gateway(URI url, Path tokenFile, @Nullable Path certificate, @Nullable URI desk) {
+    public Gateway(URI url, Path tokenFile, @Nullable Path certificate) {
+      this(url, tokenFile, certificate, null);
+    }
+  }
 
   /**
    * Returns how the desk and the console reach the gateway, or null if this node has no desk. They
@@ -204,7 +220,7 @@ public record WebConfig(
 
   /** Returns whether cashiers work at this node. The console needs {@link #desk} for longer. */
   public boolean hasOpenDesk() {
-    return desk != null && !isRefundsOnly;
+    return (desk != null || (gateway != null && gateway.desk() != null)) && !isRefundsOnly;
   }
 
   /** Returns the file of stall names signed by the operator. It may not exist. */

@@ -15,6 +15,7 @@ import io.meshpay.web.config.WebConfig.Limits;
 import io.meshpay.web.config.WebConfig.Listener;
 import io.meshpay.web.config.WebConfig.Mesh;
 import io.meshpay.web.config.WebConfig.Reads;
+import io.meshpay.web.config.WebConfig.StaffListener;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -62,7 +63,11 @@ final class WebToml {
             mesh(table.section("mesh"), directory),
             limits(table.section("limits")),
             reads(table.section("privacy")),
-            desk(table.section("desk"), console(table.section("console"), directory), directory),
+            desk(
+                table.section("desk"),
+                console(table.section("console"), directory),
+                staff(table.section("staff"), directory),
+                directory),
             gateway(table.section("gateway"), directory),
             table.flag("refundsOnly", false));
     table.rejectUnknownKeys();
@@ -155,7 +160,8 @@ final class WebToml {
     return Reads.OWNER.text().equals(text) ? Reads.OWNER : Reads.PUBLIC;
   }
 
-  private static @Nullable Desk desk(TomlTable table, @Nullable Console console, Path directory)
+  private static @Nullable Desk desk(
+      TomlTable table, @Nullable Console console, @Nullable StaffListener staff, Path directory)
       throws OperatorException {
     URI gateway = origin(table, "gateway");
     Path tokenFile = table.optionalPath("tokenFile", directory);
@@ -175,16 +181,25 @@ final class WebToml {
           balanceCap,
           largeTopUp,
           console,
-          certificate);
+          certificate,
+          staff);
     }
     if (tokenFile != null
         || balanceCap != null
         || largeTopUp != null
         || console != null
+        || staff != null
         || certificate != null) {
       var _ = table.text("gateway", ORIGIN_FORM, ORIGIN); // Reports the missing key.
     }
     return null;
+  }
+
+  private static @Nullable StaffListener staff(TomlTable table, Path directory)
+      throws OperatorException {
+    Listener listener = listener(table, WebConfig.STAFF_PORT_DEFAULT, StatusAccess.OPEN);
+    Path identity = table.optionalPath("identity", directory);
+    return identity == null ? null : new StaffListener(listener, identity);
   }
 
   private static @Nullable Console console(TomlTable table, Path directory)
@@ -201,8 +216,9 @@ final class WebToml {
     URI url = origin(table, "url");
     Path tokenFile = table.optionalPath("tokenFile", directory);
     Path certificate = table.optionalPath("certificate", directory);
+    URI desk = origin(table, "desk");
     if (url == null) {
-      if (tokenFile != null || certificate != null) {
+      if (tokenFile != null || certificate != null || desk != null) {
         var _ = table.text("url", ORIGIN_FORM, ORIGIN); // Reports the missing key.
       }
       return null;
@@ -214,10 +230,17 @@ final class WebToml {
           TomlText.quoted(url.toString()),
           "an https URL, because logins and PINs would otherwise cross the network unencrypted");
     }
+    if (desk != null && !(isTls && desk.getScheme().equals("https"))) {
+      throw table.wrong(
+          "desk",
+          TomlText.quoted(desk.toString()),
+          "an https URL beside an https gateway.url, because logins cross the network");
+    }
     return new Gateway(
         url,
         table.path("tokenFile", directory),
-        isTls ? table.path("certificate", directory) : null);
+        isTls ? table.path("certificate", directory) : null,
+        desk);
   }
 
   static String write(WebConfig config) {
@@ -225,6 +248,7 @@ final class WebToml {
     PemFiles tls = config.tls();
     Desk desk = config.desk();
     Console console = desk == null ? null : desk.console();
+    StaffListener staff = desk == null ? null : desk.staff();
     Gateway gateway = config.gateway();
     Limits limits = config.limits();
     return """
@@ -267,6 +291,7 @@ final class WebToml {
     %s
     %s    # keep it secret: an API token of the scope "till"
     %s    # the gateway's own certificate, required with https
+    %s    # the [staff] listener of the desk's node, to serve the desk and the console here too
 
     [desk]    # without these two settings, this node serves no cash desk
     %s
@@ -278,6 +303,11 @@ final class WebToml {
     [console]    # what the console's health page reads
     %s
     %s
+
+    [staff]    # with an identity, other web nodes reach this node's desk and console here
+    %s
+    %s
+    %s    # the gateway's tls.identity
     """
         .formatted(
             TomlText.quoted(config.name()),
@@ -310,6 +340,11 @@ final class WebToml {
                 gateway == null ? null : gateway.certificate(),
                 "gateway.pem",
                 directory),
+            gatewayLine(
+                "desk",
+                gateway == null ? null : gateway.desk(),
+                "https://10.0.0.1:7602",
+                directory),
             line(
                 "gateway",
                 desk == null ? null : desk.gateway(),
@@ -329,7 +364,13 @@ final class WebToml {
                 "backupStatus",
                 console == null ? null : console.backupStatus(),
                 "../backup-status.json",
-                directory));
+                directory),
+            gatewayLine(
+                "host", staff == null ? null : staff.listener().host(), "10.0.0.1", directory),
+            staff == null
+                ? "#port = " + WebConfig.STAFF_PORT_DEFAULT
+                : "port = " + staff.listener().port(),
+            gatewayLine("identity", staff == null ? null : staff.identity(), "tls.pem", directory));
   }
 
   /** Formats a setting; an unset one is written as a commented-out example. */

@@ -17,6 +17,7 @@ import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.node.tls.CertificateReloader;
 import io.meshpay.node.tls.PemFiles;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.committee.InvalidLinkException;
@@ -34,6 +35,7 @@ import io.meshpay.web.status.WebMetrics;
 import io.meshpay.web.status.WebTelemetry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.net.KeyCertOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -151,6 +153,10 @@ public final class RunningWebNode implements AutoCloseable {
     if (certificate != null) {
       reloadPeriodically(certificate, server, reloadInterval);
     }
+    WebConfig.StaffListener staff = config.desk() == null ? null : config.desk().staff();
+    if (staff != null) {
+      openStaffListener(routes.staffServer(site.apis()), staff);
+    }
     // It stops with Vert.x, so probes get an answer throughout the shutdown.
     statusPort =
         NodeHttpServer.forStatus(
@@ -162,6 +168,17 @@ public final class RunningWebNode implements AutoCloseable {
       LOG.warn("{}", warning);
     }
     LOG.info("the web node has started: MeshPay {}", BuildVersion.number());
+  }
+
+  private void openStaffListener(NodeHttpServer server, WebConfig.StaffListener staff)
+      throws OperatorException, InterruptedException {
+    try {
+      server.useTls(KeyCertOptions.wrap(PinnedTls.read(staff.identity()).keyManagerFactory()));
+    } catch (IOException e) {
+      throw OperatorException.configuration("staff.identity: " + FailureText.describe(e));
+    }
+    shutdown.add("staff HTTP", _ -> server.close());
+    var _ = server.listen(staff.listener().host(), staff.listener().port());
   }
 
   /** Rewrites the committee file, so that the node does not return to an old epoch on a restart. */

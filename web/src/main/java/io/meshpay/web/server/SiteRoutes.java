@@ -20,6 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Routes the requests of phones to the pages, the relay and the APIs. */
 final class SiteRoutes {
+  /** A forwarded request may wait for almost a minute. */
+  private static final NodeHttpServer.Limits STAFF_LIMITS =
+      new NodeHttpServer.Limits(75, 256, 1_024);
+
   private final Vertx vertx;
   private final Pages pages;
   private final WebMetrics metrics;
@@ -55,6 +59,23 @@ final class SiteRoutes {
         new NodeHttpServer(vertx, limits, this::serveFile)
             .route("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay));
     return config.trustsForwardedFor() ? server.trustProxy() : server;
+  }
+
+  /**
+   * Returns a server for the staff's requests that other web nodes forward. It is not yet
+   * listening.
+   */
+  NodeHttpServer staffServer(List<WebNodeSite.Api> apis) {
+    NodeHttpServer server =
+        new NodeHttpServer(
+            vertx,
+            STAFF_LIMITS,
+            request ->
+                refuse(request, 404, Outcome.NOT_FOUND, "Only the desk and the console are here."));
+    apis.stream()
+        .filter(api -> api.outcome() == Outcome.DESK || api.outcome() == Outcome.CONSOLE)
+        .forEach(api -> addApi(server, api));
+    return server;
   }
 
   /** Serves an API behind the security headers and the origin check. */

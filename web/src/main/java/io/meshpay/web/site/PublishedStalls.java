@@ -14,12 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param names the entries for {@code stalls.json} of the stalls that are open
  * @param withdrawn the addresses of the others
- * @param isCashOnly whether the organiser has no bank account from which to pay withdrawals
+ * @param payoutTerms the fields that tell visitors how to get their money back
  */
 public record PublishedStalls(
-    List<JsonNode> names, List<String> withdrawn, boolean salesEnded, boolean isCashOnly) {
+    List<JsonNode> names, List<String> withdrawn, boolean salesEnded, ObjectNode payoutTerms) {
+  private static final List<String> PAYOUT_FIELDS = List.of("cashOnly", "needsTown", "refunds");
+
   public static final PublishedStalls NONE =
-      new PublishedStalls(List.of(), List.of(), false, false);
+      new PublishedStalls(List.of(), List.of(), false, JsonMapper.shared().createObjectNode());
 
   /** Reads a response of {@code /till/stall-names}, or what {@link #toJson} wrote. */
   public static PublishedStalls parse(JsonNode json) throws IOException {
@@ -34,7 +36,7 @@ public record PublishedStalls(
             .map(JsonNode::asString)
             .toList(),
         json.path("salesEnded").asBoolean(),
-        json.path("cashOnly").asBoolean(false));
+        ((ObjectNode) json).deepCopy().retain(PAYOUT_FIELDS));
   }
 
   public ObjectNode toJson() {
@@ -42,7 +44,7 @@ public record PublishedStalls(
     json.putArray("stalls").addAll(names);
     withdrawn.forEach(json.putArray("withdrawn")::add);
     json.put("salesEnded", salesEnded);
-    return isCashOnly ? json.put("cashOnly", true) : json;
+    return json.setAll(payoutTerms);
   }
 
   /**

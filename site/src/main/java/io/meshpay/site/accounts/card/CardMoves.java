@@ -1,11 +1,14 @@
 package io.meshpay.site.accounts.card;
 
+import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.CardCode;
 import io.meshpay.site.accounts.custody.CustodialAccount;
@@ -15,6 +18,7 @@ import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.MovedBalance;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -39,13 +43,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
   MovedBalance moveForHolder(DeskCardRequest.Holder.CardMove request)
       throws SiteRefusal, LedgerException, IOException {
     String serial = site.cards().register(request.card()).serial();
-    String stubCode = request.stubCode();
-    String pin = Objects.requireNonNullElse(request.pin(), "");
-    Authorization authorization =
-        card -> {
-          site.cards().checkStubCode(card, HOLDER, stubCode);
-          site.cards().checkPin(card, HOLDER, pin);
-        };
+    Authorization authorization = card -> authorizeHolder(card, request.stubCode(), request.pin());
     Requests.Key attempt =
         request.attempt() == null
             ? null
@@ -55,6 +53,80 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
         .requests()
         .unlessRefused(
             attempt, () -> move(request.key(), serial, request.address(), HOLDER, authorization));
+  }
+
+  /** Withdraws a card's whole balance to a bank account. The next bank file pays it. */
+  MovedBalance payOutForHolder(DeskCardRequest.Holder.CardPayout request)
+      throws SiteRefusal, LedgerException, IOException {
+    String serial = site.cards().register(request.card()).serial();
+    String key = "pay-out-card:" + serial + ":" + request.key();
+    // With the recipient in the order's id, a repeat cannot confirm a payout to another account.
+    String requestId = key + ":" + request.recipient();
+    return site.ledger()
+        .requests()
+        .unlessRefused(
+            Requests.Key.of(
+                "move-attempt:" + serial + ":" + request.attempt(), HOLDER, request.key()),
+            () ->
+                signOrRefuse(
+                    serial,
+                    requestId,
+                    null,
+                    account -> payOut(account, serial, key, requestId, request)));
+  }
+
+  private MovedBalance payOut(
+      CustodialAccount account,
+      String serial,
+      String key,
+      String requestId,
+      DeskCardRequest.Holder.CardPayout request)
+      throws SiteRefusal, LedgerException, IOException {
+    Order order = account.find(account.orderId(requestId));
+    boolean isRepeat = order != null;
+    if (order == null) {
+      requirePayable(request.recipient());
+      authorizeHolder(site.cards().usable(serial), request.stubCode(), request.pin());
+      long units = wholeBalance(account);
+      site.cards().record(key, HOLDER, "pay-out-card", serial, units);
+      order = account.withdraw(requestId, units, request.recipient());
+    }
+    if (!account.isSettled((WithdrawalOrder) order)) {
+      throw new SiteRefusal(
+          "PAYOUT_VOIDED", "the withdrawal was voided, and the money is on the card; start again");
+    }
+    return new MovedBalance(order.amount(), isRepeat);
+  }
+
+  private void requirePayable(String recipient) throws SiteRefusal {
+    if (site.bankAccount().iban().isEmpty()) {
+      throw new SiteRefusal("NO_BANK_ACCOUNT", "the organiser cannot pay by bank transfer");
+    }
+    try {
+      if (recipient.getBytes(StandardCharsets.UTF_8).length
+          > WithdrawalOrder.EXTERNAL_RECIPIENT_BYTES_MAX) {
+        throw new IllegalArgumentException("it is too long");
+      }
+      if (BankRecipient.payable(recipient, site.token().symbol()).name().isEmpty()) {
+        throw new IllegalArgumentException("the name is missing");
+      }
+    } catch (IllegalArgumentException e) {
+      throw new SiteRefusal(
+          "BAD_RECIPIENT", "no bank file can pay this: " + FailureText.describe(e));
+    }
+  }
+
+  private void authorizeHolder(CustodialCard card, String stubCode, @Nullable String pin)
+      throws SiteRefusal, LedgerException {
+    site.cards().checkStubCode(card, HOLDER, stubCode);
+    site.cards().checkPin(card, HOLDER, Objects.requireNonNullElse(pin, ""));
+  }
+
+  private static long wholeBalance(CustodialAccount account) throws SiteRefusal {
+    if (account.balanceUnits() == 0) {
+      throw new SiteRefusal("CARD_EMPTY", "there is no money on this card");
+    }
+    return account.balanceUnits();
   }
 
   /** Moves a card's whole balance to a wallet, once for its key. */
@@ -90,10 +162,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
             throw new SiteRefusal(
                 "NOT_A_VISITOR", "this is not the address of a visitor's wallet; scan the wallet");
           }
-          long units = account.balanceUnits();
-          if (units == 0) {
-            throw new SiteRefusal("CARD_EMPTY", "there is no money on this card");
-          }
+          long units = wholeBalance(account);
           site.cards().record(key, caller, "move-card", serial, units);
           return new MovedBalance(account.transfer(orderId, caller, wallet, units).amount(), false);
         });

@@ -49,7 +49,10 @@ public record DeskCards(CardDesk desk, CardMoves moves) {
         .serve(DeskCardRequest.CardReplace.class, desk::replace)
         .serve(DeskCardRequest.CardMove.class, this::move)
         .serve(DeskCardRequest.CardWithdraw.class, moves::withdraw)
-        .serve(DeskCardRequest.Holder.CardMove.class, (_, request) -> moves.moveForHolder(request));
+        .serve(DeskCardRequest.Holder.CardMove.class, (_, request) -> moves.moveForHolder(request))
+        .serve(
+            DeskCardRequest.Holder.CardPayout.class,
+            (_, request) -> moves.payOutForHolder(request));
   }
 
   private DeskCard setBlocked(String key, String caller, String serial, boolean isBlocked)

@@ -80,6 +80,8 @@ record ActionListing(ActionLog actions) {
         settings.feeBasisPoints(),
         settings.payeeName(),
         settings.iban(),
-        settings.refundLimitUnits());
+        settings.refundLimitUnits(),
+        settings.returnLimitUnits(),
+        settings.town());
   }
 }

@@ -109,8 +109,7 @@ public record CustodialStall(
     return settings.paysCash()
         ? new Payees.Payee(
             id, Channel.SAFE, "cash from the safe for stall " + id, pendingPayee != null)
-        : new Payees.Payee(
-            id, Channel.BANK, settings.payeeName() + " " + settings.iban(), pendingPayee != null);
+        : new Payees.Payee(id, Channel.BANK, settings.recipient(), pendingPayee != null);
   }
 
   CustodialStall with(Status other) {

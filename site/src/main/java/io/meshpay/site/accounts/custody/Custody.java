@@ -95,6 +95,7 @@ public final class Custody implements AutoCloseable {
             files.keys().feeAccount(),
             token.symbol());
     new WalletImport(wallets, files.keys()).run(files.wallets());
+    new BasketIndex(ledger.transactions()).followEarlierRefunds();
     return new Custody(files, token, wallets, guard);
   }
 
@@ -119,14 +120,14 @@ public final class Custody implements AutoCloseable {
    *
    * @param gateway signs the stalls' names
    */
-  public void serve(SiteOperations operations, Signer gateway) {
+  public void serve(SiteOperations operations, Signer gateway, StallDeposits deposits) {
     TillLogins logins = new TillLogins(keys(), actions);
     TillOperations till = new TillOperations(this, logins, calls.committee(), gateway);
     operations
         .serve(TillRequest.Login.class, (login, _) -> till.login(login))
         .serve(TillRequest.StallNames.class, (_, _) -> till.stallNames())
-        .serve(TillRequest.Refund.class, new TillRefunds(this, logins)::refund);
-    new TillBaskets(this, logins, baskets, calls.committee()).register(operations);
+        .serve(TillRequest.Refund.class, new TillRefunds(this, logins, deposits)::refund);
+    new TillBaskets(this, logins, baskets, deposits, calls.committee()).register(operations);
     new StallOperations(this).register(operations);
     operations.serve(DeskNodeRequest.Vouchers.class, (_, request) -> vouchers(request));
   }
@@ -250,7 +251,7 @@ public final class Custody implements AutoCloseable {
   }
 
   RefundLimit refundLimit() {
-    return new RefundLimit(plan().businessDays(), ledger.clock(), outbox);
+    return new RefundLimit(plan().businessDays(), ledger, outbox);
   }
 
   @Override

@@ -48,8 +48,12 @@ final class Outbox {
   enum Kind {
     /** From a card to a stall. It counts against the card's limit. */
     SALE,
-    /** A till's refund or payout of deposits. It counts against the stall's limit. */
+    /** A till's refund. It counts against the stall's refund limit. */
     REFUND,
+    /** A till's payout of deposits. It counts against the stall's return limit. */
+    DEPOSIT_RETURN,
+    /** Deposits that go from a stall to the site. */
+    DEPOSIT_HANDOVER,
     FEE,
     /** Any other transfer, such as a refund that the gateway has decided. */
     TRANSFER,

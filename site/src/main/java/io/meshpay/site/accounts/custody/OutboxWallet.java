@@ -14,6 +14,7 @@ import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
@@ -418,23 +419,38 @@ final class OutboxWallet implements AutoCloseable {
           : Kind.TRANSFER;
     }
     if (transfer.recipient().equals(site.feeAccount())) {
-      return Kind.FEE;
+      return DepositReturnId.marks(order) ? Kind.DEPOSIT_HANDOVER : Kind.FEE;
+    }
+    if (isRefund(order) && DepositReturnId.marks(order)) {
+      return Kind.DEPOSIT_RETURN;
     }
     return isLimited && isRefund(order) ? Kind.REFUND : Kind.TRANSFER;
   }
 
   private boolean isRefund(Order order) {
     return name.startsWith(CustodialKeys.STALL_PREFIX)
-        && order instanceof TransferOrder
+        && order instanceof TransferOrder transfer
+        && !transfer.recipient().equals(site.feeAccount())
         && (RefundId.isLikely(order) || DepositReturnId.marks(order));
   }
 
   /** Records what follows from an order, in the transaction that stores its certificate. */
   private void book(Order order) throws LedgerException {
+    Journal journal = new Journal(site.ledger().transactions());
+    long atMillis = TimeUnit.MICROSECONDS.toMillis(order.timestampMicros());
     if (kind(order, true) == Kind.FEE) {
-      long atMillis = TimeUnit.MICROSECONDS.toMillis(order.timestampMicros());
-      new Journal(site.ledger().transactions())
-          .postFee(order.digest(), site.tokenSymbol(), order.amount(), atMillis);
+      journal.postFee(order.digest(), site.tokenSymbol(), order.amount(), atMillis);
+    } else if (kind(order, true) == Kind.DEPOSIT_HANDOVER) {
+      journal.postOnce(
+          new Posting(
+              Posting.Kind.CUP_DEPOSITS,
+              null,
+              Posting.CIRCULATION,
+              Posting.CUP_DEPOSITS,
+              site.tokenSymbol(),
+              order.amount(),
+              atMillis),
+          order.digest());
     }
     if (isRefund(order)) {
       String caller = site.outbox().caller(name, order);

@@ -146,6 +146,14 @@ final class PriceLists {
     return list.products().stream().filter(each -> !other.products().contains(each)).toList();
   }
 
+  /** Returns the deposits in the list that an entry of the log has stored. */
+  static Set<Long> depositsIn(SiteAction action) {
+    return CustodyJson.MAPPER.readValue(action.details(), Revision.class).list().products().stream()
+        .map(Product::depositUnits)
+        .filter(each -> each > 0)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
   /** Returns what an entry of the log has changed. */
   static ProductChange changesIn(SiteAction action) {
     return CustodyJson.MAPPER.readValue(action.details(), Revision.class).changes();

@@ -9,6 +9,7 @@ import io.meshpay.site.contract.TillRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -41,6 +42,9 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
     }
     items.add(SaleItem.amount(Kind.KEYPAD, limited(request.keypadUnits(), 1)));
     items.add(SaleItem.amount(Kind.TIP, limited(request.tipUnits(), 1)));
+    long otherUnits = Objects.requireNonNullElse(request.otherUnits(), 0L);
+    SiteJson.requireRange("otherUnits", otherUnits, 0, Math.max(0, SaleItem.totalUnits(items) - 1));
+    items.add(SaleItem.amount(Kind.OTHER_MEANS, -otherUnits));
     items.removeIf(each -> each.units() == 0 && each.kind() != Kind.PRODUCT);
     return new ReportedBasket(request.orderId(), products, items);
   }
@@ -67,15 +71,13 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
       throw new SiteRefusal(
           "UNKNOWN_PRODUCT", "a product or its price is not on this stall's price list; reload it");
     }
-    requireDepositsIn(listed);
   }
 
-  void requireDepositsIn(Collection<Product> listed) throws SiteRefusal {
+  void requireDepositsIn(Collection<Long> listed) throws SiteRefusal {
     for (SaleItem item : items) {
-      if (item.kind() == Kind.RETURNED_DEPOSIT
-          && listed.stream().noneMatch(each -> each.depositUnits() == item.priceUnits())) {
+      if (item.kind() == Kind.RETURNED_DEPOSIT && !listed.contains(item.priceUnits())) {
         throw new SiteRefusal(
-            "UNKNOWN_DEPOSIT", "no product on this stall's price list has that deposit; reload it");
+            "UNKNOWN_DEPOSIT", "no product of this site has that deposit; reload the price list");
       }
     }
   }

@@ -49,6 +49,12 @@ public record SiteAction(
   static final String REVOKE_TERMINAL = "revoke-terminal";
   static final String END_SALES = "end-sales";
   static final String RESUME_SALES = "resume-sales";
+  static final String END_RETURNS = "end-returns";
+  static final String RESUME_RETURNS = "resume-returns";
+
+  /** The details of {@link #END_SALES}. In version 1.0.0 it had none, and ended returns too. */
+  static final String RETURNS_CONTINUE = "returns-continue";
+
   static final String SET_BANK_ACCOUNT = "set-bank-account";
   static final String REFUND = "refund";
   static final String WRONG_PIN = "wrong-pin";
@@ -78,6 +84,8 @@ public record SiteAction(
 
   /** Returns the stall afterwards; null if it changed none. */
   @Nullable CustodialStall stall() {
-    return stallJson.isEmpty() || card() != null ? null : STALLS.readValue(stallJson);
+    return stallJson.isEmpty() || card() != null
+        ? null
+        : STALLS.readValue(StallSettings.upgrade(CustodyJson.MAPPER.readTree(stallJson)));
   }
 }

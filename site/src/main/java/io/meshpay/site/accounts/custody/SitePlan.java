@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.custody;
 import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.site.accounts.sales.BusinessDays;
+import io.meshpay.site.contract.TillRequest.RefundTerms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  *     secret
  * @param balanceCapUnits the most that a visitor's account is topped up to; 0 for no cap
  * @param cardTerminal whether cashiers can take bank cards on the organiser's own terminal
+ * @param feeOnTips false if tips bear no fee
  */
 public record SitePlan(
     String event,
@@ -42,7 +44,9 @@ public record SitePlan(
     CardLimits cardLimits,
     long balanceCapUnits,
     DebtorDetails organiserDetails,
-    boolean cardTerminal) {
+    boolean cardTerminal,
+    boolean feeOnTips,
+    RefundTerms refunds) {
   public static final int PRODUCTS_MAX = 200;
 
   private static final int VERSION = 1;
@@ -148,7 +152,9 @@ public record SitePlan(
         cardLimits,
         balanceCapUnits,
         DebtorDetails.NONE,
-        false);
+        false,
+        true,
+        RefundTerms.NONE);
   }
 
   /**
@@ -170,9 +176,11 @@ public record SitePlan(
       require(
           version.intValue() == VERSION, "it was written by a newer version; upgrade MeshPay here");
       // The plans of 1.0.0 lack these fields.
-      ObjectNode fields = CustodyJson.object().put("cardTerminal", false);
+      ObjectNode fields = CustodyJson.object().put("cardTerminal", false).put("feeOnTips", true);
+      fields.set("refunds", CustodyJson.MAPPER.valueToTree(RefundTerms.NONE));
       fields.set("organiserDetails", CustodyJson.MAPPER.valueToTree(DebtorDetails.NONE));
-      return CustodyJson.MAPPER.treeToValue(fields.setAll((ObjectNode) tree), SitePlan.class);
+      return CustodyJson.MAPPER.treeToValue(
+          fields.setAll((ObjectNode) StallSettings.upgrade(tree)), SitePlan.class);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(CustodyJson.reason(e), e);
     }

@@ -26,14 +26,16 @@ public record SiteState(
     boolean isRestoreUnconfirmed,
     int lastAddedNumber,
     int restores,
-    @Nullable OrganiserAccount enteredAccount) {
+    @Nullable OrganiserAccount enteredAccount,
+    ReturnRules returns) {
   /**
    * A restore skips this many numbers. A lost stall that has not sold yet leaves no trace on the
    * mesh, but its sticker exists, so no other stall may get its account.
    */
   static final int NUMBERS_SKIPPED = 25;
 
-  static final SiteState EMPTY = new SiteState(List.of(), false, false, 0, 0, null);
+  static final SiteState EMPTY =
+      new SiteState(List.of(), false, false, 0, 0, null, ReturnRules.EMPTY);
 
   /** A terminal together with its stall. */
   public record Till(CustodialStall stall, Terminal terminal) {
@@ -65,10 +67,13 @@ public record SiteState(
     int lastNumber = lastAddedNumber;
     int restored = restores;
     OrganiserAccount account = enteredAccount;
+    ReturnRules rules = returns;
     for (SiteAction each : actions) {
       CustodialStall stall = each.stall();
+      rules = rules.after(each);
       if (stall != null) {
         byId.put(each.stallId(), stall);
+        rules = rules.with(stall);
         lastNumber = Math.max(lastNumber, CustodialStall.addedNumber(each.stallId()));
       }
       switch (each.action()) {
@@ -86,7 +91,7 @@ public record SiteState(
       }
     }
     return new SiteState(
-        List.copyOf(byId.values()), ended, unconfirmed, lastNumber, restored, account);
+        List.copyOf(byId.values()), ended, unconfirmed, lastNumber, restored, account, rules);
   }
 
   /** Refuses with {@code RESTORE_UNCONFIRMED} until an organiser has confirmed the last restore. */

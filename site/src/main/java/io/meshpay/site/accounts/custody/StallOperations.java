@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
@@ -69,6 +70,7 @@ final class StallOperations {
         .serve(AddTerminal.class, this::addTerminal)
         .serve(RevokeTerminal.class, this::revokeTerminal)
         .serve(EndSales.class, this::endSales)
+        .serve(StallRequest.EndReturns.class, this::endReturns)
         .serve(ConfirmRestore.class, this::confirmRestore);
     payees.register(operations);
     new OrganiserAccountChanges(site, changes).register(operations);
@@ -87,19 +89,23 @@ final class StallOperations {
         plan.token(),
         plan.timeZone().getId(),
         state.hasSalesEnded(),
+        state.returns().hasEnded(),
         state.isRestoreUnconfirmed(),
         stalls);
   }
 
   private NewTerminal addStall(String caller, AddStall request)
       throws SiteRefusal, LedgerException, IOException {
+    long refundLimitUnits = requireNonNullElse(request.refundLimitUnits(), 0L);
     StallSettings settings =
         new StallSettings(
             request.name(),
             requireNonNullElse(request.feeBasisPoints(), 0),
             requireNonNullElse(request.payeeName(), ""),
             requireNonNullElse(request.iban(), ""),
-            requireNonNullElse(request.refundLimitUnits(), 0L));
+            refundLimitUnits,
+            requireNonNullElse(request.returnLimitUnits(), refundLimitUnits),
+            town(request.town(), ""));
     Predicate<SiteAction> isOwn =
         logged ->
             logged.action().equals(SiteAction.ADD_STALL)
@@ -161,13 +167,21 @@ final class StallOperations {
         state -> describe(state.stall(request.stallId())));
   }
 
-  private static StallSettings edited(StallSettings known, EditStall request) {
+  private StallSettings edited(StallSettings known, EditStall request) {
     return new StallSettings(
         requireNonNullElse(request.name(), known.name()),
         requireNonNullElse(request.feeBasisPoints(), known.feeBasisPoints()),
         known.payeeName(),
         known.iban(),
-        requireNonNullElse(request.refundLimitUnits(), known.refundLimitUnits()));
+        requireNonNullElse(request.refundLimitUnits(), known.refundLimitUnits()),
+        requireNonNullElse(request.returnLimitUnits(), known.returnLimitUnits()),
+        town(request.town(), known.town()));
+  }
+
+  private String town(@Nullable String entered, String otherwise) {
+    return entered == null
+        ? otherwise
+        : BankRecipient.town(entered, site.bankAccount().details().country());
   }
 
   private Stall confirmPayee(String caller, ConfirmPayee request)
@@ -313,10 +327,25 @@ final class StallOperations {
         SalesState.class,
         (state, key) -> {
           if (isEnding != state.hasSalesEnded()) {
-            actions.record(key, caller, action, "", 0, "");
+            actions.record(key, caller, action, "", 0, isEnding ? SiteAction.RETURNS_CONTINUE : "");
           }
         },
         state -> new SalesState(state.hasSalesEnded()));
+  }
+
+  private Request.Done endReturns(String caller, StallRequest.EndReturns request)
+      throws SiteRefusal, LedgerException, IOException {
+    boolean isEnding = requireNonNullElse(request.ended(), true);
+    String action = isEnding ? SiteAction.END_RETURNS : SiteAction.RESUME_RETURNS;
+    return changes.once(
+        Call.of(caller, request.key(), request, action),
+        Request.Done.class,
+        (state, key) -> {
+          if (isEnding != state.returns().hasEnded()) {
+            actions.record(key, caller, action, "", 0, "");
+          }
+        },
+        _ -> new Request.Done());
   }
 
   private RestoreState confirmRestore(String caller, ConfirmRestore request)
@@ -361,6 +390,9 @@ final class StallOperations {
         settings.iban(),
         settings.refundLimitUnits(),
         site.refundLimit().remainingUnits(stall),
+        settings.returnLimitUnits(),
+        site.refundLimit().remainingReturnUnits(stall),
+        settings.town(),
         stall.terminals().stream()
             .map(each -> new StallRequest.Terminal(each.id(), each.name(), each.revoked()))
             .toList(),

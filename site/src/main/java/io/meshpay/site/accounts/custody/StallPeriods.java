@@ -143,6 +143,7 @@ public final class StallPeriods {
     Outbox outbox = site.outbox();
     long refundUnits =
         outbox.unitsBefore(account.name(), Outbox.Kind.REFUND, endNumber)
+            + outbox.unitsBefore(account.name(), Outbox.Kind.DEPOSIT_RETURN, endNumber)
             + outbox.unitsBefore(account.name(), Outbox.Kind.TRANSFER, endNumber);
     long feeUnits = outbox.unitsBefore(account.name(), Outbox.Kind.FEE, endNumber);
     return new Period(

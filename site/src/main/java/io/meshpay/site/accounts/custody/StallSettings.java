@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.iban4j.IbanUtil;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * What an organiser decides about a stall, in {@code site.toml} or in the console.
@@ -17,9 +20,17 @@ import org.iban4j.IbanUtil;
  * @param payeeName the holder of the bank account; may be empty for cash
  * @param iban without spaces; empty if the stall is paid in cash
  * @param refundLimitUnits the most that its tills together may refund in one business day
+ * @param returnLimitUnits the most cup deposits that they may give back in one business day
+ * @param town the payee's, as in "Basel, CH"; empty if the bank needs none
  */
 public record StallSettings(
-    String name, int feeBasisPoints, String payeeName, String iban, long refundLimitUnits) {
+    String name,
+    int feeBasisPoints,
+    String payeeName,
+    String iban,
+    long refundLimitUnits,
+    long returnLimitUnits,
+    String town) {
   public static final int FEE_BASIS_POINTS_MAX = 10_000;
 
   /** The maximum length of a name in a SEPA credit transfer (EPC132-08). */
@@ -30,14 +41,17 @@ public record StallSettings(
     name = StallName.normalize(name, "stall name");
     payeeName = payeeName.strip();
     iban = normalizeIban(iban);
+    town = BankRecipient.town(town, "");
     if (feeBasisPoints < 0 || feeBasisPoints > FEE_BASIS_POINTS_MAX) {
       throw new IllegalArgumentException("invalid fee: expected 0 to 100 percent");
     }
-    if (refundLimitUnits < 0) {
-      throw new IllegalArgumentException("invalid refund limit: it must not be negative");
+    if (refundLimitUnits < 0 || returnLimitUnits < 0) {
+      throw new IllegalArgumentException(
+          "invalid %s limit: it must not be negative"
+              .formatted(refundLimitUnits < 0 ? "refund" : "return"));
     }
     if (payeeName.length() > PAYEE_CHARACTERS_MAX
-        || (payeeName + " " + iban).getBytes(StandardCharsets.UTF_8).length
+        || recipient(payeeName, iban, town).getBytes(StandardCharsets.UTF_8).length
             > WithdrawalOrder.EXTERNAL_RECIPIENT_BYTES_MAX
         || !SavedText.visible(payeeName).equals(payeeName)) {
       throw new IllegalArgumentException(
@@ -46,6 +60,30 @@ public record StallSettings(
     if (payeeName.isEmpty() && !iban.isEmpty()) {
       throw new IllegalArgumentException("an IBAN needs the name of its holder as the payee");
     }
+  }
+
+  /** Creates settings with one limit for refunds and returns, as version 1.0.0 had. */
+  public StallSettings(
+      String name, int feeBasisPoints, String payeeName, String iban, long refundLimitUnits) {
+    this(name, feeBasisPoints, payeeName, iban, refundLimitUnits, refundLimitUnits, "");
+  }
+
+  /** Adds the fields that version 1.0.0 lacked to all settings in a document. */
+  static JsonNode upgrade(JsonNode document) {
+    for (JsonNode each : document.findParents("feeBasisPoints")) {
+      ((ObjectNode) each).putIfAbsent("returnLimitUnits", each.get("refundLimitUnits"));
+      ((ObjectNode) each).putIfAbsent("town", StringNode.valueOf(""));
+    }
+    return document;
+  }
+
+  /** Returns the payee as a withdrawal names them. */
+  String recipient() {
+    return recipient(payeeName, iban, town);
+  }
+
+  private static String recipient(String payeeName, String iban, String town) {
+    return payeeName + " " + iban + (town.isEmpty() ? "" : BankRecipient.BEFORE_TOWN + town);
   }
 
   /** Returns the settings of a stall that has no fee, is paid in cash and cannot refund. */
@@ -67,7 +105,7 @@ public record StallSettings(
    */
   public void requirePayable(String currency) {
     try {
-      if (!paysCash() && BankRecipient.payable(payeeName + " " + iban, currency).name().isEmpty()) {
+      if (!paysCash() && BankRecipient.payable(recipient(), currency).name().isEmpty()) {
         throw new IllegalArgumentException("the name has no letters or digits");
       }
     } catch (IllegalArgumentException e) {
@@ -83,7 +121,8 @@ public record StallSettings(
   }
 
   StallSettings withPayee(String otherName, String otherIban) {
-    return new StallSettings(name, feeBasisPoints, otherName, otherIban, refundLimitUnits);
+    return new StallSettings(
+        name, feeBasisPoints, otherName, otherIban, refundLimitUnits, returnLimitUnits, town);
   }
 
   boolean hasPayeeOf(StallSettings other) {
@@ -91,7 +130,8 @@ public record StallSettings(
   }
 
   StallSettings withName(String other) {
-    return new StallSettings(other, feeBasisPoints, payeeName, iban, refundLimitUnits);
+    return new StallSettings(
+        other, feeBasisPoints, payeeName, iban, refundLimitUnits, returnLimitUnits, town);
   }
 
   /**
@@ -107,7 +147,11 @@ public record StallSettings(
         payee.iban,
         before.refundLimitUnits == after.refundLimitUnits
             ? refundLimitUnits
-            : after.refundLimitUnits);
+            : after.refundLimitUnits,
+        before.returnLimitUnits == after.returnLimitUnits
+            ? returnLimitUnits
+            : after.returnLimitUnits,
+        before.town.equals(after.town) ? town : after.town);
   }
 
   /** Describes for the action log how other settings differ from these. */
@@ -118,6 +162,8 @@ public record StallSettings(
     describe(changes, "payeeName", payeeName, other.payeeName);
     describe(changes, "iban", iban, other.iban);
     describe(changes, "refundLimitUnits", refundLimitUnits, other.refundLimitUnits);
+    describe(changes, "returnLimitUnits", returnLimitUnits, other.returnLimitUnits);
+    describe(changes, "town", town, other.town);
     return String.join("; ", changes);
   }
 

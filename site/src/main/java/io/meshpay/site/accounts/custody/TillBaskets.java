@@ -3,6 +3,9 @@ package io.meshpay.site.accounts.custody;
 import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.ledger.SalesIndex;
+import io.meshpay.gateway.ledger.StallPayment;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
@@ -14,6 +17,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.custody.SiteState.Till;
 import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +30,20 @@ final class TillBaskets {
   private final Custody site;
   private final TillLogins logins;
   private final BasketIndex baskets;
+  private final StallDeposits deposits;
   private final Committee committee;
   private final PriceLists prices;
 
-  TillBaskets(Custody site, TillLogins logins, BasketIndex baskets, Committee committee) {
+  TillBaskets(
+      Custody site,
+      TillLogins logins,
+      BasketIndex baskets,
+      StallDeposits deposits,
+      Committee committee) {
     this.site = site;
     this.logins = logins;
     this.baskets = baskets;
+    this.deposits = deposits;
     this.committee = committee;
     prices = new PriceLists(site.actions());
   }
@@ -47,16 +58,27 @@ final class TillBaskets {
       throws SiteRefusal, LedgerException {
     Till till = logins.authenticate(login);
     ReportedBasket basket = ReportedBasket.of(request);
-    if (basket.totalUnits() <= 0) {
+    boolean isOffset = basket.totalUnits() == 0 && !request.returns().isEmpty();
+    if (basket.totalUnits() <= 0 && !isOffset) {
       throw new IllegalArgumentException("the basket's total must be greater than zero");
+    }
+    requireListed(till, basket);
+    if (isOffset) {
+      StallPayment.Dated now = site.plan().businessDays().date(site.ledger().clock().wallMillis());
+      var _ =
+          new SalesIndex(site.ledger().ledger())
+              .record(List.of(StallPayment.offset(till.stall().id(), basket.saleId(), now)));
     }
     record(till, basket.saleId(), basket);
     return new Request.Done();
   }
 
-  private void record(Till till, UUID orderId, ReportedBasket basket)
-      throws SiteRefusal, LedgerException {
+  private void requireListed(Till till, ReportedBasket basket) throws SiteRefusal, LedgerException {
     basket.requireListed(prices.everListed(till.stall().id()));
+    basket.requireDepositsIn(site.state().returns().everListed());
+  }
+
+  private void record(Till till, UUID orderId, ReportedBasket basket) throws LedgerException {
     baskets.report(till.stall().id(), till.terminal().id(), orderId, basket.items());
   }
 
@@ -119,15 +141,23 @@ final class TillBaskets {
     if (units <= 0) {
       throw new IllegalArgumentException("the returned deposits must exceed the basket's price");
     }
-    String pin = request.pin();
-    if (pin == null) {
-      throw new IllegalArgumentException("pin is required");
-    }
     PublicKey recipient = recipient(request.address(), request.card());
-    logins.checkPin(till, pin);
+    ReturnRules rules = site.actions().refresh().returns();
+    if (rules.hasEnded()) {
+      throw new SiteRefusal("RETURNS_ENDED", "the organiser has ended the return of deposits");
+    }
     // An organiser must be able to withdraw a deposit, so earlier revisions do not count here.
-    basket.requireDepositsIn(prices.current(till.stall().id()).products());
-    site.refundLimit().requireAffordable(till.stall(), account, units);
+    basket.requireDepositsIn(rules.accepted());
+    requireListed(till, basket);
+    long remainingUnits = site.refundLimit().remainingReturnUnits(till.stall());
+    if (-SaleItem.depositUnits(basket.items()) > remainingUnits) {
+      // The tills of 1.0.0 know this code.
+      throw new SiteRefusal(
+          "REFUND_LIMIT",
+          "this stall may give back deposits of only %s more today; the organiser can raise its return limit"
+              .formatted(account.amount(remainingUnits)));
+    }
+    deposits.cover(till.stall(), account, units);
     // The basket comes first, because the gateway finishes an interrupted order by itself.
     record(till, orderId, basket);
     return account.transfer(orderId, till.caller(), recipient, units);

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.committee.Committee;
@@ -39,6 +40,7 @@ final class TillOperations {
     Till till = logins.authenticate(login);
     CustodialStall stall = till.stall();
     SignedName name = signedName(stall);
+    SiteState state = site.state();
     return new TillRequest.Session(
         new TillRequest.Terminal(till.terminal().id(), till.terminal().name()),
         new TillRequest.OwnStall(
@@ -47,7 +49,10 @@ final class TillOperations {
         site.keys().readKey(committee, stall.id()),
         site.plan().token(),
         site.refundLimit().remainingUnits(stall),
-        site.state().hasSalesEnded());
+        state.hasSalesEnded(),
+        state.returns().accepted().stream().map(TillRequest.Deposit::new).toList(),
+        site.refundLimit().remainingReturnUnits(stall),
+        state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0));
   }
 
   TillRequest.StallDirectory stallNames() {
@@ -61,8 +66,15 @@ final class TillOperations {
         withdrawn.add(each.address());
       }
     }
+    String iban = site.bankAccount().iban();
+    TillRequest.RefundTerms refunds = site.plan().refunds();
     return new TillRequest.StallDirectory(
-        open, withdrawn, state.hasSalesEnded(), site.bankAccount().iban().isEmpty() ? true : null);
+        open,
+        withdrawn,
+        state.hasSalesEnded(),
+        iban.isEmpty() ? true : null,
+        CreditTransfer.Debtor.needsAddresses(iban, site.token().symbol()) ? true : null,
+        refunds.equals(TillRequest.RefundTerms.NONE) ? null : refunds);
   }
 
   private SignedName signedName(CustodialStall stall) {

@@ -16,7 +16,7 @@ import java.util.UUID;
  * The operation {@code till/refund}. Its idempotency key is the payment and the refund's number, of
  * which the order id consists, so a repeat is recognized on the mesh even after a restore.
  */
-record TillRefunds(Custody site, TillLogins logins) {
+record TillRefunds(Custody site, TillLogins logins, StallDeposits deposits) {
   Refunded refund(String login, Refund request) throws SiteRefusal, LedgerException, IOException {
     Till till = logins.authenticate(login);
     Requests.Key attempt =
@@ -49,8 +49,12 @@ record TillRefunds(Custody site, TillLogins logins) {
     Order earlier = account.find(orderId);
     if (earlier == null) {
       logins.checkPin(till, request.pin());
-      requireUnrefunded(account, payment.order(), units);
-      limit.requireAffordable(till.stall(), account, units);
+      long keptUnits = requireUnrefunded(account, payment.order(), units) - units;
+      limit.requireWithin(till.stall(), account, units);
+      requireFunds(
+          account,
+          units,
+          deposits.reserveForRefund(till.stall(), account, payment.order(), units, keptUnits));
       var _ = account.refund(new OutboxWallet.Intent(orderId, till.caller()), payment, units);
     } else if (earlier.amount() != units) {
       throw new SiteRefusal(
@@ -61,7 +65,19 @@ record TillRefunds(Custody site, TillLogins logins) {
     return new Refunded(units, earlier != null, limit.remainingUnits(till.stall()));
   }
 
-  private static void requireUnrefunded(CustodialAccount account, Order payment, long units)
+  private static void requireFunds(CustodialAccount account, long units, long reservedUnits)
+      throws SiteRefusal, LedgerException {
+    long refundable = Math.max(0, account.refundableUnits() - reservedUnits);
+    if (units > refundable) {
+      throw new SiteRefusal(
+          "INSUFFICIENT_BALANCE",
+          "the stall has only %s left in its account. Pay this after its next sales, or in cash"
+              .formatted(account.amount(refundable)));
+    }
+  }
+
+  /** Returns what is left of the payment. */
+  private static long requireUnrefunded(CustodialAccount account, Order payment, long units)
       throws SiteRefusal, LedgerException {
     long unrefunded =
         payment.amount() - account.refundsOf(payment).stream().mapToLong(Order::amount).sum();
@@ -71,5 +87,6 @@ record TillRefunds(Custody site, TillLogins logins) {
           "only %s of this payment can still be refunded"
               .formatted(account.amount(Math.max(0, unrefunded))));
     }
+    return unrefunded;
   }
 }

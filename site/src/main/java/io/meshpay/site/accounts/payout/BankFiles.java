@@ -54,8 +54,8 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
       throws SiteRefusal, LedgerException {
     BankOrder earlier = orders.findByKey(key);
     if (earlier != null) {
-      return new Made(earlier.id());
-    } // Version 1.0 has made it.
+      return new Made(earlier.id()); // Version 1.0 has made it.
+    }
     String again = request.again();
     List<String> chosen = request.withdrawals();
     if (again != null) {
@@ -71,7 +71,9 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
       }
     }
     BankOrders.Written written =
-        writer.next(due()).isEmpty() ? null : writer.create(key, caller, debtor());
+        Boolean.TRUE.equals(request.later()) || writer.next(due()).isEmpty()
+            ? null
+            : writer.create(key, caller, debtor());
     return new Made(written == null ? null : written.order().id());
   }
 
@@ -171,17 +173,21 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
    * Lists what no order can pay, except what is on hold. Cash appears once sales have ended,
    * because the desk will soon be gone.
    */
-  List<ManualPayment> manual(List<Due> due) {
+  List<ManualPayment> manual(List<Due> due) throws LedgerException {
     List<ManualPayment> manual = new ArrayList<>();
     for (Due each : due) {
       BookedWithdrawal booked = each.withdrawal();
+      boolean hasFailed = VisitorPayouts.hasFailed(each, writer);
       boolean isListed =
           each.isCash()
               ? each.payee() == null && site.state().hasSalesEnded()
-              : !booked.isPayable() || each.obstacle() != null;
+              : !booked.isPayable() || each.obstacle() != null || hasFailed;
       if (isListed && booked.state() != BookedWithdrawal.State.HELD && manual.size() < LISTED_MAX) {
-        String obstacle =
-            each.isCash() ? "its cash was not collected" : String.valueOf(each.obstacle());
+        String otherwise =
+            hasFailed
+                ? "the bank has refused or returned it; the next bank file tries again unless you pay it by hand"
+                : String.valueOf(each.obstacle());
+        String obstacle = each.isCash() ? "its cash was not collected" : otherwise;
         manual.add(
             new ManualPayment(
                 Long.toString(booked.id()),
@@ -191,7 +197,7 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
                 booked.isPayable() ? obstacle : "it is " + booked.state().text(),
                 booked.withdrawal().account(),
                 booked.withdrawal().number(),
-                VisitorPayouts.proofOf(each)));
+                VisitorPayouts.proofOf(each, writer)));
       }
     }
     return manual;

@@ -51,9 +51,17 @@ record FinalReport(
                 new ReportRow("aid", "Aid, which you fund yourself", flow.units(Item.AID_IN)),
                 new ReportRow(
                     "other", "Other top-ups", flow.units(Item.OTHER_IN, Item.RECOVERED_IN))));
-    // Without a card terminal, the rows stay those of 1.0.0.
+    // Without a card terminal and cup deposits, the rows stay those of 1.0.0.
     if (flow.units(Item.TERMINAL_IN) != 0) {
       cameIn.add(new ReportRow("terminal", "Top-ups by bank card", flow.units(Item.TERMINAL_IN)));
+    }
+    List<ReportRow> kept =
+        new ArrayList<>(
+            List.of(
+                new ReportRow(
+                    "fees", "Fees from stalls", money.feesUnits() - money.cupDepositsUnits())));
+    if (flow.units(Item.CUPS_COLLECTED, Item.CUPS_ADVANCED) != 0) {
+      kept.add(new ReportRow("deposits", "Cup deposits kept", money.cupDepositsUnits()));
     }
     return List.of(
         ReportSection.of("in", "Came in", cameIn.toArray(ReportRow[]::new)),
@@ -67,8 +75,7 @@ record FinalReport(
             new ReportRow("stallsCash", "To stalls in cash", flow.units(Item.STALLS_CASH_OUT)),
             new ReportRow("stallsBank", "To stalls by bank", flow.units(Item.STALLS_BANK_OUT)),
             new ReportRow("returned", "Returned to the gateway", flow.units(Item.RETURNED))),
-        ReportSection.of(
-            "fees", "Fees", new ReportRow("fees", "Fees from stalls", money.feesUnits())),
+        ReportSection.of("fees", "Fees", kept.toArray(ReportRow[]::new)),
         ReportSection.of(
             "unclaimed",
             "Unclaimed",
@@ -115,7 +122,18 @@ record FinalReport(
 
   /** Returns what deserves attention although the figures add up. */
   private List<String> notes() {
-    return reasons(/* areWarnings= */ true);
+    List<String> notes = new ArrayList<>(reasons(/* areWarnings= */ true));
+    for (StallFigures each : stalls) {
+      long units = each.unsettledDepositsUnits();
+      if (units != 0) {
+        String note =
+            units > 0
+                ? "%s owes you %s %s in deposits that it was paid before its tills reported them; collect them in cash"
+                : "%s has taken back %s %s in deposits beyond its return limit; raise that and settle again if they are real";
+        notes.add(note.formatted(each.name(), token.format(Math.abs(units)), token.symbol()));
+      }
+    }
+    return notes;
   }
 
   private List<String> reasons(boolean areWarnings) {
@@ -159,6 +177,9 @@ record FinalReport(
       String section = "Stall " + CsvFormulaEscaper.of(each.name());
       print(csv, section, "Sales", each.salesUnits());
       print(csv, section, "Refunds and deposits paid out", each.refundsUnits());
+      if (each.depositsUnits() != 0) {
+        print(csv, section, "Cup deposits to the site", each.depositsUnits());
+      }
       print(csv, section, "Fees", each.feeUnits());
       print(csv, section, "Payouts", each.payoutUnits());
       print(csv, section, "Balance", each.balanceUnits());

@@ -19,6 +19,7 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.ProductSales;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
@@ -80,7 +81,8 @@ public final class PayoutOperations {
     this.guard = guard;
     requests = site.ledger().requests();
     statements = new Statements(ledger.payouts());
-    settler = new StallSettler(site, new AutomaticRefunds(site, sales));
+    StallDeposits deposits = new StallDeposits(site, sales, onCreditBooked);
+    settler = new StallSettler(site, new AutomaticRefunds(deposits), deposits);
     cash = new CashPayouts(site, ledger);
     bank = BankFiles.of(site);
     holds = new WithdrawalHolds(site, bank.writer());

@@ -7,6 +7,8 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteAction;
+import io.meshpay.site.accounts.custody.StallDeposits;
+import io.meshpay.site.accounts.custody.StallPeriods;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import java.io.IOException;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.Optional;
  * Ends a stall's period. The decision commits with its idempotency key, and {@link StallPeriods}
  * then transfers the fee and withdraws the rest, even if nobody repeats the request.
  */
-record StallSettler(Custody site, AutomaticRefunds refunds) {
+record StallSettler(Custody site, AutomaticRefunds refunds, StallDeposits deposits) {
   /**
    * The stored outcome of a request.
    *
@@ -26,12 +28,12 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
   /** Reads a stall's statement. This needs a quorum. */
   StallStatement statement(String stallId) throws SiteRefusal, LedgerException, IOException {
     return site.accounts()
-        .withStall(stallId, account -> read(stallId, account, /* isThorough= */ false));
+        .withStall(stallId, account -> read(stallId, account, /* isSettling= */ false));
   }
 
-  private StallStatement read(String stallId, CustodialAccount account, boolean isThorough)
+  private StallStatement read(String stallId, CustodialAccount account, boolean isSettling)
       throws SiteRefusal, LedgerException, IOException {
-    return StallStatement.read(site, site.state().stall(stallId), account, isThorough);
+    return StallStatement.read(deposits, site.state().stall(stallId), account, isSettling);
   }
 
   /**
@@ -48,7 +50,11 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
   private Optional<PayoutPeriod> settle(String stallId, CustodialAccount account, Requests.Key key)
       throws SiteRefusal, LedgerException, IOException {
     refunds.beforeSettling(stallId, account);
-    StallStatement before = read(stallId, account, /* isThorough= */ true);
+    CustodialStall stall = site.state().stall(stallId);
+    if (stall.status() != CustodialStall.Status.RECOVERED) {
+      deposits.settle(stall, account);
+    }
+    StallStatement before = read(stallId, account, /* isSettling= */ true);
     Requests.Outcome<Decided> outcome =
         site.ledger().requests().decide(key, Decided.class, () -> decideOnce(before, account, key));
     int number = outcome.reply().period();
@@ -61,7 +67,7 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
       return Optional.empty();
     }
     site.periods().finish(account);
-    PayoutPeriod settled = read(stallId, account, /* isThorough= */ false).settledPeriod(number);
+    PayoutPeriod settled = read(stallId, account, /* isSettling= */ false).settledPeriod(number);
     if (settled == null && before.next().payoutUnits() > 0) {
       throw new IOException(
           "the payout was voided, and the stall has the money again; settle once more, which"
@@ -87,6 +93,9 @@ record StallSettler(Custody site, AutomaticRefunds refunds) {
 
   private Decided decide(StallStatement before, CustodialAccount account, Requests.Key key)
       throws SiteRefusal, LedgerException {
+    before
+        .shares()
+        .record(site.actions(), key.caller(), before.stall().id(), before.next().number());
     if (before.balanceUnits() == 0) {
       return new Decided(0);
     }

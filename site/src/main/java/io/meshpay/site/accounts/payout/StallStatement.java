@@ -2,14 +2,18 @@ package io.meshpay.site.accounts.payout;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.StallShares;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.SettledShares;
+import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.custody.StallPeriods;
 import io.meshpay.site.accounts.custody.StallSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,48 +26,80 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settled the ended periods, oldest first
  * @param next the open period, with the fee and payout that it would have if it ended now
+ * @param paidFeeUnits the part of the open period's fee that has been transferred
+ * @param shares all deposits that have moved between the stall and the site, and all its tips
+ * @param unsettledUnits the deposits that settling would not move, because the stall lacks them;
+ *     negative for returns beyond its limit
  */
 record StallStatement(
-    CustodialStall stall, List<PayoutPeriod> settled, PayoutPeriod next, long balanceUnits) {
-
+    CustodialStall stall,
+    List<PayoutPeriod> settled,
+    PayoutPeriod next,
+    long balanceUnits,
+    long paidFeeUnits,
+    SettledShares shares,
+    long unsettledUnits) {
   /**
-   * @param isThorough see {@link StallPeriods#settled}
+   * @param isSettling whether the deposits have just been settled, so that any that are due now
+   *     belong to the next period. It also makes {@link StallPeriods#settled} thorough
    */
   static StallStatement read(
-      Custody site, CustodialStall stall, CustodialAccount account, boolean isThorough)
+      StallDeposits deposits, CustodialStall stall, CustodialAccount account, boolean isSettling)
       throws IOException, LedgerException {
-    List<StallPeriods.Period> periods = site.periods().settled(account, isThorough);
+    Custody site = deposits.site();
+    List<StallPeriods.Period> periods = site.periods().settled(account, isSettling);
+    Map<Integer, SettledShares> recorded = SettledShares.read(site.actions(), stall.id());
     List<PayoutPeriod> settled = new ArrayList<>();
+    SettledShares before = SettledShares.NONE;
     for (StallPeriods.Period each : periods) {
       BookedWithdrawal booked =
           site.ledger().ledger().withdrawals().find(stall.address(), each.payoutNumber());
+      SettledShares after = recorded.getOrDefault(each.number(), before);
       settled.add(
           new PayoutPeriod(
               each.number(),
               each.refundUnits(),
+              after.settledUnits() - before.settledUnits(),
               each.feeUnits(),
               each.payoutUnits(),
               false,
               booked));
+      before = after;
     }
     StallPeriods.Period open = site.periods().open(account, periods);
-    long netUnits = Math.addExact(account.balanceUnits(), open.feeUnits());
-    long feeUnits = Math.max(open.feeUnits(), fee(netUnits, stall.settings().feeBasisPoints()));
+    StallShares shares = deposits.shares(stall);
+    long dueUnits = isSettling ? 0 : deposits.dueUnits(stall, account, shares);
+    long netUnits = Math.addExact(account.balanceUnits() - dueUnits, open.feeUnits());
+    long exemptUnits =
+        site.plan().feeOnTips()
+            ? 0
+            : Math.clamp(shares.tipUnits() - before.tipUnits(), 0, netUnits);
+    long feeUnits =
+        Math.max(open.feeUnits(), fee(netUnits - exemptUnits, stall.settings().feeBasisPoints()));
+    long depositUnits = shares.settledUnits() - before.settledUnits() + dueUnits;
     PayoutPeriod next =
         new PayoutPeriod(
-            open.number(), open.refundUnits(), feeUnits, netUnits - feeUnits, true, null);
-    return new StallStatement(stall, settled, next, account.balanceUnits());
+            open.number(),
+            open.refundUnits(),
+            depositUnits,
+            feeUnits,
+            netUnits - feeUnits,
+            true,
+            null);
+    return new StallStatement(
+        stall,
+        settled,
+        next,
+        account.balanceUnits(),
+        open.feeUnits(),
+        SettledShares.of(shares),
+        shares.dueUnits(Long.MAX_VALUE) - dueUnits);
   }
 
-  /** Returns the fee on sales less refunds, rounded down. It cannot overflow. */
+  /** Returns the fee on an amount, rounded down. It cannot overflow. */
   static long fee(long netUnits, int basisPoints) {
     int whole = StallSettings.FEE_BASIS_POINTS_MAX;
     return netUnits / whole * basisPoints + netUnits % whole * basisPoints / whole;
-  }
-
-  /** Returns the part of the open period's fee that is still in the stall's account. */
-  long unpaidFeeUnits() {
-    return balanceUnits - next.payoutUnits();
   }
 
   @Nullable PayoutPeriod settledPeriod(long number) {
@@ -84,7 +120,7 @@ record StallStatement(
 
   /** Returns the fees that have been transferred. */
   long feeUnits() {
-    return settledUnits(PayoutPeriod::feeUnits) + next.feeUnits() - unpaidFeeUnits();
+    return settledUnits(PayoutPeriod::feeUnits) + paidFeeUnits;
   }
 
   long payoutUnits() {

@@ -28,9 +28,11 @@ record Statements(Payouts payouts) {
         stall.settings().feeBasisPoints(),
         statement.saleUnits(),
         statement.refundUnits(),
+        statement.shares().settledUnits(),
         statement.feeUnits(),
         statement.payoutUnits(),
         statement.balanceUnits(),
+        statement.unsettledUnits(),
         periods,
         describe(stall, statement.next(), null));
   }
@@ -59,6 +61,7 @@ record Statements(Payouts payouts) {
         period.number(),
         period.saleUnits(),
         period.refundUnits(),
+        period.depositUnits(),
         period.feeUnits(),
         period.payoutUnits(),
         status,

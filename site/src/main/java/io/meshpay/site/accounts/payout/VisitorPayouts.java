@@ -26,19 +26,26 @@ record VisitorPayouts(Custody site, BankOrders orders) {
   private static final String ACTION = "pay-withdrawal";
 
   /** Returns what must be shown for a withdrawal; null if it cannot be paid in this way. */
-  static @Nullable Proof proofOf(Due due) {
+  static @Nullable Proof proofOf(Due due, BankOrders orders) throws LedgerException {
     BookedWithdrawal booked = due.withdrawal();
     if (due.payee() != null || !booked.isPayable() || !booked.reference().isEmpty()) {
       return null;
     }
     WithdrawalRecord withdrawal = booked.withdrawal();
     if (!withdrawal.isForDesk()) {
-      return due.isOrderable() ? null : Proof.RECIPIENT;
+      return due.isOrderable() && !hasFailed(due, orders) ? null : Proof.RECIPIENT;
     }
     if (withdrawal.isCorrection()) {
       return null; // Only its cashier knows whether money is due, and in which form.
     }
     return withdrawal.recipient().equals(CashRecipients.CARD_RECIPIENT) ? Proof.CARD : Proof.PICKUP;
+  }
+
+  /** A visitor cannot change a withdrawal's IBAN, so a transfer that has failed may fail again. */
+  static boolean hasFailed(Due due, BankOrders orders) throws LedgerException {
+    return due.payee() == null
+        && due.isOrderable()
+        && !orders.ledger().payouts().of(due.withdrawal().id()).isEmpty();
   }
 
   /** Reserves the payout, so that nobody else pays it. Call it in a transaction. */
@@ -49,7 +56,7 @@ record VisitorPayouts(Custody site, BankOrders orders) {
     if (booked == null || !booked.withdrawal().token().equals(site.token().symbol())) {
       throw new SiteRefusal("UNKNOWN_PAYOUT", "the ledger has no such withdrawal");
     }
-    Proof needed = proofOf(orders.due(booked));
+    Proof needed = proofOf(orders.due(booked), orders);
     if (needed != null
         && !isProven(
             needed, booked.withdrawal(), Objects.requireNonNullElse(request.proof(), ""))) {

@@ -13,6 +13,7 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteState;
+import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.sales.IndexState;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
@@ -57,11 +58,13 @@ public final class AutomaticRefunds {
 
   private final Custody site;
   private final SalesSubsystem sales;
+  private final StallDeposits deposits;
   private final RefundQueue queue;
 
-  public AutomaticRefunds(Custody site, SalesSubsystem sales) {
-    this.site = site;
-    this.sales = sales;
+  public AutomaticRefunds(StallDeposits deposits) {
+    this.deposits = deposits;
+    site = deposits.site();
+    sales = deposits.sales();
     queue = new RefundQueue(site.ledger().transactions());
   }
 
@@ -168,7 +171,8 @@ public final class AutomaticRefunds {
     if (units <= 0 || number.isEmpty()) {
       return;
     }
-    if (units > account.balanceUnits()) {
+    long reservedUnits = deposits.reserveForRefund(stall, account, entry.payment(), units, 0);
+    if (units > account.balanceUnits() - reservedUnits) {
       throw new SiteRefusal(
           "REFUND_DUE",
           "the stall must refund %s %s, which is more than its balance; if this lasts, pay it the difference"

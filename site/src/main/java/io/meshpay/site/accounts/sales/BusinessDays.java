@@ -32,7 +32,7 @@ public record BusinessDays(ZoneId zone, LocalTime start) {
     return ZonedDateTime.of(dayOf(epochMillis), start, zone).toInstant().toEpochMilli();
   }
 
-  StallPayment.Dated date(long epochMillis) {
+  public StallPayment.Dated date(long epochMillis) {
     long hourMillis = local(epochMillis).truncatedTo(ChronoUnit.HOURS).toInstant().toEpochMilli();
     return new StallPayment.Dated(epochMillis, dayOf(epochMillis), hourMillis);
   }

@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
@@ -127,7 +128,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource shi
     }
 
     long totals() throws LedgerException {
-      header("day,stall,name,sales,sales_amount,refunds,refunds_amount,net,fees,payouts");
+      header("day,stall,name,sales,sales_amount,refunds,refunds_amount,net,fees,payouts,deposits");
       return byStallAndDay(
           (stall, rowDay, totals) ->
               row(
@@ -140,7 +141,8 @@ record CsvExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource shi
                   new Units(totals.refundUnits()),
                   new Units(totals.netUnits()),
                   new Units(totals.feeUnits()),
-                  new Units(totals.payoutUnits())));
+                  new Units(totals.payoutUnits()),
+                  new Units(totals.depositUnits())));
     }
 
     /** The amounts of a stall and day add up to its net takings. */
@@ -186,7 +188,8 @@ record CsvExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource shi
       List<BookedCredit> credits = ledger.after(after, PART_ROWS_MAX);
       for (BookedCredit booked : credits) {
         Credit credit = booked.credit();
-        if (credit.token().equals(site.token().symbol())) {
+        if (credit.token().equals(site.token().symbol())
+            && !DepositReturnId.isAdvance(credit.requestId())) {
           row(
               site.days().dayOf(booked.bookedMillis()),
               time(booked.bookedMillis()),

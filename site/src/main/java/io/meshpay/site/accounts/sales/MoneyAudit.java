@@ -139,7 +139,7 @@ final class MoneyAudit {
         visitorsUnits,
         stallsUnits,
         vouchersUnits(),
-        feesUnits,
+        feesUnits - after.units(Item.CUPS_ADVANCED),
         signedUnits,
         reasons);
   }
@@ -160,15 +160,16 @@ final class MoneyAudit {
     StallTotals totals =
         new SalesIndex(ledger)
             .breakdown(null).days().values().stream().reduce(StallTotals.NONE, StallTotals::plus);
+    long feeAccountUnits = totals.feeUnits() + flow.units(Item.CUPS_COLLECTED);
     List<Reason> reasons = new ArrayList<>(List.of(new Reason(Code.NO_QUORUM, 0, null)));
     addWarnings(reasons, flow);
     return new MoneySummary(
         Status.UNKNOWN,
         flow,
-        walletsUnits(flow) - totals.balanceUnits() - totals.feeUnits(),
+        walletsUnits(flow) - totals.balanceUnits() - feeAccountUnits,
         totals.balanceUnits(),
         vouchersUnits(),
-        totals.feeUnits(),
+        feeAccountUnits - flow.units(Item.CUPS_ADVANCED),
         null,
         reasons);
   }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param flow how money came in and went out, according to the ledger
  * @param visitorsUnits the money in circulation that no stall, voucher or fee account has, and the
  *     top-ups that are not paid yet. Visitors' accounts are not read one by one.
+ * @param feesUnits the fees and the {@linkplain #cupDepositsUnits cup deposits} that the site has
+ *     kept
  * @param signedUnits the money in circulation according to a quorum; null without one
  */
 public record MoneySummary(
@@ -77,6 +79,11 @@ public record MoneySummary(
 
   public MoneySummary {
     reasons = List.copyOf(reasons);
+  }
+
+  /** Returns the deposits that stalls have handed over, less those that the site has advanced. */
+  public long cupDepositsUnits() {
+    return flow.units(CashFlow.Item.CUPS_COLLECTED) - flow.units(CashFlow.Item.CUPS_ADVANCED);
   }
 
   /** Returns the settled withdrawals that are not paid yet. */

@@ -58,7 +58,13 @@ public final class ProductSales {
         products.merge(
             Map.entry(each.name(), each.priceUnits()),
             each,
-            (a, b) -> SaleItem.of(a.kind(), a.name(), a.priceUnits(), a.quantity() + b.quantity()));
+            (a, b) ->
+                new SaleItem(
+                    a.kind(),
+                    a.name(),
+                    a.priceUnits(),
+                    a.quantity() + b.quantity(),
+                    a.units() + b.units()));
       }
     }
     return products.values().stream()
@@ -73,17 +79,14 @@ public final class ProductSales {
 
   public static ItemTotals totals(List<SaleItem> items) {
     return new ItemTotals(
-        sum(items, Kind.PRODUCT),
-        sum(items, Kind.KEYPAD),
-        sum(items, Kind.UNITEMISED),
-        sum(items, Kind.DEPOSIT),
-        sum(items, Kind.TIP),
-        sum(items, Kind.RETURNED_DEPOSIT),
-        sum(items, Kind.REFUND),
+        SaleItem.unitsOf(items, Kind.PRODUCT),
+        SaleItem.unitsOf(items, Kind.KEYPAD),
+        SaleItem.unitsOf(items, Kind.UNITEMISED),
+        SaleItem.unitsOf(items, Kind.DEPOSIT),
+        SaleItem.unitsOf(items, Kind.TIP),
+        SaleItem.unitsOf(items, Kind.RETURNED_DEPOSIT),
+        SaleItem.unitsOf(items, Kind.OTHER_MEANS),
+        SaleItem.unitsOf(items, Kind.REFUND),
         SaleItem.totalUnits(items));
-  }
-
-  private static long sum(List<SaleItem> items, Kind kind) {
-    return SaleItem.totalUnits(items.stream().filter(each -> each.kind() == kind).toList());
   }
 }

@@ -113,7 +113,7 @@ final class SalesFollower {
     clock = ledger.clock();
     token = site.token().id();
     history = new StallHistory(calls::history, stall.key());
-    recorder = new StallRecorder(site, stall, ledger);
+    recorder = new StallRecorder(site, stall, ledger, () -> calls.committee().issuers());
     saved = index.checkpoint(stall.id(), clock.wallMillis());
     completeMillis = saved.completeMillis();
     cursors.putAll(saved.cursors());

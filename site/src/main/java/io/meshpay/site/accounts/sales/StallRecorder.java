@@ -11,10 +11,12 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies and dates the certified orders of one stall, and writes them to the index. */
@@ -23,8 +25,11 @@ final class StallRecorder {
   private final StallAccount stall;
   private final SalesIndex index;
   private final SiteLedger ledger;
+  private final Supplier<List<PublicKey>> gateways;
 
-  StallRecorder(SalesSite site, StallAccount stall, SiteLedger ledger) {
+  StallRecorder(
+      SalesSite site, StallAccount stall, SiteLedger ledger, Supplier<List<PublicKey>> gateways) {
+    this.gateways = gateways;
     this.site = site;
     this.stall = stall;
     this.ledger = ledger;
@@ -112,15 +117,20 @@ final class StallRecorder {
     boolean isSent = order.payer().equals(stall.key());
     return switch (order) {
       case TransferOrder transfer when transfer.recipient().equals(stall.key()) ->
-          isSent ? Kind.PLACEHOLDER : Kind.SALE;
+          isSent ? Kind.PLACEHOLDER : isAdvance(transfer) ? Kind.DEPOSIT_ADVANCE : Kind.SALE;
       case TransferOrder transfer when isSent && transfer.recipient().equals(site.feeAccount()) ->
-          Kind.FEE;
+          DepositReturnId.marks(order) ? Kind.DEPOSIT_HANDOVER : Kind.FEE;
       case TransferOrder _ when isSent ->
           DepositReturnId.marks(order) ? Kind.DEPOSIT_RETURN : Kind.REFUND;
       case DepositOrder _ -> Kind.SALE;
       case WithdrawalOrder _ -> Kind.PAYOUT;
       case TransferOrder _, ThawOrder _ -> null;
     };
+  }
+
+  /** Any payer can choose a marked order id. */
+  private boolean isAdvance(TransferOrder transfer) {
+    return DepositReturnId.marks(transfer) && gateways.get().contains(transfer.payer());
   }
 
   /** A refund has the timestamp of the sale that it refunds. */

@@ -159,7 +159,9 @@ final class BundleAssembler {
         site.cards(),
         site.event().balanceCapUnits(),
         site.organiser().details(),
-        site.organiser().hasCardTerminal());
+        site.organiser().hasCardTerminal(),
+        site.event().feeOnTips(),
+        site.refunds());
   }
 
   private PlannedStall planned(StallEntry stall) {
@@ -204,7 +206,10 @@ final class BundleAssembler {
             new WebConfig.Gateway(
                 gateway,
                 tillToken,
-                isLocal ? null : copyKey(directory, KeyDirectory.GATEWAY_CERTIFICATE, REPLACE)),
+                isLocal ? null : copyKey(directory, KeyDirectory.GATEWAY_CERTIFICATE, REPLACE),
+                isLocal
+                    ? null
+                    : URI.create(layout.origin("https", layout.gateway(), Port.WEB_STAFF))),
             /* isRefundsOnly= */ false);
     add(directory, "web.toml", REPLACE, config.toToml());
   }
@@ -235,7 +240,13 @@ final class BundleAssembler {
         null,
         new WebConfig.Console(
             add(directory, SiteServices.FILE, REPLACE, services(null)),
-            Path.of("backup-status.json")));
+            Path.of("backup-status.json")),
+        null,
+        site.namesWith(Role.ACCESS_POINT).size() == 1
+            ? null
+            : new WebConfig.StaffListener(
+                layout.listener(machine, Port.WEB_STAFF),
+                copyKey(directory, KeyDirectory.GATEWAY_IDENTITY, REPLACE)));
   }
 
   private String services(@Nullable String testSeed) {

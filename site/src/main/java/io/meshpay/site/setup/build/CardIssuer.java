@@ -7,6 +7,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.SiteFiles;
+import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.plan.SiteFile;
 import java.io.IOException;
@@ -21,7 +22,8 @@ import java.util.Objects;
  *
  * @param url the origin that phones open
  */
-public record CardIssuer(String event, String url, CustodialKeys keys) {
+public record CardIssuer(
+    String event, String url, CustodialKeys keys, TillRequest.RefundTerms refunds) {
   /** Reads it from an organiser's directory. */
   public static CardIssuer ofOrganiser(Path directory) throws CommandFailure, IOException {
     KeyEraser.requireKeysNotErased(directory);
@@ -34,7 +36,10 @@ public record CardIssuer(String event, String url, CustodialKeys keys) {
     SiteLayout layout = new SiteLayout(site, record, keys.authorities(record));
     String secret = Objects.requireNonNull(keys.readKeys().get(KeyDirectory.SITE_SECRET));
     return new CardIssuer(
-        site.event().name(), layout.url(layout.gateway()), CustodialKeys.parse(secret));
+        site.event().name(),
+        layout.url(layout.gateway()),
+        CustodialKeys.parse(secret),
+        site.refunds());
   }
 
   /** Reads it from the unpacked bundle of the gateway's machine. */
@@ -56,7 +61,7 @@ public record CardIssuer(String event, String url, CustodialKeys keys) {
       }
       // This checks the secret against the plan; cards from a damaged one would be worthless.
       SiteFiles files = SiteFiles.read(site, config.wallet());
-      return new CardIssuer(files.plan().event(), url, files.keys());
+      return new CardIssuer(files.plan().event(), url, files.keys(), files.plan().refunds());
     } catch (OperatorException e) {
       throw CommandFailure.input("BAD_FILE", FailureText.describe(e));
     }

@@ -47,7 +47,8 @@ record SiteLayout(SiteFile site, BuildRecord record, AuthorityHistory history) {
     GATEWAY_HTTP(GatewayConfig.Http.PORT_DEFAULT),
     GATEWAY_TLS(GatewayConfig.Tls.PORT_DEFAULT),
     WEB(WebConfig.HTTP_PORT_DEFAULT),
-    WEB_STATUS(WebConfig.STATUS_PORT_DEFAULT);
+    WEB_STATUS(WebConfig.STATUS_PORT_DEFAULT),
+    WEB_STAFF(WebConfig.STAFF_PORT_DEFAULT);
 
     private final int usual;
 

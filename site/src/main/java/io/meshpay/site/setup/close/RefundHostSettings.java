@@ -125,6 +125,7 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
 
   private static int rewriteWebNode(Path file) throws IOException, OperatorException {
     WebConfig old = WebConfig.read(file);
+    WebConfig.Desk desk = old.desk();
     // A node without a certificate is a trial on one computer, and stays there.
     WebConfig.Listener pages =
         old.tls() == null ? old.http() : new WebConfig.Listener("0.0.0.0", old.http().port());
@@ -142,7 +143,16 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
             new WebConfig.Mesh(old.mesh().transport(), null, old.mesh().key()),
             old.limits(),
             old.reads(),
-            old.desk(),
+            desk == null
+                ? null
+                : new WebConfig.Desk(
+                    desk.gateway(),
+                    desk.tokenFile(),
+                    desk.balanceCap(),
+                    desk.largeTopUp(),
+                    desk.console(),
+                    desk.certificate(),
+                    /* staff= */ null),
             old.gateway(),
             /* isRefundsOnly= */ true);
     DurableFiles.replace(file, moved.toToml());

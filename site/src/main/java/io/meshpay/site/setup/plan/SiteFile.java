@@ -7,6 +7,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.custody.CardLimits;
 import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.contract.TillRequest.RefundTerms;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
@@ -35,6 +36,7 @@ public record SiteFile(
     Connection network,
     Backup backup,
     CardLimits cards,
+    RefundTerms refunds,
     List<MachineEntry> machines,
     List<CashierEntry> cashiers,
     List<StallEntry> stalls,
@@ -49,7 +51,8 @@ public record SiteFile(
       String country,
       ZoneId timeZone,
       LocalTime businessDayStart,
-      long balanceCapUnits) {}
+      long balanceCapUnits,
+      boolean feeOnTips) {}
 
   /** The table {@code [web]}; {@code tls} is null for plain HTTP on localhost. */
   public record Web(String domain, @Nullable PemFiles tls, String wifiName) {}
@@ -103,9 +106,12 @@ public record SiteFile(
       String iban,
       int tills,
       long refundLimitUnits,
+      long returnLimitUnits,
+      String town,
       List<SitePlan.Product> products) {
     public StallSettings settings() {
-      return new StallSettings(name, feeBasisPoints, payee, iban, refundLimitUnits);
+      return new StallSettings(
+          name, feeBasisPoints, payee, iban, refundLimitUnits, returnLimitUnits, town);
     }
   }
 

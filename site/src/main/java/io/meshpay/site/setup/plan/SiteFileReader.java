@@ -12,6 +12,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.contract.TillRequest.RefundTerms;
 import io.meshpay.site.desk.SiteCashiers;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
@@ -45,6 +46,10 @@ final class SiteFileReader {
   private static final int LOGINS_MAX = 200;
   private static final int MINUTES_PER_DAY = 1_440;
   private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+
+  /** It must fit on a card. */
+  private static final String TERMS = "https://[\\w.-]{4,60}+[!#-;=?-~]{0,60}";
+
   private static final String LOCALHOST = "localhost";
   private static final String NUMBER_AS_SPOKEN =
       "[^#]*=\\s*(\\p{Sc}|[\\d.]++(,\\d|\\s*+[%\\p{Sc}]| [A-Z]{3}\\b)).*";
@@ -75,7 +80,7 @@ final class SiteFileReader {
     Event event = event(root.table("event"));
     Organisation organiser = organiser(root.table("organiser"), event);
     MachineReader machines = new MachineReader(root);
-    StallReader stalls = new StallReader(directory, event.token(), mistakes, warnings);
+    StallReader stalls = new StallReader(directory, event, mistakes, warnings);
     SiteFile site =
         new SiteFile(
             event,
@@ -84,9 +89,10 @@ final class SiteFileReader {
             machines.network(),
             backup(root.table("backup")),
             cards(root.table("cards"), event.token()),
+            refunds(root.table("refunds")),
             machines.machines(),
             cashiers(root, event.token()),
-            stalls.read(root, !organiser.iban().isEmpty()),
+            stalls.read(root, organiser.iban()),
             warnings,
             places);
     root.finish();
@@ -150,7 +156,8 @@ final class SiteFileReader {
         fields.required("country", Values::country, ""),
         fields.required("timeZone", Values::timeZone, ZoneOffset.UTC),
         fields.optional("businessDayStart", Values::time, LocalTime.of(6, 0)),
-        fields.required("balanceCap", Values.amount(token), 0L));
+        fields.required("balanceCap", Values.amount(token), 0L),
+        fields.optional("feeOnTips", Values.FLAG, true));
   }
 
   private Organisation organiser(Fields fields, Event event) {
@@ -279,6 +286,21 @@ final class SiteFileReader {
           "%s has no intermediate certificate, so phones will probably refuse it; use the full chain"
               .formatted(tls.certificate().getFileName()));
     }
+  }
+
+  private RefundTerms refunds(Fields fields) {
+    LocalDate deadline = fields.optional("deadline", Values::date);
+    if (deadline != null && deadline.isBefore(LocalDate.ofInstant(now, ZoneOffset.UTC))) {
+      warnings.add(
+          "the refund deadline %s has passed; correct it under [refunds]".formatted(deadline));
+    }
+    return new RefundTerms(
+        fields.optional("contact", Values.name(NAME_BYTES_MAX), ""),
+        Objects.toString(deadline, ""),
+        fields.optional(
+            "terms",
+            Values.matching(TERMS, "write a short address that starts with https://"),
+            ""));
   }
 
   private static Backup backup(Fields fields) {

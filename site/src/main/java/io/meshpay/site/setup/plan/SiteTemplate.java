@@ -78,6 +78,7 @@ public enum SiteTemplate {
     timeZone = "Europe/Berlin"
     businessDayStart = "06:00"   # a sale at 02:00 counts for the day before
     balanceCap = 150             # no wallet or card is topped up beyond this amount
+    # feeOnTips = false          # stalls pay no fee on tips
 
     [web]
     domain = "pay.your-domain.example"   # can never be changed: phones keep wallets under it
@@ -92,6 +93,12 @@ public enum SiteTemplate {
     # Outside the euro area, banks also want these: bic, street, postcode and town.
     logins = ["organiser-1"]               # a console login for each name; a second one can confirm a new IBAN
     # readOnlyLogins = ["auditor-1"]       # console logins that can change nothing
+
+    # The poster, the cards and the pages tell visitors how to get their money back.
+    [refunds]
+    # contact = "refunds@your-domain.example"
+    # deadline = "2027-08-31"
+    # terms = "https://your-domain.example/terms"
 
     # Printed cards, for visitors without a phone: meshpay site cards --count 100
     [cards]
@@ -114,8 +121,10 @@ public enum SiteTemplate {
     feePercent = 5               # what you keep of its sales
     iban = "cash"                # or the stall's IBAN
     # payee = "Name"             # the holder of that account, exactly as the bank knows them
+    # town = "Basel"             # the holder's town, which banks outside the euro area want
     tills = 1
     refundLimit = 50             # the most that its tills may refund in a day
+    returnLimit = 200            # and the most cup deposits that they may give back
     # The buttons on its tills. A deposit is charged on top of the price.
     # products = [{ name = "Tea", price = 2.50, deposit = 1 }, { name = "Cake", price = 3 }]
 

@@ -1,6 +1,8 @@
 package io.meshpay.site.setup.plan;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.bank.BankRecipient;
+import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.list.StallList;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.Token;
@@ -36,6 +38,7 @@ final class StallReader {
 
   private final Path directory;
   private final Token token;
+  private final String country;
   private final Mistakes mistakes;
   private final List<String> warnings;
   private final List<StallEntry> stalls = new ArrayList<>();
@@ -46,14 +49,16 @@ final class StallReader {
   /** False if a stall could not be read, so that its products are not reported as well. */
   private boolean areNamesComplete = true;
 
-  StallReader(Path directory, Token token, Mistakes mistakes, List<String> warnings) {
+  StallReader(Path directory, SiteFile.Event event, Mistakes mistakes, List<String> warnings) {
     this.directory = directory;
-    this.token = token;
+    token = event.token();
+    country = event.country();
     this.mistakes = mistakes;
     this.warnings = warnings;
   }
 
-  List<StallEntry> read(Fields root, boolean hasBank) {
+  List<StallEntry> read(Fields root, String organiserIban) {
+    boolean hasBank = !organiserIban.isEmpty();
     for (Fields fields : root.tables("stall", "[[stall]]")) {
       StallEntry stall = addStall(fields, hasBank);
       fields
@@ -69,11 +74,25 @@ final class StallReader {
           "banks verify the name of an account's holder; ask these stalls for it and add it as payee, or the transfers use the stall's name: "
               + String.join(", ", withoutPayee));
     }
+    List<String> withoutTown =
+        stalls.stream()
+            .filter(each -> !each.iban().isEmpty() && each.town().isEmpty())
+            .map(StallEntry::name)
+            .toList();
+    if (!withoutTown.isEmpty()
+        && CreditTransfer.Debtor.needsAddresses(organiserIban, token.symbol())) {
+      warnings.add(
+          "your bank may refuse a transfer without the payee's town; add town to these stalls: "
+              + String.join(", ", withoutTown));
+    }
     return stalls;
   }
 
   private StallEntry addStall(Fields fields, boolean hasBank) {
     String name = fields.required("name", NAME, "");
+    long refundLimitUnits =
+        fields.optional(
+            "refundLimit", Values.amountOrZero(token), token.parseAmount(REFUND_LIMIT_DEFAULT));
     StallEntry stall =
         new StallEntry(
             fields.optional("id", StallReader::id, fields.has("id") ? "" : defaultId(name)),
@@ -82,8 +101,9 @@ final class StallReader {
             fields.optional("payee", Values.name(PAYEE_BYTES_MAX), name),
             fields.optional("iban", Values::iban, ""),
             fields.optional("tills", Values.whole(0, CustodialStall.TERMINALS_MAX), 1),
-            fields.optional(
-                "refundLimit", Values.amountOrZero(token), token.parseAmount(REFUND_LIMIT_DEFAULT)),
+            refundLimitUnits,
+            fields.optional("returnLimit", Values.amountOrZero(token), refundLimitUnits),
+            fields.optional("town", text -> BankRecipient.town(text, country), ""),
             new ArrayList<>());
     if (name.isEmpty()) {
       areNamesComplete = false;

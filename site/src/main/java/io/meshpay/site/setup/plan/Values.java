@@ -8,8 +8,12 @@ import io.meshpay.protocol.text.Spelling;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
 import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
@@ -24,6 +28,8 @@ import java.util.regex.Pattern;
 final class Values {
   private static final Pattern PERCENT = Pattern.compile("0*(\\d{1,3}(?:[.,]\\d{1,2})?0*) ?(%?)");
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3])[:.]([0-5]\\d)(:00)?");
+  private static final DateTimeFormatter DOTTED_DATE =
+      DateTimeFormatter.ofPattern("d.M.uuuu", Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
   private static final int BASIS_POINTS_MAX = 10_000;
 
   /** Without a percent sign, a smaller fee may be a fraction: 0.05 for 5 %. */
@@ -166,6 +172,14 @@ final class Values {
         meant == null
             ? "write a region and a city, such as \"Europe/Berlin\""
             : "did you mean \"" + meant + "\"?");
+  }
+
+  static LocalDate date(String text) {
+    try {
+      return text.contains(".") ? LocalDate.parse(text, DOTTED_DATE) : LocalDate.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException("write a date such as \"2027-08-31\"", e);
+    }
   }
 
   static LocalTime time(String text) {

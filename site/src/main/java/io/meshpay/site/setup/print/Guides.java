@@ -36,7 +36,7 @@ final class Guides {
       <li>Wait for “Paid”. If the customer scans your sticker instead, check the amount after “Received”.</li>
       </ol>
       <h2>Deposits and refunds</h2>
-      <p>Tap “Deposit back” for each returned cup. If you owe money, tap “Pay out”, scan the card or the wallet’s code under “Top up or receive”, and enter your PIN.</p>
+      <p>Tap “Deposit back” for each returned cup. If you owe money, tap “Pay out”, and scan the card or the wallet’s code under “Top up or receive”. You take back the cups of every stall, at the organiser’s cost.</p>
       <p>To refund, open “Takings”, find the payment, tap it and “Refund”, and enter your PIN. The money returns to the wallet or card that paid. Above your daily limit, ask the organiser.</p>
       <h2>If something goes wrong</h2>
       <ul>
@@ -49,7 +49,7 @@ final class Guides {
       <li><b>You need another till:</b> the organiser shows you a code to scan.</li>
       </ul>
       <h2>Your money</h2>
-      <p>The organiser pays out your sales, minus refunds and the agreed fee, and gives you a statement.</p>
+      <p>The organiser pays out your sales, minus refunds, deposits and the agreed fee, and gives you a statement.</p>
       </article>
       <article lang="de">
       <p>%1$s</p><h1>Verkaufen an Ihrem Stand</h1>
@@ -68,7 +68,7 @@ final class Guides {
       <li>Warten Sie auf „Bezahlt“. Scannt der Gast den Aufkleber, prüfen Sie den Betrag bei „erhalten“.</li>
       </ol>
       <h2>Pfand und Erstattungen</h2>
-      <p>Tippen Sie für jeden Becher auf „Pfand zurück“. Bekommt der Gast Geld, tippen Sie auf „auszahlen“, scannen die Karte oder im Wallet den Code unter „Aufladen, empfangen“ und geben Ihre PIN ein.</p>
+      <p>Tippen Sie für jeden Becher auf „Pfand zurück“. Bekommt der Gast Geld, tippen Sie auf „auszahlen“ und scannen die Karte oder im Wallet den Code unter „Aufladen, empfangen“. Sie nehmen die Becher aller Stände zurück; das Pfand trägt der Veranstalter.</p>
       <p>Zum Erstatten öffnen Sie „Einnahmen“, suchen die Zahlung, tippen darauf und auf „Erstatten“ und geben Ihre PIN ein. Das Geld geht dorthin zurück, woher es kam. Über Ihrem Tageslimit hilft der Veranstalter.</p>
       <h2>Wenn etwas schiefgeht</h2>
       <ul>
@@ -81,7 +81,7 @@ final class Guides {
       <li><b>Sie brauchen eine weitere Kasse:</b> Der Veranstalter zeigt Ihnen einen Code zum Scannen.</li>
       </ul>
       <h2>Ihr Geld</h2>
-      <p>Der Veranstalter zahlt Ihren Umsatz abzüglich Erstattungen und vereinbarter Gebühr aus und gibt Ihnen eine Abrechnung.</p>
+      <p>Der Veranstalter zahlt Ihren Umsatz abzüglich Erstattungen, Pfand und vereinbarter Gebühr aus und gibt Ihnen eine Abrechnung.</p>
       </article>
       """;
 
@@ -92,7 +92,7 @@ final class Guides {
       <p class="rule">Take the cash before you confirm a top-up. Hand out cash only when your own screen says “Hand out the cash”.</p>
       <h2>Before your shift</h2>
       <ol>
-      <li>Join the Wi-Fi <b>%2$s</b>, and stay close to the desk’s machine. Choose to stay connected without internet.</li>
+      <li>Join the Wi-Fi <b>%2$s</b>. Choose to stay connected without internet.</li>
       <li>Scan your login card with the camera app. Then lock it away: anyone who has it can create money.</li>
       <li>Count the change in your drawer with the organiser, who records it.</li>
       </ol>
@@ -127,7 +127,7 @@ final class Guides {
       <p class="rule">Nehmen Sie das Geld an, bevor Sie eine Aufladung bestätigen. Zahlen Sie erst aus, wenn Ihr eigenes Handy „Bargeld auszahlen“ zeigt.</p>
       <h2>Vor der Schicht</h2>
       <ol>
-      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b> und bleiben Sie nahe am Rechner des Schalters. Behalten Sie die Verbindung ohne Internet bei.</li>
+      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b>. Behalten Sie die Verbindung ohne Internet bei.</li>
       <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App. Schließen Sie sie dann weg: Wer sie hat, kann Guthaben erzeugen.</li>
       <li>Zählen Sie das Wechselgeld mit dem Veranstalter, der es einträgt.</li>
       </ol>

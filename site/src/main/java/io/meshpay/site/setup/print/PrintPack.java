@@ -25,7 +25,9 @@ public record PrintPack(
     Map<String, String> files = new LinkedHashMap<>();
     files.put(
         "poster.html",
-        new Poster(event, url, site.web().wifiName(), null, site.web().tls() == null).html());
+        new Poster(
+                event, url, site.web().wifiName(), null, site.web().tls() == null, site.refunds())
+            .html());
     files.put(
         "stickers.html",
         Sticker.sheet(

@@ -136,7 +136,8 @@ final class PriceListsTest {
     assertThrows(SiteRefusal.class, () -> basket(BASKET).requireListed(List.of(DEARER)));
     ReportedBasket otherCup =
         basket(BASKET.replace("[{\"depositUnits\": \"2", "[{\"depositUnits\": \"3"));
-    assertThrows(SiteRefusal.class, () -> otherCup.requireListed(List.of(BEER)));
+    basket(BASKET).requireDepositsIn(List.of(BEER.depositUnits()));
+    assertThrows(SiteRefusal.class, () -> otherCup.requireDepositsIn(List.of(BEER.depositUnits())));
     for (String amount : List.of("\"30\"", "\"5\"", "\"400\"", "\"200\"")) {
       String huge = BASKET.replace(amount, '"' + "9".repeat(18) + '"');
       assertThrows(IllegalArgumentException.class, () -> basket(huge));

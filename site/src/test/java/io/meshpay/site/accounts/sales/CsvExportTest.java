@@ -92,7 +92,7 @@ final class CsvExportTest {
         List.of(when + "\"bar\",\"'=Bar \"\"1\"\"\",\"refund\",-3.05,\"\",\"a\""),
         rows("sales", "all", "en"));
     assertEquals(
-        List.of("2027-07-16;\"bar\";\"'=Bar \"\"1\"\"\";0;0,00;1;3,05;-3,05;0,00;0,00"),
+        List.of("2027-07-16;\"bar\";\"'=Bar \"\"1\"\"\";0;0,00;1;3,05;-3,05;0,00;0,00;0,00"),
         rows("totals", "all", "de"));
     assertEquals(
         List.of("2027-07-16,\"bar\",\"'=Bar \"\"1\"\"\",\"refund\",\"\",\"\",1,-3.05"),

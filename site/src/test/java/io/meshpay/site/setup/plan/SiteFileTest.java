@@ -98,7 +98,16 @@ final class SiteFileTest {
       assertEquals(
           List.of(
               new StallEntry(
-                  "susses-cafe", "Süßes Café", 500, "Süßes Café", "", 1, 5_000, products)),
+                  "susses-cafe",
+                  "Süßes Café",
+                  500,
+                  "Süßes Café",
+                  "",
+                  1,
+                  5_000,
+                  20_000,
+                  "",
+                  products)),
           file.stalls());
       assertEquals(15_000, file.event().balanceCapUnits());
       assertEquals(1, file.toleratedFaults());
@@ -206,9 +215,18 @@ final class SiteFileTest {
     String iban = "DE02120300000000202051";
     assertEquals(
         List.of(
-            new StallEntry("crepes", "Crêpes", 750, "Crêpes GbR", iban, 2, 2_050, sweet),
+            new StallEntry("crepes", "Crêpes", 750, "Crêpes GbR", iban, 2, 2_050, 2_050, "", sweet),
             new StallEntry(
-                "grill", "Grill", 1_000, "Grill", "", 1, 0, List.of(new Product("Wurst", 400)))),
+                "grill",
+                "Grill",
+                1_000,
+                "Grill",
+                "",
+                1,
+                0,
+                0,
+                "",
+                List.of(new Product("Wurst", 400)))),
         read().stalls().subList(1, 3));
   }
 

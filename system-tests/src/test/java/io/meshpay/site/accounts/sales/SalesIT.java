@@ -115,7 +115,7 @@ final class SalesIT {
   }
 
   private static StallTotals sales(long count, long units) {
-    return new StallTotals(count, units, 0, 0, 0, 0, 0);
+    return new StallTotals(count, units, 0, 0, 0, 0, 0, 0);
   }
 
   @Test
@@ -137,7 +137,8 @@ final class SalesIT {
 
     assertEquals(1_420, catchUp().balanceUnits());
     assertEquals(
-        Map.of(FRIDAY, sales(3, 700), FRIDAY.plusDays(1), new StallTotals(1, 800, 1, 50, 30, 0, 4)),
+        Map.of(
+            FRIDAY, sales(3, 700), FRIDAY.plusDays(1), new StallTotals(1, 800, 1, 50, 30, 0, 4, 0)),
         index().days(stall.id()));
     assertEquals(first, Objects.requireNonNull(index().find("bar", first.digest())).transfer());
   }

@@ -1,0 +1,181 @@
+// Takes all money off a card, to this phone or to a bank account. Both need the code on its stub.
+
+import { randomBytes, toHex, type Token } from '@meshpay/client';
+import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { toAsciiDigits } from '../common/amounts.js';
+import { Button, Card, Money, Notice, Outcome, Screen, TextField } from '../common/index.js';
+import { useBankFields } from './bank-fields.js';
+import {
+  type CardHistory,
+  type CardMove,
+  type Reply,
+  requestMove,
+  requestPayout,
+} from './card-api.js';
+import { useCardText, useProblem } from './card-text.js';
+
+const KEY_BYTES = 16;
+const STUB_CODE = /^\d{10}$/;
+const PIN = /^\d{4,8}$/;
+
+const newKey = (): string => toHex(randomBytes(KEY_BYTES));
+const digitsOf = (typed: string): string => toAsciiDigits(typed).replace(/\D/g, '');
+
+interface CardProps {
+  code: string;
+  card: CardHistory;
+  token: Token;
+  onBack: () => void;
+}
+
+export function MoveScreen(props: CardProps & { address: string; onDone: () => void }): VNode {
+  const t = useCardText();
+  return (
+    <ProofScreen
+      {...props}
+      texts={{
+        title: t.moveTitle,
+        send: t.moveButton,
+        unknown: t.moveUnknown,
+        sent: t.moved,
+        sentHint: t.movedHint,
+        done: t.openWallet,
+      }}
+      send={(proof) => requestMove({ ...proof, address: props.address })}
+    >
+      <p>{t.moveHint}</p>
+    </ProofScreen>
+  );
+}
+
+/** The gateway signs the withdrawal, so the holder needs no wallet. */
+export function PayoutScreen(props: CardProps): VNode {
+  const t = useCardText();
+  const bank = useBankFields();
+  const [recipient, setRecipient] = useState<string>();
+  if (recipient === undefined) {
+    return (
+      <Screen
+        title={t.bankTitle}
+        onBack={props.onBack}
+        actions={<Button onClick={() => setRecipient(bank.check())}>{t.next}</Button>}
+      >
+        <Balance {...props} />
+        {bank.fields}
+      </Screen>
+    );
+  }
+  return (
+    <ProofScreen
+      {...props}
+      texts={{
+        title: t.bankTitle,
+        send: t.bankButton,
+        unknown: t.bankUnknown,
+        sent: t.bankOrdered,
+        sentHint: t.bankOrderedHint,
+        done: t.backToCard,
+      }}
+      send={(proof) => requestPayout({ ...proof, recipient })}
+      onBack={() => setRecipient(undefined)}
+      onDone={props.onBack}
+    >
+      <Card>
+        <p class="center user-text">
+          <strong>{recipient.replace(' @ ', ', ')}</strong>
+        </p>
+      </Card>
+      <p>{t.bankHint}</p>
+    </ProofScreen>
+  );
+}
+
+function Balance({ card, token }: CardProps): VNode {
+  return (
+    <p class="center">
+      <Money amount={BigInt(card.balanceUnits)} token={token} size="large" />
+    </p>
+  );
+}
+
+function ProofScreen(
+  props: CardProps & {
+    texts: Record<'title' | 'send' | 'unknown' | 'sent' | 'sentHint' | 'done', string>;
+    send: (
+      proof: Omit<CardMove, 'address'> & { attempt: string },
+    ) => Promise<Reply<{ units: string }>>;
+    onDone: () => void;
+    children: ComponentChildren;
+  },
+): VNode {
+  const { card, token, texts } = props;
+  const t = useCardText();
+  // Only a refusal ends a key. After a reload it is another one, but the card is then empty.
+  const [key, setKey] = useState(newKey);
+  const [stubCode, setStubCode] = useState('');
+  const [pin, setPin] = useState('');
+  const [reply, setReply] = useState<Reply<{ units: string }>>();
+  const problem = useProblem(reply);
+
+  if (reply?.kind === 'ok') {
+    return (
+      <Screen title={texts.sent} actions={<Button onClick={props.onDone}>{texts.done}</Button>}>
+        <Outcome kind="success">
+          <Money amount={BigInt(reply.value.units)} token={token} size="large" />
+          <p>{texts.sentHint}</p>
+        </Outcome>
+      </Screen>
+    );
+  }
+
+  async function send(): Promise<void> {
+    setReply(undefined);
+    const received = await props.send({
+      key,
+      attempt: key,
+      card: props.code,
+      stubCode,
+      pin: pin || undefined,
+    });
+    if (received.kind === 'refused') setKey(newKey());
+    setReply(received);
+  }
+
+  const actions = (
+    <>
+      {reply?.kind === 'unknown' && <Notice kind="warning">{texts.unknown}</Notice>}
+      {reply?.kind === 'refused' && <Notice kind="error">{problem}</Notice>}
+      <Button
+        disabled={!STUB_CODE.test(stubCode) || (card.hasPin && !PIN.test(pin))}
+        onClick={send}
+      >
+        {texts.send}
+      </Button>
+    </>
+  );
+  return (
+    <Screen title={texts.title} onBack={props.onBack} actions={actions}>
+      <Balance {...props} />
+      {props.children}
+      <TextField
+        label={t.stubCode}
+        hint={t.stubCodeHint}
+        value={stubCode}
+        onInput={(typed) => setStubCode(digitsOf(typed))}
+        inputMode="numeric"
+        verbatim
+      />
+      {card.hasPin && (
+        <TextField
+          label={t.pin}
+          type="password"
+          value={pin}
+          onInput={(typed) => setPin(digitsOf(typed))}
+          inputMode="numeric"
+          verbatim
+        />
+      )}
+    </Screen>
+  );
+}

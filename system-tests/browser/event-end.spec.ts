@@ -1,0 +1,150 @@
+import type { Page } from '@playwright/test';
+import { formatLink } from '../../browser/client/src/index.js';
+import { line } from './console-page.js';
+import { typeCode } from './fake-camera.js';
+import { expect, expectAccessible } from './site.js';
+import { logIn, product, sell, test } from './till-page.js';
+import {
+  button,
+  expectBalance,
+  expectScreen,
+  goHome,
+  newAccount,
+  openLink,
+  openWallet,
+} from './wallet-page.js';
+
+const PHONE = { width: 360, height: 740 };
+
+test.use({
+  ownSite: {
+    kind: 'build',
+    authorities: 1,
+    entries: `[refunds]\ncontact = "help@festival.example"\ndeadline = 2099-08-31\nterms = "https://festival.example/terms"
+[[stall]]\nname = "Bar"\nfeePercent = 10\nproducts = [{ name = "Beer", price = 4, deposit = 2 }]
+[[stall]]\nname = "Cups"\nfeePercent = 10\nreturnLimit = 5`,
+  },
+  viewport: PHONE,
+});
+
+async function press(page: Page, ...labels: (string | RegExp)[]): Promise<void> {
+  for (const name of labels) await button(page, name).click();
+}
+
+async function inspect(page: Page, name: string): Promise<void> {
+  await expectAccessible(page);
+  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+}
+
+test('balances are used up, cups come back, and a card is paid out from home @https', async ({
+  page,
+  site,
+  newPhone,
+}) => {
+  test.setTimeout(300_000);
+  const small = { viewport: PHONE };
+  const [cups, phone, office] = await Promise.all([newPhone(small), newPhone(small), newPhone()]);
+  const [card, account] = [await site.fundedCard('4.50'), newAccount()];
+  const till = (id: string): Parameters<typeof logIn>[1] => ({
+    stallId: id,
+    terminalId: '',
+    login: site.login(`till/${id}/1`),
+    pin: '',
+  });
+  await site.fund(account.address, '5.00');
+  await logIn(page, till('bar'), 'Bar');
+
+  await test.step('a card and a wallet pay what they have left', async () => {
+    await sell(page, 'Beer');
+    await typeCode(page, card.link);
+    await expect(button(page, /^Take the 4\.50/)).toBeVisible();
+    await inspect(page, 'card-low');
+    await press(page, /^Take the 4\.50/);
+    await expectScreen(page, 'Partly paid');
+    await expect(page.getByRole('main')).toContainText(/Still to pay\s*1\.50/);
+    await inspect(page, 'partly-paid');
+    await press(page, 'The rest is paid');
+
+    await openWallet(phone, formatLink(site.url, { kind: 'restore', seed: account.key.seed }));
+    await expect(phone.getByRole('main')).toContainText('Get your money back by August 31, 2099.');
+    await inspect(phone, 'wallet');
+    await openLink(phone, await sell(page, 'Beer'));
+    await press(phone, /^Pay only 5\.00/);
+    await expect(phone.getByText(/You then still owe 1\.00/)).toBeVisible();
+    await inspect(phone, 'pay-part');
+    await press(phone, /^Pay 5\.00/);
+    await press(page, 'The rest is paid');
+    await expectScreen(phone, 'Paid');
+    await goHome(phone);
+    await expectBalance(phone, '0.00');
+  });
+
+  await test.step('a stall without sales takes a cup back after the end of sales', async () => {
+    await logIn(cups, till('cups'), 'Cups');
+    await inspect(cups, 'keypad');
+    await press(cups, 'Cups');
+    await office.goto(`${site.url}/console#login=${site.login()}`);
+    await office.getByRole('navigation').getByText('Payouts').click();
+    await press(office, 'End sales', 'End sales', 'Done');
+    await cups.reload();
+    await expect(cups.getByText('You can still take cups back')).toBeVisible();
+    await product(cups, 'Deposit back').click();
+    await inspect(cups, 'returns');
+    await press(cups, /^Pay out 2\.00/);
+    await typeCode(cups, card.link);
+    await press(cups, 'Pay out');
+    await expectScreen(cups, 'Deposit paid out');
+    await press(cups, 'Done');
+    await product(cups, 'Deposit back').click({ clickCount: 2 });
+    await expect(cups.getByText(/only another 3\.00/)).toBeVisible();
+    await inspect(cups, 'limit');
+    await press(office, 'End cup returns', 'End cup returns', 'Done');
+    await expect(product(cups, 'Deposit back')).toHaveCount(0);
+  });
+
+  await test.step('the bar pays no fee on deposits, and the organiser keeps one', async () => {
+    await expect(line(office, 'Bar')).toContainText(/9\.50\s*0\.00\s*4\.00\s*0\.55\s*4\.95/);
+    await inspect(office, 'payouts');
+    await press(office, 'Settle all stalls', 'Settle now', 'Done', 'Final report');
+    await expect(line(office, 'Cup deposits kept')).toContainText('2.00');
+    await expect(office.getByText('Everything adds up')).toBeVisible();
+    await office.screenshot({ path: test.info().outputPath('report.png'), fullPage: true });
+    expect(await site.gatewayApi('/console/products', {})).toMatchObject({
+      products: [{ name: 'Beer', quantity: 2 }],
+      total: { otherUnits: '-250' },
+    });
+  });
+
+  await test.step('at home, no page mentions the desk', async () => {
+    await site.restartWeb({ refundsOnly: true }, '/health');
+    const home = await newPhone(small);
+    await home.goto(site.url);
+    await expectScreen(home, 'Get your money back');
+    await inspect(home, 'welcome');
+    await home.goto(card.link);
+    await expect(home.getByText('help@festival.example')).toBeVisible();
+    await expect(home.getByRole('main')).not.toContainText('desk');
+    await inspect(home, 'card');
+    await press(home, 'Send the money to my bank account');
+    await home.getByLabel('IBAN').fill('CH93 0076 2011 6238 5295 7');
+    await home.getByLabel('Account holder').fill('A Visitor');
+    await home.getByLabel('Town where you live').fill('Zürich');
+    await inspect(home, 'bank');
+    await press(home, 'Continue');
+    await home.getByLabel('Code on the stub').fill((await site.newCard()).stubCode);
+    await press(home, 'Send the money');
+    await expect(home.getByRole('alert')).toContainText('This code is wrong');
+    await expect(home.getByRole('main')).not.toContainText('desk');
+    await inspect(home, 'stub');
+    await home.getByLabel('Code on the stub').fill(card.stubCode);
+    await press(home, 'Send the money');
+    await expectScreen(home, 'Transfer ordered');
+    await expect
+      .poll(() => site.gatewayApi('/console/payouts', {}))
+      .toMatchObject({ forBank: { payments: 1, units: '200' } });
+    const { file } = await site.gatewayApi<{ file: { text: string } }>('/console/bank-file', {
+      key: 'a'.repeat(32),
+    });
+    expect(file.text).toMatch(/<Nm>A Visitor<\/Nm><PstlAdr><TwnNm>Z\w+rich<\/TwnNm><Ctry>CH</);
+  });
+});
