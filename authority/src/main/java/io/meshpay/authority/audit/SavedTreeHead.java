@@ -65,7 +65,7 @@ record SavedTreeHead(
       throws OperatorException, IOException {
     Opening opening;
     try {
-      opening = Opening.parse(InputFile.read(file, OPENING_BYTES_MAX));
+      opening = Opening.parse(InputFile.readWhole(file, OPENING_BYTES_MAX));
     } catch (InvalidChangeException e) {
       throw OperatorException.configuration(file + ": " + e.getMessage());
     }

@@ -57,7 +57,7 @@ public record ChangeDirectory(Path root) {
   public SigningKey readCoordinatorKey() throws CommandFailure {
     try {
       return KeyDocument.read(
-          SavedText.decode(InputFile.read(coordinatorKey(), KEY_BYTES_MAX)), null);
+          SavedText.decode(InputFile.readWhole(coordinatorKey(), KEY_BYTES_MAX)), null);
     } catch (IOException e) {
       throw CommandFailure.input(
           "IO",

@@ -1,10 +1,7 @@
 package io.meshpay.gateway.list;
 
 import io.meshpay.protocol.committee.Token;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,29 +11,27 @@ import org.jspecify.annotations.Nullable;
  * locales.
  */
 public final class AmountParser {
-  /** A number with the text before and after it. */
+  /**
+   * A number with the text before and after it. A period before a digit is never part of a unit,
+   * because "Fr.50" may mean half a franc.
+   */
   private static final Pattern NUMBER =
       Pattern.compile(
-          "([\\p{L}\\p{Sc}\\s]*+)([0-9][0-9.,'\\s]*+)([\\p{L}\\p{Sc}][\\p{L}\\p{N}\\p{Sc}\\s]*+)?");
+          "((?:[\\p{L}\\p{Sc}\\s]|(?<=\\p{L})\\.(?![0-9]))*+)([0-9][0-9.,'\\s]*+)"
+              + "([\\p{L}\\p{Sc}][\\p{L}\\p{N}\\p{Sc}\\s.]*+)?");
 
-  /** Other spellings of a token's symbol, in upper case. */
-  private static final Map<String, Set<String>> SIGNS =
-      Map.of(
-          "EUR", Set.of("€", "EURO", "EUROS"),
-          "USD", Set.of("$", "US$"),
-          "CAD", Set.of("$", "C$", "CA$"),
-          "AUD", Set.of("$", "A$", "AU$"),
-          "NZD", Set.of("$", "NZ$"),
-          "MXN", Set.of("$", "MX$"),
-          "GBP", Set.of("£"),
-          "JPY", Set.of("¥", "￥", "円"),
-          "INR", Set.of("₹"),
-          "CHF", Set.of("FR", "SFR"));
+  /** The dash for "no cents" in "3,-" and "2.–". */
+  private static final Pattern NO_CENTS = Pattern.compile("(?<=[0-9][.,])\\p{Pd}{1,2}(?![0-9])");
+
+  /** Zero, which an accounting format displays as a dash beside the unit. */
+  private static final Pattern ZERO =
+      Pattern.compile("([^0-9\\p{Pd}]*+)(0(?:[.,]0*+)?|\\p{Pd})([^0-9\\p{Pd}]*+)");
 
   private static final Pattern GROUPED =
       Pattern.compile("[0-9]{1,3}(?:([.,' ])[0-9]{3})(?:\\1[0-9]{3})*(?:([.,])([0-9]*))?");
-
   private static final Pattern PLAIN = Pattern.compile("([0-9]+)(?:([.,])([0-9]*))?");
+  private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
+  private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
 
   private AmountParser() {}
 
@@ -53,23 +48,15 @@ public final class AmountParser {
     }
     requireOwnUnit(number.group(1), '"' + text + '"', token);
     requireOwnUnit(Objects.requireNonNullElse(number.group(3), ""), '"' + text + '"', token);
+    if (Objects.requireNonNullElse(number.group(3), "").strip().equalsIgnoreCase("k")) {
+      throw new IllegalArgumentException("\"" + text + "\" may mean thousands; write it in full");
+    }
+    requireUnambiguous(text, token);
     String digits = number.group(2).strip();
     Matcher plain = PLAIN.matcher(digits);
     Matcher grouped = GROUPED.matcher(digits);
     boolean isGrouped = grouped.matches();
     if (plain.matches()) {
-      boolean isAmbiguous =
-          isGrouped && plain.group(3) != null && token.decimals() != 3 && token.decimals() != 0;
-      if (isAmbiguous) {
-        throw new IllegalArgumentException(
-            "the amount \"%s\" is ambiguous: write %s%s%s, or use %s"
-                .formatted(
-                    text,
-                    digits.replaceAll("[.,]", ""),
-                    plain.group(2),
-                    "0".repeat(token.decimals()),
-                    "no more than " + token.decimals() + " decimals"));
-      }
       return isGrouped && token.decimals() == 0
           ? token.parseAmount(whole(digits))
           : parse(plain.group(1), plain.group(3), token);
@@ -82,6 +69,32 @@ public final class AmountParser {
     return parse(whole(whole), fraction, token);
   }
 
+  /** Returns whether the text is an amount of zero, which {@link #parse} refuses. */
+  public static boolean isZero(String text, Token token) {
+    Matcher zero = ZERO.matcher(plain(text));
+    if (!zero.matches()) {
+      return false;
+    }
+    String unit = (zero.group(1) + zero.group(3)).strip();
+    return unit.isEmpty() ? zero.group(2).startsWith("0") : CurrencySigns.denotes(unit, token);
+  }
+
+  /** Refuses a number such as "250,000", whose separator may mean thousands or decimals. */
+  static void requireUnambiguous(String text, Token token) {
+    Matcher number = NUMBER.matcher(plain(text));
+    String digits = number.matches() ? number.group(2).strip() : "";
+    if (token.decimals() > 0 && AMBIGUOUS.matcher(digits).matches()) {
+      throw new IllegalArgumentException(
+          "the amount \"%s\" is ambiguous: write %s, or %s"
+              .formatted(
+                  text,
+                  whole(digits),
+                  token.decimals() < 3
+                      ? "use no more than " + token.decimals() + " decimals"
+                      : digits + "0 if you mean decimals"));
+    }
+  }
+
   /**
    * Checks that a unit is absent or is the token's own.
    *
@@ -89,22 +102,29 @@ public final class AmountParser {
    * @throws IllegalArgumentException if it is any other text
    */
   static void requireOwnUnit(String unit, String subject, Token token) {
-    String symbol = unit.strip().toUpperCase(Locale.ROOT);
-    if (!symbol.isEmpty()
-        && !symbol.equals(token.symbol())
-        && !SIGNS.getOrDefault(token.symbol(), Set.of()).contains(symbol)) {
+    if (!unit.isBlank() && !CurrencySigns.denotes(unit, token)) {
       throw new IllegalArgumentException(
           "%s has the unit \"%s\", but the currency is %s; write the amount in %<s"
               .formatted(subject, unit.strip(), token.symbol()));
     }
   }
 
-  /**
-   * Normalizes the non-breaking spaces and typographic apostrophes that spreadsheets use as
-   * thousands separators.
-   */
+  /** A keyboard or a spreadsheet may write one number in the digits of any script. */
+  static String withAsciiDigits(String text) {
+    return DIGIT
+        .matcher(text)
+        .replaceAll(digit -> Integer.toString(Character.digit(digit.group().codePointAt(0), 10)));
+  }
+
+  /** Normalizes the digits, direction marks and separators of other scripts. */
   private static String plain(String text) {
-    return text.replace('\u00a0', ' ').replace('\u202f', ' ').replace('\u2019', '\'');
+    String normalized =
+        withAsciiDigits(text)
+            .replaceAll("[\u200e\u200f\u061c]", "")
+            .replaceAll("[\u00a0\u202f]", " ")
+            .replaceAll("[\u2019\u066c]", "'")
+            .replace('\u066b', '.');
+    return NO_CENTS.matcher(normalized).replaceFirst("");
   }
 
   private static String whole(String digits) {
@@ -113,7 +133,10 @@ public final class AmountParser {
 
   private static long parse(String whole, @Nullable String fraction, Token token) {
     String digits = whole.replaceFirst("^0+(?=.)", "");
-    return token.parseAmount(
-        fraction == null || fraction.isEmpty() ? digits : digits + "." + fraction);
+    String decimals = Objects.requireNonNullElse(fraction, "");
+    if (token.decimals() == 3 && decimals.matches("[0-9]{3}0")) {
+      decimals = decimals.substring(0, 3); // The zero only shows that these are decimals.
+    }
+    return token.parseAmount(decimals.isEmpty() ? digits : digits + "." + decimals);
   }
 }

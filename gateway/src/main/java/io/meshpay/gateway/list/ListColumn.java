@@ -3,6 +3,7 @@ package io.meshpay.gateway.list;
 import java.text.Normalizer;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ enum ListColumn {
   ID("id,reference,number,referenz,nummer,referencia,riferimento"),
   CURRENCY("currency,token,unit,wahrung,waehrung,einheit,devise,monnaie,moneda,divisa,valuta"),
 
-  // The columns of a StallList, in English and German.
+  // The columns of a StallList.
   STALL("stall,stall name,stand,standname,stand name,name des stands,vendor,booth"),
   STALL_ID("id,stall id,stand id,kennung"),
   FEE("fee,feepercent,fee percent,commission,gebuhr,gebuehr,provision,umsatzbeteiligung"),
@@ -45,6 +46,22 @@ enum ListColumn {
       Pattern.compile(
           "(\\p{L}++)\\s*+(?:(?:in|en)\\s++)?(?:[(\\[](?:(?:in|en)\\s)?(.+)[)\\]]|([A-Z]{3}|\\p{Sc}|(?i:euros?|cents?)))");
 
+  /** A bilingual list has these beside an English or German title, which then counts alone. */
+  private static final Map<String, ListColumn> SECOND_TITLES =
+      Map.of(
+          "produit",
+          PRODUCT,
+          "producto",
+          PRODUCT,
+          "prodotto",
+          PRODUCT,
+          "prix",
+          PRICE,
+          "precio",
+          PRICE,
+          "prezzo",
+          PRICE);
+
   private final Set<String> titles;
 
   ListColumn(String titles) {
@@ -52,7 +69,12 @@ enum ListColumn {
   }
 
   boolean hasTitle(String title) {
-    return titles.contains(fold(title));
+    return titles.contains(fold(title)) || SECOND_TITLES.get(fold(title)) == this;
+  }
+
+  /** Returns whether a title, with or without a unit, yields to another title of its column. */
+  static boolean isSecondTitle(String title) {
+    return SECOND_TITLES.containsKey(fold(title).replaceFirst("(?s)\\P{L}.*", ""));
   }
 
   /** The column of a credit or payee list with this title; null if the title is unknown. */

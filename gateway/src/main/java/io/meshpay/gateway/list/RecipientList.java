@@ -39,8 +39,6 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
           "(?<![\\p{IsCyrillic}&&[^еЕ]])[\\x{300}-\\x{36F}]"
               + "|[\\x{64B}-\\x{65F}\\x{670}]|[\\x{591}-\\x{5C7}&&\\p{M}]");
 
-  private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
-
   /** Titles beyond those of other lists, as {@link ListColumn#fold}ed. */
   private static final Map<ListColumn, Pattern> TITLES =
       Map.of(
@@ -62,7 +60,8 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
               found.contains(ListColumn.AMOUNT)
                   && (found.contains(ListColumn.NAME) || found.contains(ListColumn.ID)),
           EnumSet.allOf(ListColumn.class),
-          "id,name,amount");
+          "id,name,amount",
+          SpreadsheetTableReader.LINES_MAX);
 
   /**
    * A line of the list.
@@ -115,19 +114,12 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
   /** Returns text without its case, accents, punctuation between words and invisible characters. */
   public static String fold(String text) {
     return ACCENTS
-        .matcher(Normalizer.normalize(withAsciiDigits(text), Normalizer.Form.NFKD))
+        .matcher(Normalizer.normalize(AmountParser.withAsciiDigits(text), Normalizer.Form.NFKD))
         .replaceAll("")
         .replaceAll("[\\p{Cf}'’]", "")
         .toLowerCase(Locale.ROOT)
         .replaceAll("[\\h\\s\\p{Cc},_.:-]+", " ")
         .strip();
-  }
-
-  /** A keyboard or a spreadsheet may write one number in the digits of any script. */
-  private static String withAsciiDigits(String text) {
-    return DIGIT
-        .matcher(text)
-        .replaceAll(digit -> Integer.toString(Character.digit(digit.group().codePointAt(0), 10)));
   }
 
   private static String identity(Row row) {
@@ -142,7 +134,7 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
     if (id.isEmpty()) {
       return "name " + fold(name);
     }
-    String number = withAsciiDigits(id).replaceFirst("(?<=\\d)[.,]00?$", "");
+    String number = AmountParser.withAsciiDigits(id).replaceFirst("(?<=\\d)[.,]00?$", "");
     boolean isNumber = fold(number).matches("\\d+|\\d{1,3}( \\d{3})+");
     return "id " + (isNumber ? fold(number).replaceAll(" |^0+(?=\\d)", "") : fold(id));
   }

@@ -40,6 +40,10 @@ final class SpreadsheetTableReader {
   /** Matches text that looks like an address, even with a typing error. */
   private static final Pattern ADDRESS_LIKE = Pattern.compile("(?i)mp1[a-z0-9]{40}");
 
+  /** An amount with the euro sign of Mac Roman, 0xDB, which Windows-1252 reads as a letter. */
+  private static final Pattern MAC_ROMAN_EURO =
+      Pattern.compile("\\d[ Ê]?Û|Û[ Ê]?\\d|[( ]Û[)\\r\\n,;]");
+
   /**
    * The header row.
    *
@@ -128,8 +132,8 @@ final class SpreadsheetTableReader {
         requireNoUnreadAddress(row);
         rows.add(row);
       }
-      if (rows.size() > LINES_MAX) {
-        throw new IllegalArgumentException("the list has more than " + LINES_MAX + " lines");
+      if (rows.size() > linesMax) {
+        throw new IllegalArgumentException("the list has more than " + linesMax + " lines");
       }
     }
 
@@ -145,11 +149,12 @@ final class SpreadsheetTableReader {
   private final Predicate<Set<ListColumn>> hasRequiredColumns;
   private final Set<ListColumn> unique;
   private final String example;
+  private final int linesMax;
 
   /** Creates a reader of credits or payees. */
   SpreadsheetTableReader(
       Predicate<Set<ListColumn>> hasRequiredColumns, Set<ListColumn> unique, String example) {
-    this(ListColumn::titled, hasRequiredColumns, unique, example);
+    this(ListColumn::titled, hasRequiredColumns, unique, example, LINES_MAX);
   }
 
   /**
@@ -162,7 +167,9 @@ final class SpreadsheetTableReader {
       Function<String, @Nullable ListColumn> titled,
       Predicate<Set<ListColumn>> hasRequiredColumns,
       Set<ListColumn> unique,
-      String example) {
+      String example,
+      int linesMax) {
+    this.linesMax = linesMax;
     this.titled = titled;
     this.unique = unique;
     this.hasRequiredColumns = hasRequiredColumns;
@@ -216,9 +223,14 @@ final class SpreadsheetTableReader {
     try {
       return SavedText.decode(file);
     } catch (CharacterCodingException e) {
+      String text = new String(file, Charset.forName("windows-1252"));
+      if (MAC_ROMAN_EURO.matcher(text).find()) {
+        throw new IllegalArgumentException(
+            "it was saved in the Mac Roman encoding; save it as \"CSV UTF-8\"", e);
+      }
       warnings.accept(
           "it was read as Western European text; if names look wrong, save it as \"CSV UTF-8\"");
-      return new String(file, Charset.forName("windows-1252"));
+      return text;
     }
   }
 
@@ -243,7 +255,8 @@ final class SpreadsheetTableReader {
     for (int i = 0; i < titles.size(); i++) {
       ListColumn column = titled.apply(titles.get(i));
       if (column != null) {
-        found.putIfAbsent(column, i);
+        found.merge(
+            column, i, (first, next) -> ListColumn.isSecondTitle(titles.get(first)) ? next : first);
       }
     }
     return hasRequiredColumns.test(found.keySet()) ? found : Map.of();
@@ -254,7 +267,9 @@ final class SpreadsheetTableReader {
       ListColumn column = titled.apply(header.titles().get(i));
       if (column != null && unique.contains(column)) {
         int first = header.columns().getOrDefault(column, i);
-        if (first != i) {
+        if (first != i
+            && (ListColumn.isSecondTitle(header.titles().get(first))
+                || !ListColumn.isSecondTitle(header.titles().get(i)))) {
           throw new IllegalArgumentException(
               "both %s and %s could be the %s; rename or delete the wrong column"
                   .formatted(header.title(first), header.title(i), ListColumn.fold(column.name())));

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.list;
 
+import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Header;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Row;
 import io.meshpay.protocol.committee.Token;
@@ -65,6 +66,14 @@ public final class StallList {
       Pattern.compile(
           "(?:\\h+in)?\\h*(?:[(\\[](?:in )?([^)\\]]*+)[)\\]]|([%\\p{Sc}]|(?<= )([A-Z]{3}|Euro)))\\h*$");
 
+  /** A remark that prices include tax, as all prices here do: "Preis (inkl. MwSt.)". */
+  private static final Pattern GROSS =
+      Pattern.compile(
+          "(?i)brutto|gross|TTC|IVA incl\\p{L}*\\.?|in[ck]l\\p{L}*\\.? ?(\\d+ ?% ?)?(MwSt|USt|VAT|tax|TVA|IVA)\\.?");
+
+  /** The products of the largest site: 200 for each of its stalls. */
+  private static final int LINES_MAX = 200 * StallName.STALLS_MAX;
+
   private static final int TITLE_CHARS_MAX = 100;
   private static final List<ListColumn> NUMBERS =
       List.of(
@@ -101,7 +110,11 @@ public final class StallList {
     this.nameColumn = nameColumn;
     table =
         new SpreadsheetTableReader(
-            this::titled, found -> found.containsAll(required), settingNames.keySet(), example);
+            this::titled,
+            found -> found.containsAll(required),
+            settingNames.keySet(),
+            example,
+            LINES_MAX);
   }
 
   /**
@@ -115,14 +128,17 @@ public final class StallList {
     if (rows.isEmpty()) {
       throw new IllegalArgumentException("it has no rows below its column titles; fill it in");
     }
+    requireNoMergedStalls(rows);
     Header header = rows.getFirst().header();
     List<String> ignored = new ArrayList<>();
     for (int i = 0; i < header.width(); i++) {
       String title = header.titles().get(i);
       ListColumn column = titled(title);
-      if (column == null && !title.isBlank()) {
+      if (!header.columns().containsValue(i) && !title.isBlank()) {
         ignored.add(header.title(i));
-      } else if (column != null && AMOUNTS.contains(column)) {
+      } else if (column != null
+          && AMOUNTS.contains(column)
+          && !GROSS.matcher(unit(title)).matches()) {
         AmountParser.requireOwnUnit(unit(title), "the column " + header.title(i), token);
       } else if (column == ListColumn.FEE && !unit(title).matches("%?|(?i)percent|prozent")) {
         throw new IllegalArgumentException(
@@ -133,6 +149,21 @@ public final class StallList {
       warnings.accept("these columns are ignored: " + String.join(", ", ignored));
     }
     return rows.stream().map(row -> line(row, token)).toList();
+  }
+
+  /** A merged cell has its text only in its first row, in a workbook as in its CSV export. */
+  private static void requireNoMergedStalls(List<Row> rows) {
+    List<Row> bare =
+        rows.stream()
+            .filter(
+                row ->
+                    row.cell(ListColumn.STALL).isEmpty() && !row.cell(ListColumn.PRODUCT).isEmpty())
+            .toList();
+    if (bare.size() > 1) {
+      throw new IllegalArgumentException(
+          "%d lines have no stall, beginning with line %d; if cells are merged, unmerge them and write the stall in every line"
+              .formatted(bare.size(), bare.getFirst().number()));
+    }
   }
 
   private Line line(Row row, Token token) {
@@ -147,6 +178,9 @@ public final class StallList {
       }
       for (ListColumn column : NUMBERS) {
         requireUnsplit(row, column, token);
+        if (AMOUNTS.contains(column)) {
+          AmountParser.requireUnambiguous(row.cell(column), token);
+        }
       }
       return new Line(row.number(), settings, null);
     } catch (IllegalArgumentException e) {

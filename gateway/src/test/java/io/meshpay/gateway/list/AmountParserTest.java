@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.committee.Token;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,12 @@ final class AmountParserTest {
         "1\u2019234.50|123450",
         "1.234.567|123456700",
         "12.|1200",
+        "3,- €|300",
+        "2.–|200",
+        "1.234,--|123400",
+        "5 Euro|500",
+        "١٢٫٥٠|1250",
+        "\u200f١٬٢٣٤٫٥|123450",
       })
   void parsesAllLocaleFormats(String text, long units) {
     assertEquals(units, AmountParser.parse(text, EUR));
@@ -49,10 +57,81 @@ final class AmountParserTest {
         "1,2,3",
         "1.23.45",
         "1e3",
-        "1.234,567"
+        "1.234,567",
+        "3-",
+        "3,-5",
+        "€.50",
+        "EUR.50",
+        "1,0000",
+        "0.500"
       })
   void rejectsInvalidOrAmbiguousAmount(String text) {
     assertThrows(IllegalArgumentException.class, () -> AmountParser.parse(text, EUR));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "PLN|2|12,00 zł|1200",
+        "SEK|2|25,00 kr|2500",
+        "DKK|2|25,00 kr.|2500",
+        "CZK|2|50 Kč|5000",
+        "UAH|2|50,00 ₴|5000",
+        "TRY|2|₺7,50|750",
+        "BRL|2|R$ 1.234,50|123450",
+        "CHF|2|Fr. 2.–|200",
+        "USD|2|$3|300",
+        "USD|2|US$3|300",
+        "CAD|2|$3|300",
+        "CAD|2|CA$3|300",
+        "AUD|2|A$3|300",
+        "NZD|2|$3|300",
+        "NZD|2|NZ$3|300",
+        "MXN|2|$3|300",
+        "MXN|2|MX$3|300",
+        "GBP|2|£3|300",
+        "INR|2|₹3|300",
+        "JPY|0|￥1,200|1200",
+        "JPY|0|300円|300",
+        "IQD|3|1,250,000|1250000000",
+        "IQD|3|250000 د.ع.|250000000",
+        "KWD|3|0.250|250",
+        "KWD|3|1.2500|1250",
+        "KWD|3|١٫٢٥|1250"
+      })
+  void parsesTheSignsAndDecimalsOfOtherCurrencies(
+      String code, int decimals, String text, long units) {
+    assertEquals(units, AmountParser.parse(text, new Token(1, code, decimals)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 6})
+  void thousandsAreNeverReadAsDecimals(int decimals) {
+    for (String text : List.of("250,000", "IQD 1.500", "٢٥٠٫٠٠٠")) {
+      String message =
+          assertThrows(
+                  IllegalArgumentException.class,
+                  () -> AmountParser.parse(text, new Token(1, "IQD", decimals)))
+              .getMessage();
+      assertTrue(String.valueOf(message).contains("is ambiguous"), message);
+    }
+  }
+
+  @Test
+  void aTrailingKIsNotTheKwachasSign() {
+    Token kwacha = new Token(1, "ZMW", 2);
+    assertEquals(5_000, AmountParser.parse("K50", kwacha));
+    assertThrows(IllegalArgumentException.class, () -> AmountParser.parse("50k", kwacha));
+  }
+
+  @Test
+  void zeroMayBeADashBesideTheUnit() {
+    assertEquals(
+        List.of("0", "0,00 €", "- €", "€ –", "0,-"),
+        Stream.of("0", "0,00 €", "- €", "€ –", "0,-", "-", "- $", "-5 €", "0,50", "10")
+            .filter(text -> AmountParser.isZero(text, EUR))
+            .toList());
   }
 
   @Test

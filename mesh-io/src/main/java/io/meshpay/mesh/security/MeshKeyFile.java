@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class MeshKeyFile {
   public static final String NAME = "mesh.key";
 
+  /** UTF-16 needs two bytes for each character and for its byte-order mark. */
+  private static final int BYTES_MAX = 2 * (MeshKeys.CHARACTERS_MAX + 1);
+
   private MeshKeyFile() {}
 
   /** Returns the path of the key file for a committee file. */
@@ -30,7 +33,7 @@ public final class MeshKeyFile {
 
   public static MeshKeys read(Path file) throws IOException {
     try {
-      return MeshKeys.parse(SavedText.decode(InputFile.read(file, MeshKeys.CHARACTERS_MAX + 1)));
+      return MeshKeys.parse(SavedText.decode(InputFile.readWhole(file, BYTES_MAX)));
     } catch (IllegalArgumentException e) {
       FileSystemException named =
           new FileSystemException(file.toString(), null, String.valueOf(e.getMessage()));

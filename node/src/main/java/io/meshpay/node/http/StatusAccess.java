@@ -54,7 +54,8 @@ public record StatusAccess(@Nullable Path tokenFile, @Nullable PemFiles tls) {
   public static String readToken(Path file) throws OperatorException {
     String token;
     try {
-      token = new String(InputFile.read(file, FILE_BYTES_MAX), StandardCharsets.US_ASCII).strip();
+      token =
+          new String(InputFile.readWhole(file, FILE_BYTES_MAX), StandardCharsets.US_ASCII).strip();
     } catch (IOException e) {
       throw CommitteeFiles.unreadable(file, "status token", e);
     }

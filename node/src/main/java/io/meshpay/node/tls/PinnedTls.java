@@ -89,7 +89,7 @@ public final class PinnedTls {
    * @throws IOException if the file is missing or damaged
    */
   public static SSLContext clientContext(Path certificateFile) throws IOException {
-    String text = new String(InputFile.read(certificateFile, FILE_BYTES_MAX), US_ASCII);
+    String text = new String(InputFile.readWhole(certificateFile, FILE_BYTES_MAX), US_ASCII);
     try {
       X509Certificate pinned = parseCertificate(decode(text, CERTIFICATE_LABEL));
       SSLContext context = SSLContext.getInstance(PROTOCOL);
@@ -152,7 +152,7 @@ public final class PinnedTls {
    * @throws IOException if the file is missing or damaged, or other users have access to it
    */
   public static PinnedTls read(Path file) throws IOException {
-    String text = new String(InputFile.read(file, FILE_BYTES_MAX), US_ASCII);
+    String text = new String(InputFile.readWhole(file, FILE_BYTES_MAX), US_ASCII);
     if (FilePermissions.isOpenToOthers(file)) {
       throw new IOException("other users have access to the TLS key; run: chmod 600 " + file);
     }

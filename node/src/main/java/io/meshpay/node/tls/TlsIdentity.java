@@ -141,7 +141,7 @@ public final class TlsIdentity {
 
   private static byte[] readFile(Path file, String what) throws OperatorException {
     try {
-      return InputFile.read(file, FILE_BYTES_MAX);
+      return InputFile.readWhole(file, FILE_BYTES_MAX);
     } catch (IOException e) {
       throw CommitteeFiles.unreadable(file, what, e);
     }

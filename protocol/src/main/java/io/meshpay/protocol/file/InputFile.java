@@ -10,9 +10,20 @@ import java.nio.file.Path;
 public final class InputFile {
   private InputFile() {}
 
+  /** Reads a whole file, and refuses one of more than {@code bytesMax} bytes. */
+  public static byte[] readWhole(Path file, int bytesMax) throws IOException {
+    byte[] bytes = read(file, bytesMax + 1);
+    if (bytes.length > bytesMax) {
+      throw new FileSystemException(
+          file.toString(), null, "it is larger than the limit of " + bytesMax + " bytes");
+    }
+    return bytes;
+  }
+
   /**
-   * Reads at most {@code bytesMax} bytes from the start of a file. The limit applies while reading,
-   * because devices and pipes have no size to check beforehand.
+   * Reads at most {@code bytesMax} bytes from the start of a file, so the caller must detect a
+   * longer one. The limit applies while reading, because devices and pipes have no size to check
+   * beforehand.
    */
   public static byte[] read(Path file, int bytesMax) throws IOException {
     requireNoFolder(file);

@@ -67,7 +67,7 @@ public final class StallFollower implements AutoCloseable {
 
   private static PublishedStalls load(Path file) {
     try {
-      JsonNode json = JsonMapper.shared().readTree(InputFile.read(file, FILE_BYTES_MAX));
+      JsonNode json = JsonMapper.shared().readTree(InputFile.readWhole(file, FILE_BYTES_MAX));
       if (json.path("version").asInt(0) != FILE_VERSION) {
         throw new IOException("its version is not " + FILE_VERSION);
       }

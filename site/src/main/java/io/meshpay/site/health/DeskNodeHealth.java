@@ -99,7 +99,8 @@ public final class DeskNodeHealth implements AutoCloseable {
       return json;
     }
     try {
-      JsonNode status = JsonMapper.shared().readTree(InputFile.read(file, BACKUP_STATUS_BYTES_MAX));
+      JsonNode status =
+          JsonMapper.shared().readTree(InputFile.readWhole(file, BACKUP_STATUS_BYTES_MAX));
       if (status.path("version").asInt(0) != BACKUP_STATUS_VERSION) {
         return json.put("problem", file + " is not a backup status of this version of MeshPay");
       }

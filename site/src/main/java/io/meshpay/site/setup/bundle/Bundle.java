@@ -30,7 +30,7 @@ import java.util.zip.ZipOutputStream;
 public final class Bundle {
   private static final String CHECKSUM_FILE = "machine.sha256";
   private static final int FILES_MAX = 200;
-  private static final int FILE_BYTES_MAX = 16 << 20;
+  private static final int FILE_BYTES_MAX = 32 << 20;
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
   /** Collects the files of a new bundle. */
@@ -39,6 +39,10 @@ public final class Bundle {
     private final Map<String, byte[]> contents = new TreeMap<>();
 
     public Builder add(String path, Policy policy, byte[] content) {
+      if (content.length > FILE_BYTES_MAX) {
+        throw new IllegalArgumentException(
+            "%s is larger than the limit of %d bytes".formatted(path, FILE_BYTES_MAX));
+      }
       entries.put(path, new Entry(path, policy, sha256(content)));
       contents.put(path, content.clone());
       return this;

@@ -234,7 +234,7 @@ public record MachineManifest(
   /** Reads the manifest of an installed or unpacked bundle. */
   public static MachineManifest read(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
-    return parse(InputFile.read(file, BYTES_MAX), file.toString());
+    return parse(InputFile.readWhole(file, BYTES_MAX), file.toString());
   }
 
   public static MachineManifest parse(byte[] json, String source) throws IOException {

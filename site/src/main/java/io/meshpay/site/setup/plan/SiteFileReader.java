@@ -41,7 +41,7 @@ import java.util.function.Function;
 final class SiteFileReader {
   private static final int NAME_BYTES_MAX = 64;
   private static final int VERSION = 1;
-  private static final int FILE_BYTES_MAX = 1 << 20;
+  private static final int FILE_BYTES_MAX = 32 << 20;
   private static final int SSID_BYTES_MAX = 32;
   private static final int LOGINS_MAX = 200;
   private static final int MINUTES_PER_DAY = 1_440;
@@ -132,7 +132,7 @@ final class SiteFileReader {
           "BAD_FILE",
           file + " does not exist; go to its directory, or write it with: meshpay site init");
     }
-    byte[] bytes = InputFile.read(file, FILE_BYTES_MAX);
+    byte[] bytes = InputFile.readWhole(file, FILE_BYTES_MAX);
     try {
       return SavedText.decode(bytes);
     } catch (CharacterCodingException e) {

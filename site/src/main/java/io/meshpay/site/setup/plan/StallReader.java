@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
 final class StallReader {
-  private static final int LIST_BYTES_MAX = 8 << 20;
+  private static final int LIST_BYTES_MAX = 32 << 20;
   private static final int ID_CHARS_MAX = 40;
   private static final int PAYEE_BYTES_MAX = 70;
   private static final String ID = "(?!added-\\d+$)[a-z0-9][a-z0-9-]{0,39}";
@@ -202,7 +202,7 @@ final class StallReader {
       return;
     }
     try {
-      byte[] bytes = InputFile.read(directory.resolve(file), LIST_BYTES_MAX);
+      byte[] bytes = InputFile.readWhole(directory.resolve(file), LIST_BYTES_MAX);
       for (StallList.Line line :
           list.read(bytes, token, text -> warnings.add(file + ": " + text))) {
         Place place = new Place(file, line.number());

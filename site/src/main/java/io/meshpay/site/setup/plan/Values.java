@@ -63,7 +63,12 @@ final class Values {
   static Function<String, String> name(int bytesMax) {
     return text -> {
       requireOwn(text);
-      String name = Normalizer.normalize(text, Normalizer.Form.NFC);
+      // Keyboards add an emoji's variation selector unasked. A space is the usual substitute for
+      // the zero-width non-joiner of Persian, which a signed name must not contain.
+      String typed =
+          text.replaceAll("[\ufe0e\ufe0f]", "")
+              .replaceAll("(?<=\\p{InArabic})\u200c(?=\\p{InArabic})", " ");
+      String name = Normalizer.normalize(typed, Normalizer.Form.NFC);
       check(!name.isEmpty(), "it is empty; write a name");
       check(
           SavedText.visible(name).equals(name) && name.matches("\\P{C}*"),
@@ -97,19 +102,18 @@ final class Values {
   static Function<String, Long> amount(Token token) {
     return text -> {
       check(
-          text.matches("[^\\d-]*\\d[^+-]*"),
+          text.matches("[^\\p{Nd}-]*\\p{Nd}([^+-]|(?<=[.,-])-)*+"),
           "write an amount above 0, such as " + token.format(250));
-      long units = AmountParser.parse(text, token);
+      // A point in TOML is a decimal point. StallList has already refused an ambiguous cell.
+      boolean hasDecimals = token.decimals() >= 3 && text.matches("\\d+\\.\\d{3}");
+      long units = AmountParser.parse(hasDecimals ? text + "0" : text, token);
       check(units <= UNITS_MAX, "write at most " + token.format(UNITS_MAX));
       return units;
     };
   }
 
   static Function<String, Long> amountOrZero(Token token) {
-    return text ->
-        text.matches("(\\p{Sc} ?)?0([.,]0+)?( ?(\\p{Sc}|[A-Z]{3}))?")
-            ? 0
-            : amount(token).apply(text);
+    return text -> AmountParser.isZero(text, token) ? 0 : amount(token).apply(text);
   }
 
   static int basisPoints(String text) {

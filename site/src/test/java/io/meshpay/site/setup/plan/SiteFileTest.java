@@ -13,6 +13,7 @@ import io.meshpay.site.accounts.custody.SitePlan;
 import io.meshpay.site.accounts.custody.SitePlan.Product;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
 import io.meshpay.testing.Seed;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -248,6 +249,8 @@ final class SiteFileTest {
     assertOnly("products.csv, line 2: ", "one number or two cells");
     addLists(STALLS, PRODUCTS.replace("price", "price (cents)"));
     assertOnly("products.csv: ", "the currency is EUR");
+    addLists(STALLS, PRODUCTS.replace("price", "Preis (inkl. Pfand)"));
+    assertOnly("products.csv: ", "inkl. Pfand");
     addLists(STALLS, PRODUCTS.replace("Grill", "Gril"));
     assertOnly("products.csv, line 2: ", "did you mean Grill?");
     addLists(STALLS.replace("fee", "fee (EUR)"), PRODUCTS);
@@ -258,6 +261,40 @@ final class SiteFileTest {
     assertOnly("stalls.csv, line 3: ", "a total");
     addLists("stall,fee,account no\nGrill,5," + EditedSite.IBAN + "\n", PRODUCTS);
     assertOnly("stalls.csv, line 2: ", "the title \"iban\"");
+    addLists(STALLS, PRODUCTS + ",Beer,4.00,\n,Water,2.00,\n");
+    assertOnly("products.csv: ", "if cells are merged");
+    Files.write(
+        directory.resolve("products.csv"),
+        "Stand;Artikel;Preis\nGrill;Käse;3,00 €\nGrill;Öl;1,00 €\n"
+            .getBytes(Charset.forName("x-MacRoman")));
+    assertOnly("products.csv: ", "Mac Roman");
+  }
+
+  @Test
+  void readsOrdinaryTitlesAmountsAndNames() throws Exception {
+    addLists(
+        STALLS,
+        "Stand;Produit;Prix (CHF);Preis (inkl. MwSt.);Pfand\nGrill;Café ☕\ufe0f;9;3,- €;- €\nGrill;آب\u200cمیوه;9;٢٫٥;2.–\n");
+    assertEquals(
+        List.of(new SitePlan.Product("Café ☕", 300), new SitePlan.Product("آب میوه", 250, 200)),
+        read().stalls().getLast().products());
+  }
+
+  @Test
+  void threeDecimalsAreAmbiguousInAListButNotInToml() throws Exception {
+    site.replace("EUR", "KWD").replace("price = 2.50", "price = 2.125");
+    assertEquals(2_125, read().stalls().getFirst().products().getFirst().priceUnits());
+    addLists(STALLS, PRODUCTS.replace("4.50", "4.500"));
+    assertOnly("products.csv, line 2: ", "write 4500, or 4.5000 if you mean decimals");
+  }
+
+  @Test
+  void aFileBeyondItsLimitIsRefusedAndNotCut() throws Exception {
+    addLists(STALLS, PRODUCTS + "\n".repeat(32 << 20) + "Grill,Beer,4.00,\n");
+    assertOnly("products.csv: ", "larger than the limit of 33554432 bytes");
+    site.append("\n".repeat(32 << 20));
+    String message = assertThrows(IOException.class, this::read).toString();
+    assertTrue(message.contains("larger than the limit of 33554432 bytes"), message);
   }
 
   @Test
