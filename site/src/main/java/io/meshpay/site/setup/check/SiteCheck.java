@@ -27,6 +27,7 @@ import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import io.meshpay.site.setup.install.HostWarnings;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SystemSettings;
 import io.meshpay.site.witness.WitnessClient;
@@ -88,6 +89,7 @@ public final class SiteCheck {
     findings.add(isInstalled ? units() : untried("units", "an unpacked bundle has none"));
     if (isInstalled) {
       findings.add(files());
+      checkHost();
     }
     WitnessGroup group = WitnessGroup.read(host.data());
     for (Service service : manifest.machine().services()) {
@@ -175,6 +177,24 @@ public final class SiteCheck {
                         .collect(Collectors.joining(", ")),
                     host.user(),
                     host.data()));
+  }
+
+  private void checkHost() throws IOException {
+    HostWarnings warnings = new HostWarnings(host, manifest);
+    Boolean canSleep = warnings.canSleep();
+    if (canSleep == null) {
+      findings.add(untried("sleep", "systemd-logind does not answer"));
+    } else if (canSleep) {
+      findings.add(
+          Finding.warning(
+              "sleep",
+              "this machine can fall asleep; install the bundle again, and look for AllowSuspend in /etc/systemd/sleep.conf.d"));
+    } else {
+      findings.add(Finding.ok("sleep", "this machine cannot fall asleep"));
+    }
+    warnings
+        .network(new SystemSettings(manifest))
+        .forEach(text -> findings.add(Finding.warning("interfaces", text)));
   }
 
   private void checkWebNode(Service service, @Nullable Path roots) throws IOException {

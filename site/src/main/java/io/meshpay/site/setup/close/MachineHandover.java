@@ -12,6 +12,7 @@ import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import io.meshpay.site.setup.install.RemovableDisk;
 import io.meshpay.site.witness.WitnessClient;
 import io.meshpay.site.witness.WitnessGroup;
 import java.io.IOException;
@@ -79,6 +80,7 @@ public final class MachineHandover {
   /** Closes the machine, and writes it to the disk. It can be repeated after an interruption. */
   public void run(HandoverDisk disk, Consumer<String> progress) throws IOException, CommandFailure {
     disk.requireDirectory();
+    RemovableDisk.requireMounted(disk.directory());
     if (disk.isClaimed(RefundHost.NAME)) {
       throw CommandFailure.refused(
           "ALREADY_OPENED",

@@ -47,7 +47,7 @@ final class BackupPlace implements AutoCloseable {
       OwnerOnlyFiles.createDirectory(parent);
     }
     Path mountPoint = Files.createDirectories(parent.resolve("disk"));
-    if (isOtherFileSystem(mountPoint, parent)) {
+    if (RemovableDisk.isOtherFileSystem(mountPoint, parent)) {
       host.run("umount", mountPoint); // Left behind by a command that was killed.
     }
     host.run("mount", "-o", "nodev,noexec,nosuid", place, mountPoint);
@@ -59,7 +59,7 @@ final class BackupPlace implements AutoCloseable {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
-        requireDisk(place);
+        RemovableDisk.requireMounted(place);
         return open(host, place);
       } catch (IOException e) {
         if (System.nanoTime() - deadlineNanos >= 0) {
@@ -67,18 +67,6 @@ final class BackupPlace implements AutoCloseable {
         }
         LockSupport.parkNanos(RETRY_NANOS);
       }
-    }
-  }
-
-  private static boolean isOtherFileSystem(Path one, Path other) throws IOException {
-    return !Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
-  }
-
-  /** Refuses the mount point of a missing disk, where backups would fill the machine's own disk. */
-  private static void requireDisk(Path root) throws IOException {
-    if ((root.startsWith("/media") || root.startsWith("/mnt"))
-        && !(Files.isDirectory(root) && isOtherFileSystem(root, Path.of("/")))) {
-      throw new IOException("no disk is mounted at " + root + "; plug it in and mount it");
     }
   }
 

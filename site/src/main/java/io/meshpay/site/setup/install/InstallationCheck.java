@@ -108,30 +108,28 @@ record InstallationCheck(LinuxHost host, MachineManifest manifest) {
               .formatted(
                   String.join(" and ", missing.keySet()), String.join(" ", missing.values())));
     }
-    for (Map.Entry<String, Boolean> wanted : settings.interfaces().entrySet()) {
-      requireInterface(wanted.getKey(), wanted.getValue());
+    for (String name : settings.cablePorts()) {
+      requireCablePort(name);
     }
+    var _ = SystemSettings.on(host, manifest);
   }
 
-  private void requireInterface(String name, boolean isRadio) throws IOException, CommandFailure {
+  private void requireCablePort(String name) throws IOException, CommandFailure {
     List<String> present = new ArrayList<>();
     for (Path each : LinuxHost.list(host.path("/sys/class/net"))) {
       if (Files.isDirectory(each)
           && !each.endsWith("lo")
-          && Files.exists(each.resolve("phy80211")) == isRadio) {
+          && !Files.exists(each.resolve("phy80211"))) {
         present.add(String.valueOf(each.getFileName()));
       }
     }
     if (!present.contains(name)) {
       throw refusal(
           "INTERFACE_MISSING",
-          ("this machine has no %1$s %2$s; its %1$ss: %3$s. Plug it in, or correct the name for"
-                  + " the machine %4$s in site.toml and build again")
+          ("this machine has no cable port %s; its cable ports: %s. Plug it in, or correct the name for"
+                  + " the machine %s in site.toml and build again")
               .formatted(
-                  isRadio ? "radio" : "cable port",
-                  name,
-                  present.isEmpty() ? "none" : String.join(", ", present),
-                  manifest.name()));
+                  name, present.isEmpty() ? "none" : String.join(", ", present), manifest.name()));
     }
   }
 

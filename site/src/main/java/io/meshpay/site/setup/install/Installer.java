@@ -247,11 +247,11 @@ public final class Installer {
 
   /** Sets the permissions, sets up the system, and reports which services are not yet running. */
   private Report finish(MachineManifest manifest, SystemChanges changes, List<String> notes)
-      throws IOException {
+      throws IOException, CommandFailure {
     if (!isDataRestricted(manifest)) {
       changes.make("give " + host.data() + " to the user " + host.user(), this::restrictData);
     }
-    SystemSettings settings = new SystemSettings(manifest);
+    SystemSettings settings = SystemSettings.on(host, manifest);
     changes.apply(settings);
     boolean isRefused = false;
     List<String> explained = new ArrayList<>();
@@ -269,6 +269,12 @@ public final class Installer {
             "%1$s is not running yet. To see why, run: sudo journalctl -e -u %1$s".formatted(unit));
       }
     }
+    settings
+        .renamedRadios()
+        .forEach(
+            (name, old) ->
+                notes.add("The radio %s is used, and renamed to %s.".formatted(old, name)));
+    notes.addAll(new HostWarnings(host, manifest).network(settings));
     return new Report(changes.descriptions(), List.copyOf(notes), isRefused);
   }
 

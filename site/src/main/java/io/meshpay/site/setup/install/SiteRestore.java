@@ -203,7 +203,7 @@ public final class SiteRestore {
     installer.restrictData();
     // The mesh must be up, but the desk must not serve before the ledger is complete.
     changes.keepStopped(services.stream().map(SystemSettings::unitOf).toList());
-    SystemSettings settings = new SystemSettings(manifest);
+    SystemSettings settings = SystemSettings.on(host, manifest);
     changes.apply(settings);
     if (settings.link() != null) {
       host.run("systemctl", "start", settings.link());

@@ -88,6 +88,10 @@ final class SystemChanges {
         "/etc/NetworkManager/conf.d/meshpay.conf",
         settings == null ? null : settings.networkManager(),
         NETWORK_MANAGER);
+    set(
+        "/etc/systemd/sleep.conf.d/meshpay.conf",
+        settings == null ? null : SystemSettings.NO_SLEEP,
+        "sleep.target");
     setHostsEntry(settings == null ? null : settings.hostsEntry());
     if (settings != null) {
       for (String unit : units) {

@@ -1,5 +1,6 @@
 package io.meshpay.site.setup.install;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.AccessPoint;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
@@ -18,6 +19,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +37,34 @@ public final class SystemSettings {
   static final String HEADER =
       "# Written by \"meshpay site install\", which replaces any change.\n";
 
+  /**
+   * A desktop suspends after some idle minutes, and a laptop when it is closed
+   * (systemd-sleep.conf(5)).
+   */
+  static final String NO_SLEEP = HEADER + "[Sleep]\nAllowSuspend=no\nAllowHibernation=no\n";
+
   private final MachineManifest manifest;
   private final Map<String, String> dropIns = new LinkedHashMap<>();
-  private final Map<String, Boolean> isRadioByInterface = new LinkedHashMap<>();
+  private final List<String> interfaces = new ArrayList<>();
+  private final Map<String, Radios.Mode> radios = new LinkedHashMap<>();
+  private final Map<String, Radios.Radio> chosen;
 
   private final @Nullable String link;
 
   public SystemSettings(MachineManifest manifest) {
+    this(manifest, Map.of());
+  }
+
+  /** Returns the settings with the radios that this machine has. */
+  static SystemSettings on(LinuxHost host, MachineManifest manifest)
+      throws IOException, CommandFailure {
+    Map<String, Radios.Mode> wanted = new SystemSettings(manifest).radios;
+    return new SystemSettings(
+        manifest, wanted.isEmpty() ? Map.of() : new Radios(host).choose(wanted));
+  }
+
+  private SystemSettings(MachineManifest manifest, Map<String, Radios.Radio> chosen) {
+    this.chosen = chosen;
     this.manifest = manifest;
     link = addLink();
     String visitors = addVisitorNetwork();
@@ -84,9 +107,21 @@ public final class SystemSettings {
     return HEADER + dropIns.get(unit);
   }
 
-  /** Returns the network interfaces that the site takes over, and whether each must be a radio. */
-  Map<String, Boolean> interfaces() {
-    return isRadioByInterface;
+  /** Returns the network interfaces that the site takes over. */
+  List<String> interfaces() {
+    return interfaces;
+  }
+
+  /** Returns the present name of each radio that will be renamed, by its new name. */
+  Map<String, String> renamedRadios() {
+    Map<String, String> names = new TreeMap<>();
+    chosen.forEach((name, radio) -> names.put(name, radio.name()));
+    names.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
+    return names;
+  }
+
+  List<String> cablePorts() {
+    return interfaces.stream().filter(name -> !radios.containsKey(name)).toList();
   }
 
   private @Nullable String addLink() {
@@ -123,9 +158,16 @@ public final class SystemSettings {
   private String addInterface(
       String name, String address, @Nullable String radioUnit, String more) {
     String unit = radioUnit == null ? "meshpay-cable@" + name + ".service" : radioUnit;
+    Radios.Radio found = chosen.get(name);
+    String radio = found != null && found.hasAddress() ? " RADIO=" + found.address() : "";
     dropIns.put(
-        unit, "[Service]\nEnvironment=INTERFACE=%s ADDRESS=%s%s\n".formatted(name, address, more));
-    isRadioByInterface.put(name, radioUnit != null);
+        unit,
+        "[Service]\nEnvironment=INTERFACE=%s ADDRESS=%s%s%s\n"
+            .formatted(name, address, more, radio));
+    interfaces.add(name);
+    if (radioUnit != null) {
+      radios.put(name, radioUnit.equals(MESH) ? Radios.Mode.MESH : Radios.Mode.ACCESS_POINT);
+    }
     return unit;
   }
 
@@ -214,7 +256,10 @@ public final class SystemSettings {
    */
   @Nullable String networkManager() {
     List<String> devices = new ArrayList<>();
-    isRadioByInterface.keySet().forEach(name -> devices.add("interface-name:" + name));
+    interfaces.forEach(name -> devices.add("interface-name:" + name));
+    chosen.values().stream()
+        .filter(Radios.Radio::hasAddress)
+        .forEach(radio -> devices.add("mac:" + radio.address()));
     return devices.isEmpty()
         ? null
         : HEADER + "[keyfile]\nunmanaged-devices+=" + String.join(",", devices) + "\n";

@@ -86,7 +86,8 @@ final class InstallerTest {
         "dhcp-range=10.77.0.10,10.77.15.254,255.255.240.0,1h");
     assertHasLines(
         "/etc/NetworkManager/conf.d/meshpay.conf",
-        "unmanaged-devices+=interface-name:wlan0,interface-name:wlan1");
+        "unmanaged-devices+=interface-name:wlan0,interface-name:wlan1,mac:02:00:00:00:00:00,mac:02:00:00:00:00:01");
+    assertHasLines("/etc/systemd/sleep.conf.d/meshpay.conf", "AllowSuspend=no");
     assertHasLines(
         "/etc/hosts", "127.0.0.1 localhost", "10.77.0.1 pay.example.net # meshpay site install");
     assertFalse(FilePermissions.isOpenToOthers(machine.host.data()));
@@ -174,11 +175,49 @@ final class InstallerTest {
   @Test
   void namesWhatIsMissingOrInTheWay() throws Exception {
     StagedDirectory.deleteTree(machine.host.path("/sys/class/net/wlan1"));
-    assertRefused("no radio wlan1; its radios: wlan0");
+    assertRefused("one for the access point; its radios: wlan0 (mesh or access point).");
+    machine.plugIn("wlp2s0", 2, "up", "AP");
+    machine.plugIn("wlx0123", 3, "down", "AP/VLAN");
+    assertRefused("wlp2s0 (access point, but connected), wlx0123 (neither mode).");
     Files.delete(machine.host.path("/usr/sbin/dnsmasq"));
     assertRefused("sudo apt-get install dnsmasq-base");
     Files.createDirectory(machine.data("gateway-1"));
     assertRefused("was not installed from a bundle");
+  }
+
+  private void assertRadio(String unit, int number) throws IOException {
+    String dropIn =
+        Files.readString(machine.host.path("/etc/systemd/system/" + unit + ".d/site.conf"));
+    assertTrue(dropIn.endsWith(" RADIO=02:00:00:00:00:0" + number + "\n"), dropIn);
+  }
+
+  @Test
+  void radiosAreChosenByTheirModesIfTheirNamesDoNotFit() throws Exception {
+    machine.plugIn("wlan0", 0, "down", "AP");
+    var _ = install("first");
+    assertRadio(SystemSettings.MESH, 1);
+    assertRadio(SystemSettings.ACCESS_POINT, 0);
+
+    StagedDirectory.deleteTree(machine.host.path("/sys/class/net/wlan1"));
+    machine.plugIn("wlx0123", 3, "down", "mesh point");
+    Path cablePort = Files.createDirectory(machine.host.path("/sys/class/net/wlan1"));
+    assertRefused("wlan1 is no suitable radio, and its name is in use");
+    Files.delete(cablePort);
+    assertTrue(
+        install("first").notes().contains("The radio wlx0123 is used, and renamed to wlan0."));
+    assertRadio(SystemSettings.MESH, 3);
+    assertRadio(SystemSettings.ACCESS_POINT, 0);
+    assertEquals(List.of(SystemSettings.MESH), machine.restarted);
+  }
+
+  @Test
+  void warnsAboutAnInterfaceThatIfupdownConfigures() throws Exception {
+    Path directory = Files.createDirectories(machine.host.path("/etc/network/interfaces.d"));
+    Files.writeString(directory.resolve("wifi"), "#iface wlan0 inet dhcp\niface wlan1 inet dhcp\n");
+    assertEquals(
+        List.of(
+            "ifupdown also configures wlan1, and can take it from the site. Remove it from /etc/network/interfaces.d/wifi, and restart the machine."),
+        install("first").notes().stream().filter(note -> note.contains("ifupdown")).toList());
   }
 
   private void dropAuthorities(String... names) {

@@ -40,6 +40,7 @@ final class ModelHost {
   final Set<String> enabled = new TreeSet<>();
   final Set<String> active = new TreeSet<>();
   final List<String> restarted = new ArrayList<>();
+  private final Map<String, String> radioInfo = new TreeMap<>();
 
   /** The number of programs after which the next one fails. */
   int programsLeft = Integer.MAX_VALUE;
@@ -50,22 +51,29 @@ final class ModelHost {
   ModelHost(Path root) throws IOException {
     Path data = root.resolve("var/lib/meshpay");
     host = new LinuxHost(root, data, HOME, System.getProperty("user.name"), this::run);
-    for (String directory :
-        List.of(
-            "var/lib/meshpay",
-            "etc",
-            "run/systemd/system",
-            "usr/sbin",
-            "sys/class/net/wlan0/phy80211",
-            "sys/class/net/wlan1/phy80211")) {
+    for (String directory : List.of("var/lib/meshpay", "etc", "run/systemd/system", "usr/sbin")) {
       Files.createDirectories(root.resolve(directory));
     }
-    for (String program : List.of("ip", "hostapd", "dnsmasq", "wpa_supplicant")) {
+    for (String program : List.of("ip", "iw", "hostapd", "dnsmasq", "wpa_supplicant")) {
       Files.createFile(
           root.resolve("usr/sbin/" + program),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
     Files.writeString(root.resolve("etc/hosts"), "127.0.0.1 localhost\n");
+    plugIn("wlan0", 0, "down", "AP", "mesh point");
+    plugIn("wlan1", 1, "down", "AP", "mesh point");
+  }
+
+  /** Adds or replaces a radio, whose MAC address ends with its number. */
+  void plugIn(String name, int number, String state, String... modes) throws IOException {
+    Path phy = Files.createDirectories(host.path("/sys/class/net/" + name + "/phy80211"));
+    Files.writeString(phy.resolve("name"), "phy" + number + "\n");
+    Files.writeString(phy.resolve("macaddress"), "02:00:00:00:00:0" + number + "\n");
+    Files.writeString(phy.resolveSibling("operstate"), state + "\n");
+    radioInfo.put(
+        "phy" + number,
+        "\tSupported interface modes:\n\t\t * managed\n\t\t * %s\n\tBand 1:\n\t\t * mesh point\n"
+            .formatted(String.join("\n\t\t * ", modes)));
   }
 
   /** The machine m1 has all roles, and m2 to m5 have an authority each. */
@@ -134,6 +142,7 @@ final class ModelHost {
               command.get(1),
               arguments.stream().filter(each -> each.startsWith("meshpay-")).toList());
       case "chown", "chmod" -> LinuxHost.unpacked(host.data()).programs().run(command);
+      case "iw" -> new Exit(0, radioInfo.getOrDefault(command.get(2), ""));
       case "sync" -> new Exit(0, "");
       default ->
           arguments.get(1).equals("backup")
