@@ -82,3 +82,36 @@ test('a typing scanner and NFC present cards, and disturb neither keypad nor PIN
   await expectAccount(site, card, { balance: '7.80', orders: 1 });
   await till.expectTakings('3.20');
 });
+
+/** Runs in the page: replaces its texts as Chrome's page translation does. */
+function translatePage(): void {
+  for (const element of document.querySelectorAll<HTMLElement>('#app *')) {
+    for (const node of element.translate ? [...element.childNodes] : []) {
+      if (!(node instanceof Text)) continue;
+      node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.data }));
+    }
+  }
+}
+
+test('neither a translation nor a paused camera keeps an old picture on the till', async ({
+  site,
+  openCustodialTill,
+}) => {
+  const [card, till] = await Promise.all([site.fundedCard('20.00'), openCustodialTill()]);
+  const { page, camera } = till;
+
+  await amount(page).waitFor();
+  await page.evaluate(translatePage);
+  await button(page, '1').click();
+  await button(page, '2').click();
+  await expect(amount(page)).toHaveText('12 USD');
+  await button(page, 'Charge 12.00 USD').click();
+
+  const isPaused = (): Promise<boolean> =>
+    page.locator('video').evaluate((video: HTMLVideoElement) => video.paused);
+  await expect.poll(isPaused).toBe(false);
+  await page.locator('video').evaluate((video: HTMLVideoElement) => video.pause());
+  await expect.poll(isPaused).toBe(false);
+  await camera.show(card.link);
+  await till.expectPaid();
+});

@@ -24,6 +24,12 @@ export interface RelaySocket {
 export interface RelayOptions {
   /** Default: the global `WebSocket`, which Node.js has from version 22. */
   readonly WebSocket?: new (url: string) => RelaySocket;
+  /**
+   * Tests whether the web node answers, and must not reject. If given, a lost socket is replaced
+   * only once it does, because browsers delay a new WebSocket after each failed one (RFC 6455,
+   * section 7.2.3), in Firefox by up to a minute.
+   */
+  readonly isReachable?: () => Promise<boolean>;
 }
 
 interface OpenRequest {
@@ -42,6 +48,7 @@ const RESEND_FIRST_MILLIS = 500;
 const RESEND_MAX_MILLIS = 4_000;
 const RECONNECT_FIRST_MILLIS = 250;
 const RECONNECT_MAX_MILLIS = 5_000;
+const PROBE_INTERVAL_MILLIS = 2_000;
 /** A phone that changes its access point gets no close event, so silence must end the socket. */
 const SILENCE_MAX_MILLIS = 6_000;
 
@@ -79,6 +86,7 @@ export class Relay {
   private constructor(
     private readonly url: string,
     private readonly createSocket: () => RelaySocket,
+    private readonly isReachable: RelayOptions['isReachable'],
   ) {}
 
   /** Starts to connect, for example to `wss://pay.example.org/relay`. Requests wait for that. */
@@ -87,7 +95,7 @@ export class Relay {
     if (Socket === undefined) {
       throw new TypeError('this runtime has no WebSocket: pass the one of the "ws" package');
     }
-    const relay = new Relay(url, () => new Socket(url));
+    const relay = new Relay(url, () => new Socket(url), options.isReachable);
     relay.reconnect();
     return relay;
   }
@@ -263,8 +271,15 @@ export class Relay {
 
   private reconnectAfter(millis: number | undefined): void {
     clearTimeout(this.reconnectTimer);
-    this.reconnectTimer =
-      millis === undefined ? undefined : setTimeout(() => this.reconnect(), millis);
+    this.reconnectTimer = millis === undefined ? undefined : setTimeout(() => this.retry(), millis);
+  }
+
+  private retry(): void {
+    if (!this.isReachable) return this.reconnect();
+    this.dropSocket();
+    this.reconnectAfter(PROBE_INTERVAL_MILLIS);
+    this.setStatus('disconnected');
+    void this.isReachable().then((answers) => answers && !this.socket && this.reconnect());
   }
 
   private dropSocket(): void {

@@ -1,5 +1,6 @@
 import { Relay } from '@meshpay/client';
 import { useEffect, useRef } from 'preact/hooks';
+import { tryFetch } from './http.js';
 import { Observable, useObservable } from './observable.js';
 import { database } from './storage/index.js';
 import { watchVisibility } from './visibility.js';
@@ -8,6 +9,7 @@ import { watchVisibility } from './visibility.js';
 export type ConnectionState = 'connecting' | 'online' | 'offline';
 
 const CONNECTING_MAX_MILLIS = 5000;
+const PROBE_TIMEOUT_MILLIS = 6000;
 
 const state = new Observable<ConnectionState>('connecting');
 const resumptions = new Observable(0);
@@ -23,10 +25,21 @@ function show(next: ConnectionState): void {
   state.set(next);
 }
 
+/** A reverse proxy answers with a server error while the web node is down. */
+async function isReachable(): Promise<boolean> {
+  const status = await tryFetch(
+    '/icon.png',
+    PROBE_TIMEOUT_MILLIS,
+    { method: 'HEAD', cache: 'no-store' },
+    (response) => Promise.resolve(response.status),
+  );
+  return status !== undefined && status < 500;
+}
+
 /** Connects to the relay if the page uses it, and renews all connections when the user returns. */
 export function startConnections(withRelay: boolean): void {
   if (withRelay) {
-    relay = Relay.connect(`${location.origin.replace(/^http/, 'ws')}/relay`);
+    relay = Relay.connect(`${location.origin.replace(/^http/, 'ws')}/relay`, { isReachable });
     show('connecting');
     relay.onStatus((status) => {
       if (status === 'connected') {

@@ -23,6 +23,7 @@ import { Button } from './ui/Button.js';
 import { Notice, Outcome, Spinner } from './ui/feedback.js';
 import { LanguagePicker } from './ui/LanguagePicker.js';
 import { Screen } from './ui/Screen.js';
+import { keepNumbersUntranslated } from './untranslated-numbers.js';
 
 const unhandledFailure = new Observable(false);
 
@@ -34,6 +35,7 @@ interface PageOptions {
 
 /** Starts a page. `app` renders once the site's settings are known. */
 export function startPage(app: VNode, { relay = true, languages = [] }: PageOptions = {}): void {
+  keepNumbersUntranslated();
   startLinkIntake();
   startBackGesture();
   startTapGuard();
@@ -41,7 +43,10 @@ export function startPage(app: VNode, { relay = true, languages = [] }: PageOpti
   addEventListener('unhandledrejection', () => unhandledFailure.set(true));
   const root = document.getElementById('app');
   if (!root) throw new Error('the page has no element with the id "app"');
-  void startLanguage(languages).then(() => render(<Page relay={relay}>{app}</Page>, root));
+  void startLanguage(languages).then(() => {
+    root.replaceChildren();
+    render(<Page relay={relay}>{app}</Page>, root);
+  });
   // Insecure origins have no service worker. Without one, the page only needs a connection to open.
   addEventListener('load', () => {
     navigator.serviceWorker?.register('/sw.js').catch(console.warn);

@@ -27,6 +27,7 @@ const caches = {
     stored.set(name, cache);
     return {
       put: (path: string, response: Response) => cache.set(path, response),
+      delete: (path: string) => cache.delete(path),
       addAll: (paths: string[]) =>
         Promise.all(paths.map(async (path) => cache.set(path, await fetch(path)))),
     };
@@ -78,13 +79,13 @@ it.each(['/api/desk/shift', '/relay', '/site.json', '/stalls.json'])(
   },
 );
 
-it('keeps the old build complete until the new worker is activated', async () => {
+it('serves the new page offline, and the old tabs’ assets until the new worker is activated', async () => {
   served = 'new';
   expect(await old('fetch', '/')).toContain('new.js');
   const next = startWorker('new');
   await next('install');
   served = undefined;
-  expect(await old('fetch', '/')).toContain('old.js');
+  expect(await old('fetch', '/')).toContain('new.js');
   expect(await old('fetch', '/assets/old.js')).toBe('old');
   expect(await old('fetch', '/assets/new.js')).toBe('new');
 

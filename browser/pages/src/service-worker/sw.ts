@@ -4,7 +4,7 @@
 // An update never mixes builds: a new worker fills its own cache completely or fails to install,
 // and it does not call skipWaiting(), so it takes over only after every tab of the old build has
 // closed (Service Workers specification, "Try Activate"). Navigations prefer the network, so a
-// reload gets a new build at once.
+// reload gets a new build at once. Offline, it gets the newest build that is complete.
 
 /** Prepended by vite.config.ts. */
 declare const BUILD: { version: string; pages: string[]; assets: string[] };
@@ -37,12 +37,21 @@ async function install(): Promise<void> {
     }
     await cache.put(page, response);
   }
+  // A worker that was activated meanwhile has deleted this cache.
+  if (!(await caches.keys()).includes(CACHE)) throw new Error(`${CACHE} has been deleted`);
+  // The active worker, which may be a released one, then finds only this build's pages.
+  for (const name of await otherCaches()) {
+    const other = await caches.open(name);
+    for (const page of BUILD.pages) await other.delete(page, { ignoreVary: true });
+  }
+}
+
+async function otherCaches(): Promise<string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE);
 }
 
 async function activate(): Promise<void> {
-  for (const name of await caches.keys()) {
-    if (name.startsWith(CACHE_PREFIX) && name !== CACHE) await caches.delete(name);
-  }
+  for (const name of await otherCaches()) await caches.delete(name);
   await worker.clients.claim();
 }
 

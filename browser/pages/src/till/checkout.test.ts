@@ -168,6 +168,21 @@ it('says that a code has paid, or may pay, another sale of this stall', async ()
   expect(await till.present(await till.open(), order)).toEqual(['waiting', 'alreadyUsed']);
 });
 
+it('still warns about another till’s code after a reload', async () => {
+  const till = await new Counter().reload();
+  const [order, id] = [till.order(saleId('other till', 10n)), await till.open()];
+  till.world.down.add(0).add(1);
+  await till.present(id, order);
+  await till.reload();
+  expect(till.checkout.stepOf(id)?.kind).toBe('otherUnknown');
+
+  till.world.down.clear();
+  await till.present(id, order);
+  await till.reload();
+  expect(till.checkout.stepOf(id)).toMatchObject({ kind: 'otherPaid', payment: { id: order.id } });
+  expect(await till.present(id, order)).toEqual(['waiting', 'otherPaid']);
+});
+
 it('resolves a lost card payment by its sale alone, and stores neither secret nor PIN', async () => {
   const till = await new Counter().reload();
   const id = await till.open();

@@ -92,7 +92,18 @@ export class Checkout {
 
   stepOf(id: string): Step | undefined {
     const isWaiting = this.model.saleOf(id).waitingCode !== undefined;
-    return this.steps.get(id) ?? (isWaiting ? { kind: 'earlierMissing' } : undefined);
+    return this.steps.get(id) ?? (isWaiting ? { kind: 'earlierMissing' } : this.otherPayment(id));
+  }
+
+  /** The warning about another sale's code. It must outlast the page, or the customer pays twice. */
+  private otherPayment(id: string): Step | undefined {
+    const { otherKey: key } = this.model.saleOf(id);
+    if (key === undefined || !this.isPayable(id) || this.isWorking(id)) return undefined;
+    const payment = this.model.ledger.payments.find(({ entry }) => entry.key === key);
+    if (!payment) return { kind: 'otherUnknown', key };
+    if (isCancelled(payment.sale)) return { kind: 'otherCancelled', key };
+    const isKept = payment.refundable > 0n && !payment.isBeingRefunded;
+    return isKept ? { kind: 'otherPaid', key, payment: payment.entry } : undefined;
   }
 
   isWorking(id: string): boolean {
@@ -106,8 +117,8 @@ export class Checkout {
 
   /** What the codes scanned for this sale have paid the stall for other sales. */
   collectedFor(id: string): Payment[] {
-    const keys = this.collected.get(id);
-    return keys ? this.model.ledger.payments.filter(({ entry }) => keys.has(entry.key)) : [];
+    const keys = new Set([...(this.collected.get(id) ?? []), this.model.saleOf(id).otherKey]);
+    return this.model.ledger.payments.filter(({ entry }) => keys.has(entry.key));
   }
 
   /** Whether the gateway refunds what is paid for this sale after its cancellation. */
@@ -278,9 +289,15 @@ export class Checkout {
   /** Delivering another sale's order may pay this stall, and the customer must not then pay again. */
   private async takeOther(id: string, order: TransferOrder): Promise<Step> {
     const [key, step] = [toHex(order.digest), this.stepOf(id)];
-    const isRescanned = step && 'key' in step && step.key === key;
+    const { otherKey } = this.model.saleOf(id);
+    const isRescanned = otherKey === key || (step && 'key' in step && step.key === key);
     const isUsed = this.model.ledger.payments.some(({ entry }) => entry.key === key);
+    const isForStall = equalBytes(order.recipient, this.model.account.publicKey);
+    if (isForStall && !isUsed) await this.model.updateSale(id, { otherKey: key });
     const result = await this.collect(id, order);
+    if (isForStall && result.status === 'refused') {
+      await this.model.updateSale(id, { otherKey: otherKey === key ? undefined : otherKey });
+    }
     if (isUsed && !isRescanned) return { kind: 'alreadyUsed' };
     const other = this.model.ledger.sales.find(({ sale }) => sale.request.orderId === order.id);
     if (isCancelled(other?.sale)) return { kind: 'otherCancelled', key };
@@ -288,9 +305,7 @@ export class Checkout {
       return { kind: 'otherPaid', key, payment: result.payment };
     }
     const isOnItsWay = result.status === 'unknown' || result.status === 'earlierOrderMissing';
-    return isOnItsWay && equalBytes(order.recipient, this.model.account.publicKey)
-      ? { kind: 'otherUnknown', key }
-      : { kind: 'otherSale' };
+    return isOnItsWay && isForStall ? { kind: 'otherUnknown', key } : { kind: 'otherSale' };
   }
 
   private async deliver(order: TransferOrder, request?: PaymentRequest): Promise<SubmitResult> {

@@ -24,6 +24,8 @@ export interface Sale {
   readonly attempt?: Readonly<{ kind: 'order'; code: string } | { kind: 'card'; id: string }>;
   /** An order code that waits for its payer's earlier orders. Anyone can sign one, so it blocks nothing. */
   readonly waitingCode?: string;
+  /** The key of another sale's order to this stall that was scanned for this one, and may be its payment. */
+  readonly otherKey?: string;
   /** The gateway's answer to the sale's cancellation. It refuses one that a payment has overtaken. */
   readonly cancellation?: 'unanswered' | 'accepted' | 'refused';
 }

@@ -14,7 +14,10 @@ const MARGIN = 60;
 const CODE_SIDE = 560;
 const WORDS_PER_COLUMN = 8;
 
-/** Draws the card as a PNG image, which a phone can keep among its photos. */
+/** Below this, a margin is not white. Some browsers add slight noise, which does no harm. */
+const WHITE_MIN = 240;
+
+/** Draws the card as a PNG image, which a phone can keep among its photos; null if that fails. */
 export function drawCard(card: RecoveryCard): Promise<Blob | null> {
   const canvas = Object.assign(document.createElement('canvas'), { width: WIDTH, height: HEIGHT });
   const context = canvas.getContext('2d');
@@ -41,5 +44,11 @@ export function drawCard(card: RecoveryCard): Promise<Blob | null> {
   const scale = Math.floor(CODE_SIDE / size);
   context.setTransform(scale, 0, 0, scale, Math.floor((WIDTH - size * scale) / 2), 180);
   context.fill(new Path2D(path));
+  // With privacy.resistFingerprinting, Firefox returns a random pattern for every read of a canvas
+  // (ImageExtraction::Placeholder in dom/canvas/CanvasUtils.cpp), which includes toBlob.
+  const margin = context.getImageData(0, 0, WIDTH, 1).data;
+  const code = context.getImageData(0, 180 + CODE_SIDE / 2, WIDTH, 1).data;
+  const isDark = (value: number): boolean => value < WHITE_MIN;
+  if (margin.some(isDark) || !code.some(isDark)) return Promise.resolve(null);
   return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
 }

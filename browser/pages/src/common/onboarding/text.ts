@@ -25,7 +25,7 @@ export const useOnboardingText = defineText(
     haveBackup: 'Restore from backup',
     backupTitle: 'Back up your wallet',
     backupWhy:
-      'If this browser forgets your wallet, only this card gets your money back. Save it, print it or write down the words.',
+      'If this browser forgets your wallet, as an iPhone can after a week, only this card gets your money back. Save it, print it or write down the words.',
     walletCard: 'Wallet recovery card',
     tillCard: 'Till recovery card',
     cardSecret: 'Keep it secret. Anyone who sees it can spend your money.',
@@ -100,7 +100,7 @@ export const useOnboardingText = defineText(
     haveBackup: 'Sicherung verwenden',
     backupTitle: 'Wallet sichern',
     backupWhy:
-      'Vergisst der Browser Ihr Wallet, bringt nur diese Karte Ihr Geld zurück. Speichern oder drucken Sie sie oder notieren Sie die Wörter.',
+      'Vergisst der Browser Ihr Wallet, auf dem iPhone schon nach einer Woche, bringt nur diese Karte Ihr Geld zurück. Speichern oder drucken Sie sie oder notieren Sie die Wörter.',
     walletCard: 'Sicherungskarte: Wallet',
     tillCard: 'Sicherungskarte: Standkasse',
     cardSecret: 'Geheim halten. Wer sie sieht, kann Ihr Geld ausgeben.',

@@ -57,7 +57,13 @@ async function run(camera: NonNullable<typeof running>): Promise<void> {
     let countedMillis = performance.now() + WARM_UP_MILLIS;
     while (running === camera) {
       if (!stream.active) throw new Error('the camera was unplugged or taken by another app');
-      const text = viewer || presented.size > 0 ? await readFrame(video) : undefined;
+      if (video.paused) {
+        // iOS pauses the video for a call or a dialog. Its last picture says nothing about a code.
+        video.play().catch(() => undefined);
+        countedMillis = performance.now() + WARM_UP_MILLIS;
+      }
+      const isLooking = !video.paused && (viewer || presented.size > 0);
+      const text = isLooking ? await readFrame(video) : undefined;
       if (running !== camera) return;
       const now = performance.now();
       observe(text, Math.min(Math.max(now - countedMillis, 0), FRAME_MILLIS_MAX));

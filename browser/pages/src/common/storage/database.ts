@@ -12,7 +12,13 @@ const OPEN_TIMEOUT_MILLIS = 10_000;
 export class Database {
   private connection?: Promise<IDBDatabase>;
 
-  constructor(private readonly name: string) {}
+  private hasOpened = false;
+
+  /** `onLost` is called if a database that was open cannot be opened again. */
+  constructor(
+    private readonly name: string,
+    private readonly onLost?: () => void,
+  ) {}
 
   /** Runs the requests that `query` makes, and returns what its result function reads from them. */
   async read<T>(name: StoreName, query: (store: IDBObjectStore) => () => T): Promise<T> {
@@ -106,10 +112,12 @@ export class Database {
         STORES.forEach((name) => request.result.createObjectStore(name));
       request.onerror = () => {
         clearTimeout(timer);
+        if (this.hasOpened && request.error?.name === 'UnknownError') this.onLost?.();
         reject(request.error ?? new Error('the browser refused to open its storage'));
       };
       request.onsuccess = () => {
         clearTimeout(timer);
+        this.hasOpened = true;
         // An open connection would block a newer page's upgrade.
         request.result.onversionchange = () => request.result.close();
         resolve(request.result);

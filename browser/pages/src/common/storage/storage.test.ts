@@ -84,6 +84,23 @@ describe('KeyStore', () => {
   });
 });
 
+it('reports a lost database only if it was open before, so that a page cannot reload forever', async () => {
+  const [onLost, name] = [vi.fn(), randomUUID()];
+  const [used, unused] = [new Database(name, onLost), new Database(name, onLost)];
+  await used.add('values', 'key', 1);
+  used.disconnect();
+  const open = vi.spyOn(indexedDB, 'open').mockImplementation(() => {
+    const request = { error: new DOMException('lost', 'UnknownError'), onerror: () => undefined };
+    setTimeout(() => request.onerror());
+    return request as unknown as IDBOpenDBRequest;
+  });
+  await expect(unused.get('values', 'key')).rejects.toThrow('lost');
+  expect(onLost).not.toHaveBeenCalled();
+  await expect(used.get('values', 'key')).rejects.toThrow('lost');
+  expect(onLost).toHaveBeenCalled();
+  open.mockRestore();
+});
+
 it('lists a page’s values by prefix', async () => {
   const values = new KeyValues(new Database(randomUUID()));
   for (const key of ['till/b', 'till/a', 'till/c', 'wallet/a']) await values.put(key, 1n);
