@@ -69,7 +69,6 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await button(bar, /^Pay out /).click();
   await expect(heading(bar, 'Deposit back')).toBeVisible();
   await pasteCard();
-  await bar.getByLabel('PIN').fill(demo.pin);
   await button(bar, 'Pay out').click();
   await expect(heading(bar, 'Deposit paid out')).toBeVisible();
   await expect(figure(organiser, 'Refunds')).toHaveText(/^2\.00/);
@@ -86,7 +85,7 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   // The till's baskets and the payout are itemised, and the items add up to the takings.
   const takings = (await figure(organiser, 'Takings').textContent()) ?? '';
   await button(organiser, 'By product').click();
-  await expect(figure(organiser, 'Refunds')).toHaveText(/^0\.00/);
+  await expect(figure(organiser, 'Other refunds')).toHaveText(/^0\.00/);
   await expect(figure(organiser, 'Takings')).toHaveText(takings);
   await button(organiser, 'Back').click();
   await button(organiser, 'Export').click();

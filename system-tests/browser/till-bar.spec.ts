@@ -99,9 +99,8 @@ test('a bar sells two products in three taps, and takes cups back @https', async
 
   await test.step('a payment is found by its item or its payer', async () => {
     await button(page, 'Takings').click();
-    await expect(main).toContainText(
-      /Deposits paid out or settled\s*−2\.00 USD\s*Stall’s balance\s*20\.00/,
-    );
+    // The gateway knew no basket yet, so the site advanced the deposit, and the takings are whole.
+    await expect(main).toContainText(/Refunds\s*0\.00 USD\s*Stall’s balance\s*22\.00/);
     await expectAccessible(page);
     await page.getByLabel('Search').fill('fries');
     await expect(row(page, 'Payment')).toHaveText([/Fries <b>large<\/b> \+5\.00/]);
