@@ -178,8 +178,9 @@ interface SalesContract {
     assertEquals(new StallShares(-9_000, 1, 1, 0, 200, -300, 1), shares);
     assertEquals(
         List.of(-8_900L, -900L), List.of(shares.dueUnits(Long.MAX_VALUE), shares.dueUnits(1_000)));
+    // A wrong clock can date every sale after the end of returns, so one day's limit still applies.
     assertEquals(
-        100,
+        -900,
         StallShares.read(ledger().transactions(), "bar", SALES_DAY.minusDays(1)).dueUnits(1_000));
     assertEquals(9_000, StallShares.setOffUnits(ledger().transactions(), "bar", SALES_DAY));
   }
