@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the JVM options of the launcher's profiles, with a JVM that only prints its arguments. */
@@ -57,6 +58,7 @@ final class LauncherProfileTest {
     List<String> large = launch("large", "authority", 0);
     assertTrue(
         large.containsAll(List.of("-XX:ZCollectionInterval=30", "-XX:MaxTenuringThreshold=1")));
+    assertEquals(OS.LINUX.isCurrentOs(), large.contains("-XX:TrimNativeHeapInterval=30000"));
   }
 
   @Test

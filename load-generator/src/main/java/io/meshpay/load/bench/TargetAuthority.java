@@ -208,7 +208,8 @@ public final class TargetAuthority implements AutoCloseable {
     options.add("-XX:ZCollectionInterval=30");
     options.add("-XX:MaxTenuringThreshold=1");
     options.add("-XX:ZUncommitDelay=30");
-    if (Files.isDirectory(HUGE_PAGES)) { // The flag exists only on Linux.
+    if (Files.isDirectory(HUGE_PAGES)) { // These work only on Linux.
+      options.add("-XX:TrimNativeHeapInterval=30000");
       options.add("-XX:+UseTransparentHugePages");
     }
     ClusterShape cluster = settings.cluster();
