@@ -15,6 +15,7 @@ const PAGES = [
   { file: 'index.html', url: '/' },
   { file: 'till.html', url: '/till' },
   { file: 'desk.html', url: '/desk' },
+  { file: 'check.html', url: '/check' },
 ];
 
 type Output = Rolldown.OutputBundle[string];

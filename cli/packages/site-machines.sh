@@ -147,6 +147,18 @@ END
   wait_for 'the phone has a lease' at phone busybox udhcpc -i "$1" -f -q -n -s $site/lease.sh
 }
 
+# 7 is curl's exit code for a refused connection.
+expect_no_connection() { expect_exit 7 'Failed to connect' at phone curl --silent --show-error --max-time 30 "$1"; }
+
+# expect_only_pages MACHINE: the phone is redirected to the pages, and cannot reach another server on its access point.
+expect_only_pages() {
+  at "$1" systemd-run --quiet --unit=other-server busybox httpd -f -p 8080
+  wait_for 'the other server listens' at "$1" curl --silent http://10.77.0.1:8080/
+  expect_no_connection http://10.77.0.1:8080/
+  at "$1" systemctl stop other-server
+  prints "^https://$domain/till$" at phone curl --silent --max-time 30 --write-out '%{redirect_url}' http://$domain/till
+}
+
 # call LOGIN OPERATION JSON: a request from a staff member's phone.
 call() {
   local login

@@ -6,7 +6,7 @@
 
 target=${lab%/mesh-io/lab}/cli/target
 packages=$target/packages debian=$target/site-debian disks=/run/disks patience=900
-nspawn_options=(--bind=/dev/loop0 --bind=/run/by-label:/dev/disk/by-label)
+nspawn_options=(--capability=CAP_SYS_TIME --bind=/dev/loop0 --bind=/run/by-label:/dev/disk/by-label)
 # shellcheck source=cli/packages/site-machines.sh
 . "$target/../packages/site-machines.sh"
 
@@ -14,7 +14,7 @@ nspawn_options=(--bind=/dev/loop0 --bind=/run/by-label:/dev/disk/by-label)
 plug_in() {
   local radio
   for radio in $(ip netns exec "$1" ls /sys/class/net); do
-    [[ $radio = wlan* ]] || continue
+    [[ $radio = wl* ]] || continue
     ip -n "$1" link set "$radio" down
     ip -n "$1" address flush dev "$radio"
     ip netns exec "$1" iw dev "$radio" set type managed
@@ -41,7 +41,7 @@ pays() {
 }
 
 give_radio desk 1 wlan0
-give_radio north 2 wlan0
+give_radio north 2 wlx020000000100 # as Debian names a USB adapter
 give_radio desk 3 wlan1
 give_radio phone 4 wlan0
 apply_topology
@@ -77,6 +77,9 @@ for machine in desk north; do prints 'is set up' at $machine meshpay site instal
 visitor=$(at north meshpay wallet create --wallet visitor.wallet --json | jq -r .address)
 pays 1
 step 'a top-up has crossed the access point and the mesh'
+expect_only_pages desk
+at desk meshpay site check --timeout 120 --report report.txt >/dev/null || true
+for check in radios neighbours firewall; do prints "^ok $check:" at desk cat report.txt; done
 
 step 'cutting the power, and booting with a clock that is years behind'
 cut_power ""
@@ -89,6 +92,13 @@ curl_options=(--insecure)
 pays 2
 wait_for 'the timer has taken a backup' has_backup
 prints 'backup-0+1.zip' at desk sh -c 'mount /dev/loop0 /mnt && ls /mnt/*; umount /mnt'
+
+step 'the console sets the clock'
+now=$(date +%s) elapsed=$SECONDS
+prints '"unreached": ?\[\]' call organiser/organiser-1 console/set-clock \
+  "$(printf '{"siteMillis": "%s000", "deviceMillis": "%s000"}' "$now" $((now + 86400)))"
+[ "$(date +%s)" -ge $((now + 86400)) ] || fail 'the clock has not been set'
+SECONDS=$elapsed
 
 step 'the mesh unit rejoins after its radio has left the mesh'
 at north ip link set wlan0 down

@@ -8,10 +8,10 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 packages=$here/../target/packages debian=$here/../target/site-debian
 
-if [ ! -e "$debian" ]; then
-  rm -rf --one-file-system "$debian.draft"
+if [ ! "$debian" -nt "$0" ]; then
+  rm -rf --one-file-system "$debian" "$debian.draft"
   unshare --mount debootstrap --variant=minbase \
-    --include=systemd-sysv,systemd-container,dbus,iproute2,iw,hostapd,dnsmasq-base,wpasupplicant,curl,busybox \
+    --include=systemd-sysv,systemd-container,dbus,iproute2,nftables,iw,hostapd,dnsmasq-base,wpasupplicant,curl,busybox \
     stable "$debian.draft" >"$debian.log" || { cat "$debian.log"; exit 1; }
   mv "$debian.draft" "$debian"
 fi
@@ -140,13 +140,13 @@ card=$(grep -Eo '[0-9]{44}' <<<"$blank")
 wait_for 'the card has money' top_up 10 "$(jq -r '.cards[0].address' <<<"$blank")" 1000
 wait_for 'the card has paid' sell 1 100 900
 
-step "a phone cannot reach the machine's address in the site's network"
+step "a phone reaches only the pages"
 status_url=$(at desk cat /var/lib/meshpay/machine.json | jq -r '.machines[0].services[] | select(.directory == "web-1").statusUrl')
 prints . at north curl --silent --fail --max-time 5 "$status_url/status"
 at phone ip route replace default via 10.77.0.1
-# 28 is curl's exit code for a timeout.
-expect_exit 28 'Connection timed out|Timeout was reached' at phone curl --silent --show-error --max-time 3 "$status_url/status"
+expect_no_connection "$status_url/status"
 at phone ip route delete default
+expect_only_pages desk
 
 step 'a repeated installation restarts nothing, and a newer bundle only the gateway'
 for machine in desk north; do
@@ -235,7 +235,7 @@ step 'undoing the set-up keeps the data, and installing again resumes'
 prints 'is removed' at desk meshpay site install --undo
 [ -z "$(at desk systemctl list-units --no-legend 'meshpay-*')" ] || fail 'units are left'
 [ -z "$(at desk ip -4 address show scope global)" ] || fail 'addresses are left'
-[ -z "$(at desk ip rule list priority 7700)" ] || fail 'a routing rule is left'
+[ -z "$(at desk nft list tables)" ] || fail 'the firewall is left'
 at desk sh -c '! grep -rl "site install" /etc' || fail 'settings are left'
 prints 'is set up' install_bundle desk
 await_site

@@ -47,6 +47,7 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   const organiser = await context.newPage();
   await organiser.goto(demo.console);
   await expect(salesTile(organiser)).toHaveText('100');
+  await expect(organiser.getByText('All is well')).toBeVisible();
   const bar = await (await browser.newContext()).newPage();
   await bar.goto(demo.custodialTill);
   await button(bar, /^Beer/).click();

@@ -58,6 +58,7 @@ export interface ConsoleOperations {
   'revoke-terminal': { request: StallRequest.RevokeTerminal; reply: StallRequest.Stall; isQuery: false };
   'sales': { request: SalesRequest.Sales; reply: SalesRequest.SalesReport; isQuery: true };
   'set-bank-account': { request: PayoutRequest.SetBankAccount; reply: Request.Done; isQuery: false };
+  'set-clock': { request: ClockRequest.SetClock; reply: ClockRequest.ClocksSet; isQuery: false };
   'settle': { request: PayoutRequest.Settle; reply: PayoutRequest.Settlements; isQuery: false };
   'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
   'statement': { request: PayoutRequest.Statement; reply: PayoutRequest.PrintedStatement; isQuery: true };
@@ -242,6 +243,16 @@ export declare namespace CashierRequest {
     roomUnits?: Decimal;
     topUps?: CashierRequest.PastTopUp[];
     hasTerminal?: boolean;
+  }
+}
+
+export declare namespace ClockRequest {
+  interface ClocksSet {
+    unreached: string[];
+  }
+  interface SetClock {
+    siteMillis: number;
+    deviceMillis: number;
   }
 }
 

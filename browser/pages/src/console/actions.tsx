@@ -26,6 +26,7 @@ function useDetails(): (entry: Action) => string {
   const { safe, terminal, cash, bank } = useTreasuryText();
   const labels = useStallText();
   const { money, percent } = useFigures();
+  const { dateTime } = useFormat();
   const describePrices = usePriceChanges();
   const describePayee = usePayee();
   const fields: [string, (settings: StallSettings) => string][] = [
@@ -60,6 +61,8 @@ function useDetails(): (entry: Action) => string {
         return lookUp({ cash, bank }, details) ?? details;
       case 'set-bank-account':
         return formatIban((JSON.parse(details) as { iban: string }).iban);
+      case 'set-clock':
+        return `→ ${dateTime(Number(details))}`;
       case 'refund':
         return details === 'deposits' ? t.deposits : details;
       case 'replace-card':

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { Notice, Screen, useFormat, useLocale } from '../common/index.js';
+import { ClockNotice, clocksDiffer, OpensClock, TIME_UNITS } from './clock.js';
 import { CommandForm } from './command.js';
 import { Loaded } from './live.js';
 import type { Health, Problem } from './responses.js';
@@ -15,15 +16,11 @@ const TONES = {
   down: 'error',
   unknown: 'info',
 } as const;
-const UNITS = [
-  ['day', 86_400_000],
-  ['hour', 3_600_000],
-  ['minute', 60_000],
-] as const;
 
 /** Words a distance in time, such as "in 40 days" or "5 minutes ago". */
 function relativeTime(millis: number, locale: string): string {
-  const [unit, unitMillis] = UNITS.find(([, each]) => Math.abs(millis) >= 2 * each) ?? UNITS[2];
+  const [unit, unitMillis] =
+    TIME_UNITS.find(([, each]) => Math.abs(millis) >= 2 * each) ?? TIME_UNITS[2];
   return new Intl.RelativeTimeFormat(locale).format(Math.trunc(millis / unitMillis), unit);
 }
 
@@ -37,11 +34,13 @@ function useTolerance(): (health: Health) => string {
 export function HealthSummary(): VNode {
   const t = useText();
   const tolerance = useTolerance();
-  const { value, isStale } = useSession().health;
+  const { health } = useSession();
+  const { value, isStale } = health;
   if (!value || isStale) return <span>{isStale ? t.unknown : '–'}</span>;
+  const status = value.status === 'ok' && clocksDiffer(health) ? 'warning' : value.status;
   return (
     <>
-      <span class={`toned tone-${TONES[value.status]}`}>{t[value.status]}</span>
+      <span class={`toned tone-${TONES[status]}`}>{t[status]}</span>
       <small>{tolerance(value)}</small>
     </>
   );
@@ -75,12 +74,14 @@ function HealthReport({ health }: { health: Health }): VNode {
   const { certificateExpiryMillis: expiry, backup, machines, problems } = health;
   // The node's clock, because the browser's may be wrong.
   const relative = (millis: number): string => relativeTime(millis - health.nowMillis, locale);
+  const isClockOff = clocksDiffer(useSession().health);
   const lastBackup = backup?.lastSuccessMillis;
   const copies: [string, string, string][] =
     health.ledgerCopies === undefined ? [] : [[t.copies, `${health.ledgerCopies}`, t.copiesNote]];
   return (
     <>
-      {problems.length === 0 && <Notice kind="success">{t.allWell}</Notice>}
+      {problems.length === 0 && !isClockOff && <Notice kind="success">{t.allWell}</Notice>}
+      {isClockOff && <ClockNotice />}
       {problems.map((problem) => (
         <ProblemNotice
           key={[problem.code, problem.machine, problem.role].join()}
@@ -144,6 +145,7 @@ function ProblemNotice({ problem }: { problem: Problem }): VNode {
       {['DESK_NOT_IN_LEDGER', 'WITHDRAWALS_HELD'].includes(code) && (
         <OpensForm label={t.replay} screen={replay} />
       )}
+      {code === 'CLOCK_WRONG' && <OpensClock />}
       <details>
         <summary>{t.forTechnician}</summary>
         <p lang="en">{problem.detail}</p>

@@ -31,6 +31,10 @@ public record Finding(String check, Result result, String text) {
     return new Finding(check, Result.WARNING, text);
   }
 
+  public static Finding untried(String check, String reason) {
+    return new Finding(check, Result.UNTRIED, reason);
+  }
+
   public static Finding error(String check, String text) {
     return new Finding(check, Result.ERROR, text);
   }

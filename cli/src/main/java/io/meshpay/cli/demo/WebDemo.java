@@ -131,6 +131,7 @@ final class WebDemo {
             /* isDemo= */ true,
             new WebConfig.Listener(host, created.http().port()),
             /* trustsForwardedFor= */ false,
+            /* redirectPort= */ null,
             /* tls= */ null,
             created.status(),
             created.mesh(),

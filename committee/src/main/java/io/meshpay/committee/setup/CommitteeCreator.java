@@ -259,6 +259,7 @@ public final class CommitteeCreator {
             false,
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.http()),
             /* trustsForwardedFor= */ false,
+            /* redirectPort= */ null,
             null,
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.status()),
             new WebConfig.Mesh(TransportChoice.AUTO, plan.meshInterface(), null),

@@ -5,17 +5,20 @@ import io.meshpay.command.Finding;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.node.run.BuildVersion;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.check.SiteCheck;
 import io.meshpay.site.setup.close.MachineHandover;
+import io.meshpay.site.setup.install.BugReport;
 import io.meshpay.site.setup.install.LinuxHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +57,13 @@ final class SiteCheckCommand extends JsonCommand {
       description = "How long to wait for the authorities (default: ${DEFAULT-VALUE}).")
   private long timeoutMillis;
 
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "Also write a new text file for a bug report: the results, the hardware and the logged problems, without secrets.")
+  private @Nullable Path reportFile;
+
   @Override
   protected int run(Output output) throws IOException, CommandFailure {
     LinuxHost host = directory == null ? LinuxHost.installed() : LinuxHost.unpacked(directory);
@@ -64,12 +74,20 @@ final class SiteCheckCommand extends JsonCommand {
               + "; run this on a machine where you have run \"meshpay site install\"");
     }
     MachineHandover.requireOpen(host.data());
+    if (reportFile != null) {
+      createReportFile(reportFile);
+    }
     SiteCheck.Result result;
     try {
       result = new SiteCheck(host, Duration.ofMillis(timeoutMillis)).run(directory == null, roots);
     } catch (OperatorException e) {
+      writeReport(host, List.of(Finding.error("settings", FailureText.describe(e))), output);
       throw CommandFailure.input("BAD_FILE", FailureText.describe(e));
+    } catch (IOException | CommandFailure e) {
+      writeReport(host, List.of(Finding.error("check", FailureText.describe(e))), output);
+      throw e;
     }
+    writeReport(host, result.findings(), output);
     boolean hasErrors =
         result.findings().stream().anyMatch(each -> each.result() == Finding.Result.ERROR);
     Finding.print(
@@ -86,5 +104,26 @@ final class SiteCheckCommand extends JsonCommand {
       return ExitCode.NO_QUORUM;
     }
     return hasErrors ? ExitCode.REFUSED : ExitCode.DONE;
+  }
+
+  /** Refuses a wrong name before the checks take their time. */
+  private static void createReportFile(Path file) throws CommandFailure {
+    try {
+      Files.createFile(file);
+    } catch (IOException e) {
+      throw CommandFailure.usage(
+          "cannot create the report: %s; choose a new name for --report"
+              .formatted(FailureText.describe(e)));
+    }
+  }
+
+  private void writeReport(LinuxHost host, List<Finding> findings, Output output)
+      throws IOException {
+    if (reportFile != null) {
+      String report = new BugReport(host).render(BuildVersion.number(), findings);
+      Files.writeString(reportFile, report);
+      output.note(
+          "wrote " + reportFile + "; read it before you send it, because it can contain names");
+    }
   }
 }

@@ -5,6 +5,8 @@ import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.api.ApiServer;
 import io.meshpay.site.api.LoginCodes;
+import io.meshpay.site.contract.ClockRequest.RecordClockChange;
+import io.meshpay.site.contract.ClockRequest.SetClock;
 import io.meshpay.site.contract.DrawerRequest;
 import io.meshpay.site.contract.LoginRequest;
 import io.meshpay.site.contract.Operations;
@@ -14,6 +16,7 @@ import io.meshpay.site.desk.GatewayException;
 import io.meshpay.site.forwarding.Forwarder;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.LoginApi;
+import io.meshpay.site.health.ClockSetter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -30,8 +33,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The API of the console, {@code /api/console/*}. It authenticates organisers, answers {@code
- * health} and what concerns their logins, and forwards everything else to the gateway. See {@code
- * docs/reference/site-api.md}.
+ * health} and what concerns their logins or the clocks, and forwards everything else to the
+ * gateway. See {@code docs/reference/site-api.md}.
  */
 public final class ConsoleApi implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 4_096;
@@ -50,6 +53,7 @@ public final class ConsoleApi implements AutoCloseable {
   private final DeskFiles desk;
   private final Path tokenFile;
   private final Callable<JsonNode> health;
+  private final ClockSetter clocks;
   private final ApiServer server;
 
   /**
@@ -63,12 +67,14 @@ public final class ConsoleApi implements AutoCloseable {
       Path tokenFile,
       DeskFiles desk,
       Callable<JsonNode> health,
+      ClockSetter clocks,
       MeterRegistry registry) {
     this.gateway = new Forwarder(gateway, "console");
     logins = new OrganiserLogins(directory, this.gateway);
     this.tokenFile = tokenFile;
     this.desk = desk;
     this.health = health;
+    this.clocks = clocks;
     server =
         new ApiServer("console", names(), BODY_BYTES_MAX, logins::nameOf, this::dispatch, registry);
   }
@@ -110,9 +116,30 @@ public final class ConsoleApi implements AutoCloseable {
       case "logins" -> SiteJson.toTree(logins.list(login));
       case "revoke-login" -> SiteJson.toTree(logins.revoke(login, call.body()));
       case "health" -> health.call();
+      case "set-clock" -> setClock(login, call.body());
       case "add-cashier" -> forward(call, withLoginCode(call.body()));
       default -> forward(call, call.body());
     };
+  }
+
+  private JsonNode setClock(Organiser caller, String body) throws Exception {
+    SetClock request;
+    try {
+      request = SiteJson.readRequest(body, SetClock.class);
+    } catch (IllegalArgumentException e) {
+      throw ApiRefusal.invalid(e.getMessage());
+    }
+    return SiteJson.toTree(
+        clocks.set(
+            request,
+            newMillis -> {
+              var _ =
+                  gateway.forward(
+                      new Operation(RecordClockChange.class).name(),
+                      caller.name(),
+                      SiteJson.write(new RecordClockChange(newMillis)),
+                      GatewayConnection.TIMEOUT);
+            }));
   }
 
   private JsonNode forward(ApiServer.Call call, String body) throws ApiRefusal, IOException {

@@ -20,11 +20,12 @@ public final class Operations {
           DrawerRequest.class,
           PayoutRequest.class,
 
-          // Stalls, sales, aid and logins
+          // Stalls, sales, aid, logins and clocks
           AidRequest.class,
           StallRequest.class,
           PayeeRequest.class,
           LoginRequest.class,
+          ClockRequest.class,
           SalesRequest.class);
 
   private Operations() {}

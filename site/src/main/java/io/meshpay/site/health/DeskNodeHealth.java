@@ -11,12 +11,16 @@ import io.meshpay.site.health.SiteServices.Service;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.relay.RelayStatus;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -138,6 +142,22 @@ public final class DeskNodeHealth implements AutoCloseable {
             authorities,
             Instant.now())
         .toJson();
+  }
+
+  /** Returns the clock sockets of the machines other than this one, by their names. */
+  public Map<String, SocketAddress> otherClocks() throws IOException {
+    List<Service> services = services();
+    Map<String, SocketAddress> sockets = new HashMap<>();
+    for (Service each : services) {
+      InetSocketAddress socket = new InetSocketAddress(each.status().getHost(), ClockSetter.PORT);
+      if (!socket.isUnresolved() && !socket.getAddress().isLoopbackAddress()) {
+        sockets.put(each.machine(), socket);
+      }
+    }
+    services.stream()
+        .filter(each -> each.role() == Role.DESK)
+        .forEach(each -> sockets.remove(each.machine()));
+    return sockets;
   }
 
   /** Read for each request, so that an installation takes effect without a restart. */

@@ -71,12 +71,13 @@ public final class SiteHealth {
       Instant now) {
     this.now = now;
     quorum = committee.quorum();
-    deskReport =
+    JsonNode deskPage =
         pages.entrySet().stream()
             .filter(each -> each.getKey().role() == Role.DESK)
-            .map(each -> each.getValue().json().path(DeskNodeHealth.STATUS_FIELD))
+            .map(each -> each.getValue().json())
             .findFirst()
             .orElse(MissingNode.getInstance());
+    deskReport = deskPage.path(DeskNodeHealth.STATUS_FIELD);
     // A replacement in standby accepts connections, but sends no heartbeats.
     boolean isAnySilent =
         !authorities.stream().allMatch(AuthorityHealthReport::canVote)
@@ -114,7 +115,9 @@ public final class SiteHealth {
     machines.forEach(this::judgeMachine);
     judgeQuorum();
     judgeClocks(pages);
-    if (!deskReport.isMissingNode()) {
+    // A demo's money is not real, so it need not set up backups.
+    boolean needsBackup = deskReport.has("backup") || !deskPage.path("demo").asBoolean(false);
+    if (!deskReport.isMissingNode() && needsBackup) {
       judgeBackup(deskReport.path("backup"));
     }
     problems.sort(Comparator.comparing(each -> !each.isError()));
@@ -383,7 +386,7 @@ public final class SiteHealth {
           long error = seconds - sorted.get(sorted.size() / 2);
           if (Math.abs(error) > CLOCK_SECONDS_MAX) {
             String detail =
-                "the clock of %s is %d s %s the others; set it with \"sudo date -s\""
+                "the clock of %s is %d s %s the others; set the clocks under Health in the console, or with \"sudo date -s\""
                     .formatted(machine, Math.abs(error), error > 0 ? "ahead of" : "behind");
             problems.add(new SiteProblem(Code.CLOCK_WRONG, false, machine, null, error, detail));
           }

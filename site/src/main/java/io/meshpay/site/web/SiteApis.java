@@ -13,6 +13,7 @@ import io.meshpay.site.forwarding.CardHolderApi;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.LoginApi;
 import io.meshpay.site.forwarding.StallFollower;
+import io.meshpay.site.health.ClockSetter;
 import io.meshpay.site.health.DeskNodeHealth;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.site.PublishedStalls;
@@ -23,6 +24,8 @@ import io.meshpay.web.site.WebNodeSiteProvider;
 import io.meshpay.web.status.WebMetrics.Outcome;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -108,6 +111,8 @@ public final class SiteApis {
             settings.tokenFile(),
             files,
             () -> watch.assess(host.relay().get(), statusWithReport(watch)),
+            new ClockSetter(
+                Path.of(ClockSetter.LOCAL_SOCKET), watch::otherClocks, InstantSource.system()),
             host.registry());
     shutdown.add("console", _ -> console.close());
     apis.add(new Api("/api/console/", Outcome.CONSOLE, console::serve));

@@ -9,6 +9,7 @@ import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.TestSite;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -78,6 +79,12 @@ final class SiteCheckIT {
     site.authority(3).stop();
     assertEquals("untried", results(check(3, "desk")).get("payment"));
     Path desk = directory.resolve("desk");
+    Path report = directory.resolve("report.txt");
+    Commands.json(3, "site check", "--dir", desk, "--timeout", 1, "--report", report);
+    String reported = Files.readString(report);
+    assertTrue(reported.contains("\nerror quorum: "), reported);
+    Commands.json(2, "site check", "--dir", desk, "--report", report);
+    assertEquals(reported, Files.readString(report));
     LinuxHost.Programs systemctl =
         command -> new LinuxHost.Exit(command.getLast().contains("gateway") ? 3 : 0, "");
     Finding units =

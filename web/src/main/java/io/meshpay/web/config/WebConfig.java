@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain HTTP
  * @param status the listener for health probes and Prometheus
  * @param trustsForwardedFor whether a proxy appends each phone's address to X-Forwarded-For
+ * @param redirectPort the plain HTTP port that redirects to {@code url}; null for none
  * @param reads who may read an account through the relay
  * @param desk null if this node serves no cash desk
  * @param gateway null if this node serves no tills with logins
@@ -43,6 +44,7 @@ public record WebConfig(
     boolean isDemo,
     Listener http,
     boolean trustsForwardedFor,
+    @Nullable Integer redirectPort,
     @Nullable PemFiles tls,
     Listener status,
     Mesh mesh,

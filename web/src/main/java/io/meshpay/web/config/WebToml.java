@@ -58,6 +58,7 @@ final class WebToml {
             isDemo,
             http,
             httpTable.flag("forwardedFor", false),
+            redirectPort(httpTable),
             PemFiles.parse(table.section("tls"), directory),
             status,
             mesh(table.section("mesh"), directory),
@@ -83,6 +84,9 @@ final class WebToml {
     if (config.trustsForwardedFor() && !Loopback.includes(config.http().host())) {
       return "http.forwardedFor requires a loopback http.host, because phones could otherwise"
           + " choose their own addresses";
+    }
+    if (config.redirectPort() != null && config.tls() == null) {
+      return "http.redirectPort redirects to HTTPS, and so requires [tls]";
     }
     URI url = config.url();
     if (config.tls() != null) {
@@ -132,6 +136,11 @@ final class WebToml {
         NetworkSettings.host(table, WebConfig.HOST_DEFAULT),
         NetworkSettings.port(table, defaultPort),
         access);
+  }
+
+  private static @Nullable Integer redirectPort(TomlTable table) throws OperatorException {
+    int port = limit(table, "redirectPort", PORT_MAX, 0);
+    return port == 0 ? null : port;
   }
 
   private static Mesh mesh(TomlTable table, Path directory) throws OperatorException {
@@ -264,6 +273,7 @@ final class WebToml {
     host = %s
     port = %d
     forwardedFor = %b    # true only behind a local proxy that appends to X-Forwarded-For
+    %s    # redirects plain HTTP to url; needs [tls]
 
     [tls]    # PEM files, reloaded when they change
     %s
@@ -318,6 +328,9 @@ final class WebToml {
             TomlText.quoted(config.http().host()),
             config.http().port(),
             config.trustsForwardedFor(),
+            config.redirectPort() == null
+                ? "#redirectPort = 80"
+                : "redirectPort = " + config.redirectPort(),
             line("certificate", tls == null ? null : tls.certificate(), "fullchain.pem", directory),
             line("key", tls == null ? null : tls.key(), "privkey.pem", directory),
             TomlText.quoted(config.status().host()),

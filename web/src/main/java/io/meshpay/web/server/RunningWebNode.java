@@ -153,6 +153,10 @@ public final class RunningWebNode implements AutoCloseable {
     if (certificate != null) {
       reloadPeriodically(certificate, server, reloadInterval);
     }
+    Integer redirectPort = config.redirectPort();
+    if (redirectPort != null) {
+      openRedirect(routes.redirectServer(), redirectPort);
+    }
     WebConfig.StaffListener staff = config.desk() == null ? null : config.desk().staff();
     if (staff != null) {
       openStaffListener(routes.staffServer(site.apis()), staff);
@@ -168,6 +172,16 @@ public final class RunningWebNode implements AutoCloseable {
       LOG.warn("{}", warning);
     }
     LOG.info("the web node has started: MeshPay {}", BuildVersion.number());
+  }
+
+  /** Payments do not depend on the redirect, so another web server may keep its port. */
+  private void openRedirect(NodeHttpServer server, int redirectPort) throws InterruptedException {
+    shutdown.add("redirect", _ -> server.close());
+    try {
+      var _ = server.listen(config.http().host(), redirectPort);
+    } catch (OperatorException e) {
+      LOG.warn("plain HTTP is not redirected: {}", FailureText.describe(e));
+    }
   }
 
   private void openStaffListener(NodeHttpServer server, WebConfig.StaffListener staff)

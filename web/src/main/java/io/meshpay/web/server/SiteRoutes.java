@@ -24,6 +24,8 @@ final class SiteRoutes {
   private static final NodeHttpServer.Limits STAFF_LIMITS =
       new NodeHttpServer.Limits(75, 256, 1_024);
 
+  private static final NodeHttpServer.Limits REDIRECT_LIMITS = new NodeHttpServer.Limits(5, 8, 256);
+
   private final Vertx vertx;
   private final Pages pages;
   private final WebMetrics metrics;
@@ -76,6 +78,23 @@ final class SiteRoutes {
         .filter(api -> api.outcome() == Outcome.DESK || api.outcome() == Outcome.CONSOLE)
         .forEach(api -> addApi(server, api));
     return server;
+  }
+
+  /** Returns a server that redirects every request to the site's URL. It is not yet listening. */
+  NodeHttpServer redirectServer() {
+    return new NodeHttpServer(
+        vertx,
+        REDIRECT_LIMITS,
+        request -> {
+          String path = String.valueOf(request.path());
+          var _ =
+              request
+                  .response()
+                  .setStatusCode(301)
+                  .putHeader("Location", config.url() + (pages.find(path) == null ? "/" : path))
+                  .putHeader("Connection", "close")
+                  .end();
+        });
   }
 
   /** Serves an API behind the security headers and the origin check. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.CertificateReloader;
 import io.meshpay.node.tls.PemFiles;
@@ -16,6 +17,9 @@ import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -81,6 +86,30 @@ final class CertificateTest {
     try (SSLSocket socket = connect(site)) {
       assertEquals(parse(expected), socket.getSession().getPeerCertificates()[0]);
     }
+  }
+
+  @Test
+  void redirectsPlainHttpOnlyToItsOwnPages() throws Exception {
+    int port = FreePorts.onLoopback(1).getFirst();
+    String settings = "http.redirectPort = %d\n%s".formatted(port, TestWebNode.TLS);
+    try (TestWebNode site = TestWebNode.start(folder, settings)) {
+      Map<String, String> targets =
+          Map.of("/till?x=1", "/till", "//example.org", "/", "/api/desk/x", "/");
+      for (Map.Entry<String, String> each : targets.entrySet()) {
+        URI uri = URI.create("http://127.0.0.1:" + port + each.getKey());
+        HttpResponse<Void> response =
+            site.client()
+                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding());
+        assertEquals(301, response.statusCode());
+        assertEquals(
+            "https://localhost" + each.getValue(), TestWebNode.header(response, "Location"));
+      }
+      try (TestWebNode second = TestWebNode.start(folder, settings)) {
+        assertServes(first, second);
+      }
+    }
+    assertThrows(
+        OperatorException.class, () -> TestWebNode.start(folder, "http.redirectPort = " + port));
   }
 
   @Test

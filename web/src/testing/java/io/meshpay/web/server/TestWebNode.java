@@ -64,9 +64,8 @@ record TestWebNode(RunningWebNode node, HttpClient client) implements AutoClosea
             """
             name = "Fête <\\"1\\">"
             committee = "committee.json"
+            http.port = 0
             %s
-            [http]
-            port = 0
             [status]
             port = 0
             """

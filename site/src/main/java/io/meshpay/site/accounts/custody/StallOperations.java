@@ -14,6 +14,7 @@ import io.meshpay.site.accounts.custody.ConsoleChanges.Call;
 import io.meshpay.site.accounts.custody.CustodialStall.Status;
 import io.meshpay.site.accounts.custody.CustodialStall.Terminal;
 import io.meshpay.site.accounts.custody.SiteState.Till;
+import io.meshpay.site.contract.ClockRequest.RecordClockChange;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.StallRequest.AddStall;
 import io.meshpay.site.contract.StallRequest.AddTerminal;
@@ -71,10 +72,21 @@ final class StallOperations {
         .serve(RevokeTerminal.class, this::revokeTerminal)
         .serve(EndSales.class, this::endSales)
         .serve(StallRequest.EndReturns.class, this::endReturns)
+        .serve(RecordClockChange.class, this::recordClockChange)
         .serve(ConfirmRestore.class, this::confirmRestore);
     payees.register(operations);
     new OrganiserAccountChanges(site, changes).register(operations);
     new LoginRevocations(actions, changes).register(operations);
+  }
+
+  private Request.Done recordClockChange(String caller, RecordClockChange request)
+      throws SiteRefusal, LedgerException, IOException {
+    return changes.once(
+        Call.of(caller, /* key= */ null, request, "set-clock"),
+        Request.Done.class,
+        (_, key) ->
+            actions.record(key, caller, "set-clock", "", 0, Long.toString(request.newMillis())),
+        _ -> new Request.Done());
   }
 
   private StallList stalls() throws LedgerException {

@@ -193,6 +193,7 @@ final class BundleAssembler {
             /* isDemo= */ tls == null,
             layout.pages(machine),
             /* trustsForwardedFor= */ false,
+            tls == null ? null : layout.redirectPort(),
             tls == null
                 ? null
                 : new PemFiles(

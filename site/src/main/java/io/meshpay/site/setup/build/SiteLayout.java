@@ -36,6 +36,7 @@ record SiteLayout(SiteFile site, BuildRecord record, AuthorityHistory history) {
   private static final String ACCESS_POINT_ADDRESS = "10.77.0.1";
 
   private static final int ACCESS_POINT_PREFIX_LENGTH = 20;
+  private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
   private static final int MESH_ID_DIGITS = 8;
 
@@ -119,6 +120,11 @@ record SiteLayout(SiteFile site, BuildRecord record, AuthorityHistory history) {
     return record.servesPhones()
         ? new Listener(ACCESS_POINT_ADDRESS, HTTPS_PORT)
         : listener(machine, Port.WEB);
+  }
+
+  /** Returns the port that redirects a typed name to the pages; null if no phones connect. */
+  @Nullable Integer redirectPort() {
+    return record.servesPhones() ? HTTP_PORT : null;
   }
 
   /** Returns the origin of a web node. It differs between machines only if they share a host. */

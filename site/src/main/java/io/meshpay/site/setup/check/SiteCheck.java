@@ -27,7 +27,7 @@ import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
-import io.meshpay.site.setup.install.HostWarnings;
+import io.meshpay.site.setup.install.HardwareCheck;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SystemSettings;
 import io.meshpay.site.witness.WitnessClient;
@@ -52,8 +52,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks this machine's units and files, then the whole site as the console's health page judges
- * it, and finally makes a test payment. It writes no file.
+ * Checks this machine's units, files and hardware, then the whole site as the console's health page
+ * judges it, and finally makes a test payment. It leaves no file behind.
  */
 public final class SiteCheck {
   private static final long FOLLOW_MILLIS = 2_000;
@@ -86,10 +86,10 @@ public final class SiteCheck {
    */
   public Result run(boolean isInstalled, @Nullable Path roots)
       throws IOException, OperatorException, CommandFailure {
-    findings.add(isInstalled ? units() : untried("units", "an unpacked bundle has none"));
+    findings.add(isInstalled ? units() : Finding.untried("units", "an unpacked bundle has none"));
     if (isInstalled) {
       findings.add(files());
-      checkHost();
+      findings.addAll(new HardwareCheck(host, manifest).run());
     }
     WitnessGroup group = WitnessGroup.read(host.data());
     for (Service service : manifest.machine().services()) {
@@ -134,13 +134,13 @@ public final class SiteCheck {
     SigningKey key = site.testKey();
     if (key == null) {
       findings.add(
-          untried(
+          Finding.untried(
               TestPayment.CHECK,
               "only the desk's machine can make it; run this check on " + deskMachine()));
     } else if (health.canPay()) {
       findings.add(TestPayment.run(key, committee, options, settings));
     } else {
-      findings.add(untried(TestPayment.CHECK, "it needs a quorum"));
+      findings.add(Finding.untried(TestPayment.CHECK, "it needs a quorum"));
     }
     return new Result(List.copyOf(findings), health);
   }
@@ -177,24 +177,6 @@ public final class SiteCheck {
                         .collect(Collectors.joining(", ")),
                     host.user(),
                     host.data()));
-  }
-
-  private void checkHost() throws IOException {
-    HostWarnings warnings = new HostWarnings(host, manifest);
-    Boolean canSleep = warnings.canSleep();
-    if (canSleep == null) {
-      findings.add(untried("sleep", "systemd-logind does not answer"));
-    } else if (canSleep) {
-      findings.add(
-          Finding.warning(
-              "sleep",
-              "this machine can fall asleep; install the bundle again, and look for AllowSuspend in /etc/systemd/sleep.conf.d"));
-    } else {
-      findings.add(Finding.ok("sleep", "this machine cannot fall asleep"));
-    }
-    warnings
-        .network(new SystemSettings(manifest))
-        .forEach(text -> findings.add(Finding.warning("interfaces", text)));
   }
 
   private void checkWebNode(Service service, @Nullable Path roots) throws IOException {
@@ -253,7 +235,7 @@ public final class SiteCheck {
     report(
         health,
         expiry == null
-            ? untried("expiry", "no web node that answers serves HTTPS")
+            ? Finding.untried("expiry", "no web node that answers serves HTTPS")
             : Finding.ok("expiry", "the certificate is valid until " + expiry));
     String needsGateway = "it needs the gateway and the web node on " + deskMachine();
     boolean isServing = health.isGatewayServing();
@@ -261,25 +243,25 @@ public final class SiteCheck {
         health,
         isServing
             ? Finding.ok("links", "each web node that answers reaches the gateway")
-            : untried("links", needsGateway));
+            : Finding.untried("links", needsGateway));
     report(
         health,
         isServing
             ? Finding.ok("ledger", "it is up to date with the authorities")
-            : untried("ledger", needsGateway));
+            : Finding.untried("ledger", needsGateway));
     Long copies = health.ledgerCopies();
     if (group != null) {
       report(
           health,
           copies == null
-              ? untried("copies", needsGateway)
+              ? Finding.untried("copies", needsGateway)
               : Finding.ok("copies", "%d machines have the whole ledger".formatted(copies)));
     }
     Long minutes = health.backupAgeMinutes();
     report(
         health,
         minutes == null
-            ? untried("backup", "it needs the web node on " + deskMachine())
+            ? Finding.untried("backup", "it needs the web node on " + deskMachine())
             : Finding.ok("backup", "the last one is %d min old".formatted(minutes)));
   }
 
@@ -317,9 +299,5 @@ public final class SiteCheck {
         .map(MachineManifest.Machine::name)
         .findFirst()
         .orElse("the desk's machine");
-  }
-
-  private static Finding untried(String check, String reason) {
-    return new Finding(check, Finding.Result.UNTRIED, reason);
   }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Finds settings of a machine that let the installation succeed, but disturb the site later. */
 public record HostWarnings(LinuxHost host, MachineManifest manifest) {
@@ -51,24 +50,5 @@ public record HostWarnings(LinuxHost host, MachineManifest manifest) {
               .formatted(mesh.channel()));
     }
     return warnings;
-  }
-
-  /** Asks logind whether the machine may suspend; null if logind does not answer. */
-  public @Nullable Boolean canSleep() throws IOException {
-    if (!host.hasProgram("busctl")) {
-      return null;
-    }
-    // org.freedesktop.login1(5): the answer is "yes", "challenge", "no" or "na".
-    LinuxHost.Exit exit =
-        host.programs()
-            .run(
-                List.of(
-                    "busctl",
-                    "call",
-                    "org.freedesktop.login1",
-                    "/org/freedesktop/login1",
-                    "org.freedesktop.login1.Manager",
-                    "CanSuspend"));
-    return exit.code() == 0 ? !exit.output().matches("s \"(no|na)\"") : null;
   }
 }

@@ -100,6 +100,28 @@ public record LinuxHost(Path root, Path data, Path home, String user, Programs p
         .anyMatch(directory -> Files.isExecutable(path(directory).resolve(name)));
   }
 
+  /**
+   * Returns the output of a command whose words contain no spaces. It is empty if the program is
+   * not installed or fails.
+   */
+  String outputOf(String command) throws IOException {
+    List<String> words = List.of(command.split(" "));
+    if (!hasProgram(words.getFirst())) {
+      return "";
+    }
+    Exit exit = programs.run(words);
+    return exit.code() == 0 ? exit.output() : "";
+  }
+
+  /** Returns the stripped text of a system file. It is empty if the file cannot be read. */
+  String textOf(String absolute) {
+    try {
+      return Files.readString(path(absolute), StandardCharsets.ISO_8859_1).strip();
+    } catch (IOException _) {
+      return "";
+    }
+  }
+
   /** Runs a program that must succeed, and returns its output. */
   String run(Object... words) throws IOException {
     Exit exit = programs.run(Stream.of(words).map(String::valueOf).toList());

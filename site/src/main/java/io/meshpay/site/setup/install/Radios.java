@@ -1,6 +1,7 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,10 +76,7 @@ final class Radios {
   }
 
   private static @Nullable Set<Mode> modes(LinuxHost host, String phy) throws IOException {
-    String info =
-        host.hasProgram("iw")
-            ? host.programs().run(List.of("iw", "phy", phy, "info")).output()
-            : "";
+    String info = host.outputOf("iw phy " + phy + " info");
     Matcher list = Pattern.compile("Supported interface modes:((\\s+\\* .*)+)").matcher(info);
     if (!list.find()) {
       return null;
@@ -118,6 +116,21 @@ final class Radios {
       chosen.put(name, best.get(chosen.size()));
     }
     return chosen;
+  }
+
+  /** Tests whether the radio of this name supports the mode. */
+  Finding check(String name, Mode mode) {
+    Radio radio = present.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
+    Set<Mode> modes = radio == null ? Set.of() : radio.modes();
+    if (modes == null) {
+      return Finding.untried("radios", "install iw to test " + name);
+    }
+    return modes.contains(mode)
+        ? Finding.ok("radios", "%s supports the %s".formatted(name, mode.label))
+        : Finding.error(
+            "radios",
+            "%s is missing or cannot serve the %s; plug in a suitable adapter, and install the bundle again"
+                .formatted(name, mode.label));
   }
 
   /** A radio gets another name only if it is known to be suitable and can be found again. */

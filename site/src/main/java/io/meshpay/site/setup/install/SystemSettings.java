@@ -1,10 +1,13 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.site.health.ClockSetter;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.AccessPoint;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
+import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Mesh;
+import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -33,6 +36,7 @@ public final class SystemSettings {
   static final String ACCESS_POINT = "meshpay-access-point.service";
   static final String DNS = "meshpay-dns.service";
   static final String WITNESS = "meshpay-witness.service";
+  static final String CLOCK = "meshpay-clock.socket";
   static final String BACKUP = "meshpay-backup.timer";
   static final String HEADER =
       "# Written by \"meshpay site install\", which replaces any change.\n";
@@ -83,6 +87,7 @@ public final class SystemSettings {
           service.command().equals("web") && visitors != null ? "After=" + visitors + "\n" : "";
       dropIns.put(unitOf(service), needs(link) + order + serviceSection(service));
     }
+    addClockSocket();
     if (manifest.backup() != null) {
       dropIns.put(
           BACKUP, "[Timer]\nOnUnitInactiveSec=" + manifest.backup().everyMinutes() + "min\n");
@@ -124,6 +129,25 @@ public final class SystemSettings {
     return interfaces.stream().filter(name -> !radios.containsKey(name)).toList();
   }
 
+  /** The desk machine's clock dates payments, so no other machine may set it. */
+  private void addClockSocket() {
+    Machine desk =
+        manifest.machines().stream().filter(each -> each.has(Role.DESK)).findFirst().orElse(null);
+    if (manifest.machine().equals(desk)) {
+      dropIns.put(CLOCK, "[Socket]\nListenStream=" + ClockSetter.LOCAL_SOCKET + "\n");
+    } else if (desk != null && link != null) {
+      dropIns.put(
+          CLOCK,
+          "[Socket]\nListenStream=%s:%d\nIPAddressDeny=any\nIPAddressAllow=%s\n"
+              .formatted(manifest.machine().address(), ClockSetter.PORT, desk.address()));
+    }
+  }
+
+  /** Returns the mode of each radio, by its name. */
+  Map<String, Radios.Mode> radios() {
+    return radios;
+  }
+
   private @Nullable String addLink() {
     String name = manifest.network().networkInterface();
     if (name == null || manifest.network().link() == Link.LOOPBACK) {
@@ -148,9 +172,8 @@ public final class SystemSettings {
       return null;
     }
     String address = point.address() + "/" + point.prefixLength();
-    String hidden = link == null ? "" : " HIDDEN_ADDRESS=" + manifest.machine().address();
     String radioUnit = point.channel() == null ? null : ACCESS_POINT;
-    String unit = addInterface(point.networkInterface(), address, radioUnit, hidden);
+    String unit = addInterface(point.networkInterface(), address, radioUnit, " VISITORS=1");
     dropIns.put(DNS, "[Unit]\nAfter=" + unit + "\n");
     return unit;
   }

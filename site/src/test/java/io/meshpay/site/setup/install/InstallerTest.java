@@ -68,6 +68,7 @@ final class InstallerTest {
             "meshpay-mesh.service",
             "meshpay-access-point.service",
             "meshpay-dns.service",
+            "meshpay-clock.socket",
             "meshpay-witness.service",
             "meshpay-authority@authority-1.service",
             "meshpay-gateway@gateway-1.service",
@@ -96,6 +97,18 @@ final class InstallerTest {
     assertEquals(List.of(), install("first").changes());
     assertEquals(installed, machine.snapshot());
     assertEquals(List.of(), machine.restarted);
+  }
+
+  @Test
+  void onlyTheDeskMachineCanSetClocks() throws Exception {
+    assertTrue(
+        new SystemSettings(manifest)
+            .dropIn(SystemSettings.CLOCK)
+            .endsWith("[Socket]\nListenStream=/run/meshpay-clock.socket\n"));
+    assertTrue(
+        new SystemSettings(ModelHost.manifest(ModelHost.SITE_ID, 2, folder))
+            .dropIn(SystemSettings.CLOCK)
+            .endsWith("=10.78.0.2:7409\nIPAddressDeny=any\nIPAddressAllow=10.78.0.1\n"));
   }
 
   @Test

@@ -40,7 +40,9 @@ final class ModelHost {
   final Set<String> enabled = new TreeSet<>();
   final Set<String> active = new TreeSet<>();
   final List<String> restarted = new ArrayList<>();
-  private final Map<String, String> radioInfo = new TreeMap<>();
+
+  /** What commands that only read print. */
+  final Map<String, String> outputs = new TreeMap<>();
 
   /** The number of programs after which the next one fails. */
   int programsLeft = Integer.MAX_VALUE;
@@ -54,7 +56,7 @@ final class ModelHost {
     for (String directory : List.of("var/lib/meshpay", "etc", "run/systemd/system", "usr/sbin")) {
       Files.createDirectories(root.resolve(directory));
     }
-    for (String program : List.of("ip", "iw", "hostapd", "dnsmasq", "wpa_supplicant")) {
+    for (String program : List.of("ip", "iw", "hostapd", "dnsmasq", "nft", "wpa_supplicant")) {
       Files.createFile(
           root.resolve("usr/sbin/" + program),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -70,8 +72,8 @@ final class ModelHost {
     Files.writeString(phy.resolve("name"), "phy" + number + "\n");
     Files.writeString(phy.resolve("macaddress"), "02:00:00:00:00:0" + number + "\n");
     Files.writeString(phy.resolveSibling("operstate"), state + "\n");
-    radioInfo.put(
-        "phy" + number,
+    outputs.put(
+        "iw phy phy" + number + " info",
         "\tSupported interface modes:\n\t\t * managed\n\t\t * %s\n\tBand 1:\n\t\t * mesh point\n"
             .formatted(String.join("\n\t\t * ", modes)));
   }
@@ -142,7 +144,7 @@ final class ModelHost {
               command.get(1),
               arguments.stream().filter(each -> each.startsWith("meshpay-")).toList());
       case "chown", "chmod" -> LinuxHost.unpacked(host.data()).programs().run(command);
-      case "iw" -> new Exit(0, radioInfo.getOrDefault(command.get(2), ""));
+      case "iw" -> new Exit(0, outputs.getOrDefault(String.join(" ", command), ""));
       case "sync" -> new Exit(0, "");
       default ->
           arguments.get(1).equals("backup")
