@@ -5,10 +5,14 @@ import static io.meshpay.testing.GeneratedPage.prose;
 import io.meshpay.cli.MeshPayCommand;
 import io.meshpay.testing.GeneratedPage;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,26 +30,38 @@ final class CommandsDocumentTest {
   /** The index describes these once. */
   private static final Set<String> GLOBAL_OPTIONS = Set.of("--help", "--version", "--debug");
 
+  private static final int SHARED_COMMANDS_MIN = 3;
+
+  private record Row(String label, String description) {
+    String name() {
+      return label.replaceFirst("\\[?=.*", "");
+    }
+
+    String text() {
+      return "| `%s` | %s |".formatted(label.replace("|", "\\|"), description);
+    }
+  }
+
   @Test
   void everyCommandIsDocumented() throws IOException {
     StringBuilder index = new StringBuilder("| command | purpose |\n| --- | --- |\n");
-    StringBuilder others = new StringBuilder();
+    List<CommandLine> others = new ArrayList<>();
     for (CommandLine group : subcommands(MeshPayCommand.commandLine()).toList()) {
       boolean hasOwnPage = !group.getSubcommands().isEmpty();
       String page = (hasOwnPage ? group.getCommandName() : "other") + ".md";
-      StringBuilder text = hasOwnPage ? new StringBuilder() : others;
       for (CommandLine command : tree(group).toList()) {
         String name = command.getCommandSpec().qualifiedName();
         String purpose = paragraphs(command.getCommandSpec()).getFirst();
         index.append(
             "| [`%s`](%s#%s) | %s |\n".formatted(name, page, name.replace(' ', '-'), purpose));
-        text.append(section(command));
       }
       if (hasOwnPage) {
-        GeneratedPage.check("reference/commands/" + page, "commands", text.toString());
+        GeneratedPage.check("reference/commands/" + page, "commands", page(tree(group).toList()));
+      } else {
+        others.add(group);
       }
     }
-    GeneratedPage.check("reference/commands/other.md", "commands", others.toString());
+    GeneratedPage.check("reference/commands/other.md", "commands", page(others));
     GeneratedPage.check("reference/commands/README.md", "commands", index.toString());
   }
 
@@ -60,26 +76,69 @@ final class CommandsDocumentTest {
     return Stream.concat(Stream.of(command), subcommands(command).flatMap(each -> tree(each)));
   }
 
-  private static String section(CommandLine command) {
+  /** Describes the commands, and then once each option that several of them have in common. */
+  private static String page(List<CommandLine> commands) {
+    Map<Row, Long> counts =
+        commands.stream()
+            .flatMap(each -> rows(each).stream())
+            .collect(Collectors.groupingBy(row -> row, Collectors.counting()));
+    // An option can have several descriptions, of which only the most frequent is shared.
+    Map<String, Row> shared = new TreeMap<>();
+    counts.keySet().stream()
+        .filter(
+            row ->
+                row.label().startsWith("--") && counts.getOrDefault(row, 0L) >= SHARED_COMMANDS_MIN)
+        .sorted(
+            Comparator.comparingLong((Row row) -> -counts.getOrDefault(row, 0L))
+                .thenComparing(Row::text))
+        .forEach(row -> shared.putIfAbsent(row.name(), row));
+    return commands.stream()
+            .map(each -> section(each, shared.values()))
+            .collect(Collectors.joining())
+        + (shared.isEmpty() ? "" : "## Shared options\n\n" + table(shared.values()) + "\n");
+  }
+
+  private static String table(Collection<Row> rows) {
+    return rows.stream()
+        .map(Row::text)
+        .collect(Collectors.joining("\n", "| option | description |\n| --- | --- |\n", ""));
+  }
+
+  private static Help help(CommandLine command) {
+    return command
+        .getHelpFactory()
+        .create(command.getCommandSpec(), Help.defaultColorScheme(Help.Ansi.OFF));
+  }
+
+  private static List<Row> rows(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
-    Help help = command.getHelpFactory().create(spec, Help.defaultColorScheme(Help.Ansi.OFF));
+    Help help = help(command);
     // Reflection does not define the order of options that are declared on methods.
     Stream<OptionSpec> options =
         spec.options().stream()
             .filter(option -> !GLOBAL_OPTIONS.contains(option.longestName()))
             .sorted(Comparator.comparing(option -> label(option, help).replaceFirst("^-., ", "")));
-    String rows =
-        Stream.concat(spec.positionalParameters().stream(), options)
-            .filter(argument -> !argument.hidden())
-            .map(argument -> row(argument, help))
-            .collect(Collectors.joining());
+    return Stream.concat(spec.positionalParameters().stream(), options)
+        .filter(argument -> !argument.hidden())
+        .map(argument -> row(argument, help))
+        .toList();
+  }
+
+  private static String section(CommandLine command, Collection<Row> shared) {
+    CommandSpec spec = command.getCommandSpec();
+    Help help = help(command);
+    List<Row> rows = rows(command);
+    List<Row> own = rows.stream().filter(row -> !shared.contains(row)).toList();
+    String others =
+        rows.stream().filter(shared::contains).map(Row::name).collect(Collectors.joining("`, `"));
     String aliases = String.join("`, `", spec.aliases());
     return Stream.of(
             "## " + spec.qualifiedName(),
             String.join("\n\n", paragraphs(spec)),
             block(help.synopsis(0)),
             aliases.isEmpty() ? "" : "Alias: `" + aliases + "`.",
-            rows.isEmpty() ? "" : "| option | description |\n| --- | --- |\n" + rows.strip(),
+            own.isEmpty() ? "" : table(own),
+            others.isEmpty() ? "" : "[Shared options](#shared-options): `" + others + "`.",
             block(help.footerHeading() + help.footer()))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("\n\n", "", "\n\n"));
@@ -103,7 +162,7 @@ final class CommandsDocumentTest {
     return (cells[1].plainString() + cells[2].plainString() + " " + cells[3].plainString()).strip();
   }
 
-  private static String row(ArgSpec argument, Help help) {
+  private static Row row(ArgSpec argument, Help help) {
     String name =
         argument instanceof OptionSpec option ? label(option, help) : argument.paramLabel();
     String description = prose(String.join(" ", argument.description()));
@@ -114,7 +173,7 @@ final class CommandsDocumentTest {
         && !description.toLowerCase(Locale.ROOT).contains("default")) {
       description += " Default: `" + fallback + "`.";
     }
-    return "| `%s` | %s |\n".formatted(name.replace("|", "\\|"), description);
+    return new Row(name, description);
   }
 
   private static String block(String text) {
