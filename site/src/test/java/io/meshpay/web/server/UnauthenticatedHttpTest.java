@@ -46,14 +46,14 @@ final class UnauthenticatedHttpTest {
         routes.computeIfAbsent(path, _ -> listed.get(path.replaceFirst("[^/]+$", "*")));
       }
       for (Map.Entry<String, List<String>> route : routes.entrySet()) {
-        // The test site has no desk or console page, and the till page is served in the same way.
+        // The test site lacks some pages, which are served in the same way as the till page.
         String path =
             route
                 .getKey()
                 .replace("/api/card/*", "/api/card/history")
                 .replaceFirst("^(/api/.*)\\*", "$1login")
                 .replace("*", "wallet-1a2b.js")
-                .replaceFirst("^/(desk|console)$", "/till");
+                .replaceFirst("^/(desk|console|check)$", "/till");
         List<String> statuses =
             List.of(
                 String.valueOf(site.send("GET", path).statusCode()),
