@@ -41,6 +41,11 @@ public record HostWarnings(LinuxHost host, MachineManifest manifest) {
         }
       }
     }
+    // Not a refusal, because a spare machine at an event cannot install anything.
+    if (manifest.accessPoint() != null && !host.hasProgram("nft")) {
+      warnings.add(
+          "Without nft, phones can reach every server of this machine. Run: sudo apt-get install nftables");
+    }
     MachineManifest.Mesh mesh = manifest.network().mesh();
     if (mesh != null
         && mesh.channel() >= INDOOR_CHANNEL_MIN

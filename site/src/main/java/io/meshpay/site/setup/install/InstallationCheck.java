@@ -96,8 +96,7 @@ record InstallationCheck(LinuxHost host, MachineManifest manifest) {
       switch (unit) {
         case SystemSettings.MESH -> missing.put("wpa_supplicant", "wpasupplicant");
         case SystemSettings.ACCESS_POINT -> missing.put("hostapd", "hostapd");
-        case SystemSettings.DNS ->
-            missing.putAll(Map.of("dnsmasq", "dnsmasq-base", "nft", "nftables"));
+        case SystemSettings.DNS -> missing.put("dnsmasq", "dnsmasq-base");
         default -> {}
       }
     }

@@ -112,6 +112,13 @@ final class InstallerTest {
   }
 
   @Test
+  void warnsOfAnAccessPointWithoutAFirewall() throws Exception {
+    assertFalse(install("first").notes().toString().contains("nftables"));
+    Files.delete(machine.host.path("/usr/sbin/nft"));
+    assertTrue(install("second").notes().toString().contains("apt-get install nftables"));
+  }
+
+  @Test
   void installingAgainRepairsAFileOfAnotherUser() throws Exception {
     assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
     var _ = install("first");
