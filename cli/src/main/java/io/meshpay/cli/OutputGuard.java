@@ -37,6 +37,7 @@ final class OutputGuard {
           "--output",
           "--pain001",
           "--png",
+          "--report",
           "--sticker",
           "--svg");
 
