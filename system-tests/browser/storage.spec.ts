@@ -175,6 +175,7 @@ test('the pages open while the web node is down, and reconnect later @https', as
   });
   expect(cached.filter((path) => !path.startsWith('/assets/')).sort()).toEqual([
     '/',
+    '/check',
     '/desk',
     '/till',
   ]);
