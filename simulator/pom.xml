@@ -122,8 +122,8 @@
 
   <profiles>
     <profile>
-      <!-- The optimising compiler pays off only over the thousands of runs of the planted bugs and the full rounds. -->
-      <id>system</id>
+      <!-- The optimising compiler pays off only over the thousands of runs of the full rounds. -->
+      <id>long-run</id>
       <activation>
         <property>
           <name>meshpay.long</name>

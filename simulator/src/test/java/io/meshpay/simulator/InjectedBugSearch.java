@@ -38,8 +38,8 @@ public final class InjectedBugSearch {
   }
 
   /**
-   * Returns the number of runs needed and the violated invariant, or an empty string if all
-   * invariants held.
+   * Returns the number of runs needed, the seed and the violated invariant, or an empty string if
+   * all invariants held.
    */
   public static String hunt(int bug, String faultNames, long firstSeed, int runsMax) {
     Scenario scenario =
@@ -69,6 +69,8 @@ public final class InjectedBugSearch {
           new Simulation(scenario, seed, EventTrace.DISABLED).run();
           return "found by run "
               + (run + 1)
+              + ", with seed "
+              + seed
               + ": "
               + broken.invariant()
               + ", "
