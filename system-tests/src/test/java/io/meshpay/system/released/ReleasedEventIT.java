@@ -111,12 +111,16 @@ final class ReleasedEventIT {
     }
   }
 
-  /** The backup lacks the cash-out, the blocked card, the settlement and the last sale. */
-  @Test
-  void aReplacementDeskGetsEverythingFromTheWitnesses() throws Exception {
+  /**
+   * The backup lacks the cash-out, the blocked card, the settlement and the last sale. The bundle
+   * has no ledger at all.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReplacementDeskGetsEverythingFromTheWitnesses(boolean hasBackup) throws Exception {
     unpack("d4a085c2");
     FileTrees.delete(folder.resolve("desk/gateway-1"));
-    Path spare = unpackBackup();
+    Path spare = hasBackup ? unpackBackup() : unpackBundle();
     try (TestSite event = startAuthorities()) {
       event.launchWitnesses(WITNESSES);
       assertEquals("log", restore(event, spare).path("source").asString());
@@ -183,12 +187,20 @@ final class ReleasedEventIT {
     return spare;
   }
 
+  /** Returns the directory of a spare machine that has only the desk's bundle. */
+  private Path unpackBundle() throws IOException {
+    FileTrees.delete(folder.resolve("backups"));
+    Path spare = folder.resolve("spare");
+    Bundle.read(folder.resolve("bundles/desk.zip")).unpack(spare);
+    return spare;
+  }
+
   /** Starts a spare in the place of the desk's machine, and returns the restore's output. */
   private static JsonNode restore(TestSite event, Path spare) throws Exception {
+    Path ledger = spare.resolve("ledger");
+    List<Object> options = Files.exists(ledger) ? List.of("--from", ledger) : List.of();
     JsonNode restored =
-        event
-            .add(spare.resolve("gateway-1/gateway.toml"))
-            .json(0, "gateway restore", "--from", spare.resolve("ledger"));
+        event.add(spare.resolve("gateway-1/gateway.toml")).json(0, "gateway restore", options);
     event.add(spare.resolve("web-1/web.toml"));
     event.start();
     return restored;
