@@ -134,6 +134,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
   }
 
   test('a withdrawal is cancelled while the gateway is down', async ({ site, clients }) => {
+    await site.runAsProcesses(site.gateway);
     const key = await clients.fundedKey(100n);
     await site.gateway.kill();
     const wallet = clients.open(key);

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Committee, formatLink } from '../../browser/client/src/index.js';
 import { test } from './sales.js';
-import { ServerProcess } from './server-process.js';
+import { Server } from './server.js';
 import { type Site, expect, meshpay } from './site.js';
 import { charge, heading, openTill } from './till-page.js';
 import {
@@ -28,7 +28,7 @@ async function replaceLastAuthority(site: Site): Promise<void> {
   const plan = ['--committee', site.committeeFile, '--dir', change, '--replace', 'authority-4'];
   await meshpay('committee', 'change', 'plan', ...plan);
   const config = join(change, 'authority-4/authority.toml');
-  const replacement = new ServerProcess('authority', config);
+  const replacement = new Server('authority', config);
   site.authorities[3] = replacement;
   const approve = ['committee', 'change', 'approve', '--plan', join(change, 'plan.json'), '--yes'];
   await Promise.all([
@@ -48,6 +48,8 @@ test('open wallets, tills and cards go on paying after an authority is replaced 
   openPhone,
 }) => {
   test.slow();
+  const [first, , , last] = site.authorities as [Server, Server, Server, Server];
+  await site.runAsProcesses(first, last);
   const till = await newPhone();
   const [visitor, payerKey] = await Promise.all([
     openFundedWallet(page, site, '50.00'),
@@ -82,9 +84,8 @@ test('open wallets, tills and cards go on paying after an authority is replaced 
   })();
 
   try {
-    const [first, , , last] = site.authorities as [ServerProcess, ...ServerProcess[]];
-    await last!.kill();
-    rmSync(dirname(last!.config), { recursive: true });
+    await last.kill();
+    rmSync(dirname(last.config), { recursive: true });
     await replaceLastAuthority(site);
     // Before the second failure: an idle wallet watches one authority, and needs 33 s to give it up.
     await site.fund(visitor.address, '1.00');

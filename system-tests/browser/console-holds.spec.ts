@@ -25,6 +25,7 @@ test(
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
     };
 
+    await site.runAsProcesses(site.gateway);
     await site.addStall('Bakery', { payeeName: 'Bakery', iban: IBAN });
     const { stalls } = await site.gatewayApi<{ stalls: { address: string }[] }>(
       '/console/stalls',

@@ -130,6 +130,7 @@ test(
   { tag: '@https' },
   async ({ page, site, customers }) => {
     test.setTimeout(400_000);
+    await site.runAsProcesses(site.gateway);
     const violations: string[] = [];
     page.on(
       'console',

@@ -135,6 +135,7 @@ test('a double tap credits once, the wallet shows it, and the shift adds up', as
 });
 
 test('a lost response, a node crash and a reload credit once @https', async ({ page, site }) => {
+  await site.runAsProcesses(site.web);
   const { address } = newAccount();
   await logIn(page, site);
   await prepareTopUp(page, address, '20');

@@ -9,7 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { until } from './server-process.js';
+import { count } from './measurement.js';
+import { until } from './server.js';
 import { test as base } from './site.js';
 import { Session } from './webdriver.js';
 
@@ -132,6 +133,7 @@ export const test = base.extend<{ engine: Engine; session: Session }>({
       start(engine.driver, [`--port=${port}`, ...(engine.driverArguments ?? [])]);
       const driver = `http://127.0.0.1:${port}`;
       await until(engine.driver, () => fetch(`${driver}/status`).then(Boolean, () => false));
+      count('context');
       const session = await Session.create(driver, {
         ...engine.capabilities(proxyAddress),
         acceptInsecureCerts: true,

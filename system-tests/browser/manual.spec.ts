@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { expect, test } from '@playwright/test';
-import { LAUNCHER } from './server-process.js';
+import { expect } from '@playwright/test';
+import { test } from './measurement.js';
+import { LAUNCHER } from './server-host.js';
 
 test('the manual opens at an alert and is searchable offline @demo', async ({ page }) => {
   const server = spawn(LAUNCHER, ['docs', 'MeshPayQuorumLost', '--no-open'], {

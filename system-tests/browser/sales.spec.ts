@@ -326,6 +326,8 @@ test.describe('a card', { tag: '@https' }, () => {
     site,
     openCustodialTill,
   }) => {
+    const paused = site.authorities.slice(2);
+    await site.runAsProcesses(site.gateway, ...paused);
     const [card, bar, grill] = await Promise.all([
       site.fundedCard('20.00'),
       openCustodialTill(),
@@ -345,7 +347,6 @@ test.describe('a card', { tag: '@https' }, () => {
     await bar.charge('2');
     await bar.camera.show(card.link);
     await bar.expectUnpaid('Same card as before');
-    const paused = site.authorities.slice(2);
     const ledgerWrites = watch(join(directory, 'gateway.books-wal'));
     ledgerWrites.once('change', () => paused.forEach((authority) => authority.signal('SIGSTOP')));
     try {

@@ -1,8 +1,8 @@
 // The sites that the browser tests run against, and the fixtures that start them.
 //
-// Starting a site takes seven JVMs, so the tests of a worker share one. They use new accounts and
-// stalls, and may stop its servers or change its web.toml: the fixture undoes both before the next
-// test. A test that reads a site's totals, or changes its committee, asks for `ownSite`.
+// The tests of a worker share one site. They use new accounts and stalls, and may stop its servers
+// or change its web.toml: the fixture undoes both before the next test.
+// A test that reads a site's totals, or changes its committee, asks for `ownSite`.
 import { execFileSync, spawn } from 'node:child_process';
 import { X509Certificate, createHash, createHmac, randomInt, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -16,15 +16,16 @@ import {
   type BrowserContext,
   type BrowserContextOptions,
   type Page,
-  test as base,
   expect,
   request,
 } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { SigningKey, formatAddress } from '../../browser/client/src/index.js';
 import { writeCameraFile } from './fake-camera.js';
+import { count, test as base } from './measurement.js';
 import { expectAccessible } from './layout.js';
-import { LAUNCHER, ServerProcess, type Settings, meshpay, until } from './server-process.js';
+import { LAUNCHER, meshpay, runCommand } from './server-host.js';
+import { Server, type Settings, until } from './server.js';
 
 export { expect, expectAccessible, meshpay };
 
@@ -106,7 +107,8 @@ ${machines.join('')}`;
 }
 
 /** Writes the directories of a site's services, such as `authority-1`, into one directory. */
-function install(source: SiteSource, cwd: string, files: BrowserFiles, firstPort: number): void {
+async function install(source: SiteSource, cwd: string, files: BrowserFiles): Promise<void> {
+  const firstPort = await freeFirstPort();
   const run = (program: string, ...words: string[]): unknown =>
     execFileSync(program, words, { cwd, stdio: 'pipe' });
   switch (source.kind) {
@@ -114,14 +116,14 @@ function install(source: SiteSource, cwd: string, files: BrowserFiles, firstPort
       const toml =
         siteToml(files, firstPort, source.authorities, source.organiser) + (source.entries ?? '');
       fs.writeFileSync(join(cwd, 'site.toml'), toml);
-      run(LAUNCHER, 'site', 'build');
+      await runCommand(['site', 'build', '--dir', cwd]);
       // The manifest that stays is the last one, and the site's commands need the gateway's.
       for (let i = source.authorities; i > 0; i--) run('unzip', '-o', `bundles/machine-${i}.zip`);
       break;
     }
     case 'create': {
       const words = `committee create --gateways 1 --web 1 --base-port ${firstPort}`.split(' ');
-      run(source.launcher ?? LAUNCHER, ...words, '--dir', cwd, ...source.options);
+      await runCommand([...words, '--dir', cwd, ...source.options], source.launcher);
       break;
     }
     case 'released':
@@ -137,13 +139,11 @@ function install(source: SiteSource, cwd: string, files: BrowserFiles, firstPort
   run('chmod', '-R', 'go=', '.');
 }
 
-/** Authorities, a gateway and a web node, each in its own process on loopback. */
+/** Authorities, a gateway and a web node on loopback. */
 export class Site {
-  readonly directory = newDirectory();
-  readonly gatewayWallet = this.file('gateway-1/gateway.wallet');
-  readonly authorities: ServerProcess[];
-  readonly gateway: ServerProcess;
-  readonly web: ServerProcess;
+  readonly authorities: Server[];
+  readonly gateway: Server;
+  readonly web: Server;
 
   /** The web node's copy, which follows a committee change. */
   readonly committeeFile: string;
@@ -153,16 +153,22 @@ export class Site {
   private readonly installedWebSettings: string;
   private readonly cards = this.printCards();
 
-  /** Installs the site. {@link start} runs it. */
-  constructor(
+  /** Installs a site. {@link start} runs it. */
+  static async install(source: SiteSource, browserFiles: BrowserFiles): Promise<Site> {
+    count('site');
+    const directory = newDirectory();
+    await install(source, directory, browserFiles);
+    return new Site(source, directory, browserFiles);
+  }
+
+  private constructor(
     source: SiteSource,
+    readonly directory: string,
     readonly browserFiles: BrowserFiles,
-    firstPort: number,
   ) {
-    install(source, this.directory, browserFiles, firstPort);
     const launcher = source.kind === 'create' ? source.launcher : undefined;
-    const server = (command: string, name = `${command}-1`): ServerProcess =>
-      new ServerProcess(command, this.file(`${name}/${command}.toml`), launcher);
+    const server = (command: string, name = `${command}-1`): Server =>
+      new Server(command, this.file(`${name}/${command}.toml`), launcher);
     const names = fs.readdirSync(this.directory).filter((name) => /^authority-\d$/.test(name));
     this.authorities = names.sort().map((name) => server('authority', name));
     this.gateway = server('gateway');
@@ -183,6 +189,10 @@ export class Site {
     return join(this.directory, name);
   }
 
+  get gatewayWallet(): string {
+    return this.file('gateway-1/gateway.wallet');
+  }
+
   /** Gives the web node the usual settings of a mode, and starts whatever is not running. */
   async start(mode: Mode): Promise<void> {
     this.mode = mode;
@@ -192,7 +202,7 @@ export class Site {
     const tls = mode === 'https' ? this.browserFiles : undefined;
     const { url } = this;
     this.web.edit({ url, demo: !tls, 'tls.certificate': tls?.certificate, 'tls.key': tls?.key });
-    if (fs.readFileSync(this.web.config, 'utf8') !== before) await this.web.kill();
+    if (fs.readFileSync(this.web.config, 'utf8') !== before) await this.web.stop();
     await this.startAll();
   }
 
@@ -202,14 +212,20 @@ export class Site {
     await this.web.start();
   }
 
+  /** Moves the servers that a test kills or pauses into processes. Call it before they are used. */
+  async runAsProcesses(...servers: Server[]): Promise<void> {
+    await Promise.all(servers.map((server) => server.becomeProcess()));
+    await this.startAll();
+  }
+
   /** Restarts the web node with other settings, until the end of the test. */
   async restartWeb(settings: Settings, probe?: '/health'): Promise<void> {
-    await this.web.kill();
+    await this.web.stop();
     this.web.edit(settings);
     await this.web.start(probe);
   }
 
-  get servers(): ServerProcess[] {
+  get servers(): Server[] {
     return [...this.authorities, this.gateway, this.web];
   }
 
@@ -337,7 +353,7 @@ export class Site {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.servers.map((server) => server.kill()));
+    await Promise.all(this.servers.map((server) => server.stop()));
     fs.rmSync(this.directory, { recursive: true, force: true });
   }
 }
@@ -432,8 +448,8 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
       // A till opens the camera by itself, and must not see the code of an earlier test.
       writeCameraFile(browserFiles.camera, undefined);
       const site = ownSite
-        ? new Site(ownSite, browserFiles, await freeFirstPort())
-        : (shared.site ??= new Site(SHARED_SITE, browserFiles, await freeFirstPort()));
+        ? await Site.install(ownSite, browserFiles)
+        : (shared.site ??= await Site.install(SHARED_SITE, browserFiles));
       try {
         await site.start(mode);
         await use(site);
@@ -465,6 +481,7 @@ type Demo = Record<
 export const demoTest = base.extend<{ demo: Demo }>({
   demo: [
     async ({}, use) => {
+      count('site');
       const temporary = newDirectory();
       const demo = spawn(LAUNCHER, ['demo', '--web'], {
         stdio: ['ignore', 'pipe', 'inherit'],

@@ -152,6 +152,7 @@ test('the pages open while the web node is down, and reconnect later @https', as
   page,
   site,
 }) => {
+  await site.runAsProcesses(site.web);
   await page.goto('/');
   await createWallet(page);
   await page.waitForFunction(() => navigator.serviceWorker.controller);

@@ -90,6 +90,7 @@ test(
   'without the gateway, a reloaded till still sells under its verified name',
   ONCE,
   async ({ page, site, newPhone }) => {
+    await site.runAsProcesses(site.gateway);
     const phone = await newPhone();
     const [terminal] = await Promise.all([
       site.addStall('Crêpes'),

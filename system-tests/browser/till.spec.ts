@@ -205,13 +205,15 @@ test('without a quorum, a sale is unknown and the takings are incomplete @https'
   customers,
   site,
 }) => {
+  const lost = site.authorities.slice(2);
+  await site.runAsProcesses(...lost);
   const [customer] = await Promise.all([customers.funded('10'), openTill(page)]);
   await customers.pay(customer, await charge(page, '1'));
   await button(page, 'Next sale').click();
   const link = await charge(page, '2');
   await expect(page.getByText('Waiting for payment')).toBeVisible();
 
-  await Promise.all(site.authorities.slice(2).map((authority) => authority.kill()));
+  await Promise.all(lost.map((authority) => authority.kill()));
   await page.reload();
   await row(page, 'Status unknown').click();
   await expect(page.getByText('Do not ask the customer to pay again')).toBeVisible();

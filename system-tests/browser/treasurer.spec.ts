@@ -38,6 +38,7 @@ test(
   { tag: '@https' },
   async ({ page, site, newPhone }) => {
     test.setTimeout(300_000);
+    await site.runAsProcesses(site.web);
     const openTab = (name: string): Promise<void> =>
       page.getByRole('navigation').getByText(name, { exact: true }).click();
     const [desk, phone] = await Promise.all([newPhone(), newPhone()]);

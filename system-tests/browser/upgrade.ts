@@ -3,7 +3,8 @@
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import client from '../../browser/client/package.json' with { type: 'json' };
-import { LAUNCHER, type ServerProcess, until } from './server-process.js';
+import { LAUNCHER } from './server-host.js';
+import { type Server, until } from './server.js';
 import { type Site, expect, meshpay, test } from './site.js';
 import { charge, heading, openTill } from './till-page.js';
 import {
@@ -23,22 +24,22 @@ import { FrameLog, equivocations, expectAccount } from './wallet-probes.js';
 const PAYMENT_MILLIS = 120_000;
 
 /** The services of each machine, in the order of the upgrade. A package restarts them together. */
-const LAYOUTS: Record<string, (site: Site) => ServerProcess[][]> = {
+const LAYOUTS: Record<string, (site: Site) => Server[][]> = {
   'one service on each machine': (site) =>
     [site.gateway, ...site.authorities, site.web].map((server) => [server]),
   'the gateway, the web node and an authority on one machine': (site) =>
     site.authorities.map((server, i) => (i === 0 ? [site.gateway, site.web, server] : [server])),
 };
 
-async function status(server: ServerProcess): Promise<Record<string, unknown>> {
+async function status(server: Server): Promise<Record<string, unknown>> {
   return (await (await fetch(`${server.statusUrl}/status`)).json()) as Record<string, unknown>;
 }
 
 /** Restarts services with the current version, and waits until their authority has caught up. */
-async function restart(site: Site, servers: ServerProcess[]): Promise<void> {
+async function restart(site: Site, servers: Server[]): Promise<void> {
   await Promise.all(servers.map((server) => server.kill('SIGTERM')));
   for (const server of servers) server.launcher = LAUNCHER;
-  await site.startAll();
+  await site.runAsProcesses(...servers);
   for (const server of servers) {
     expect(server.startedWith).toBe(LAUNCHER);
     expect(await status(server)).toHaveProperty('version', client.version);

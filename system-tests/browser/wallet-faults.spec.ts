@@ -221,10 +221,12 @@ test('a payment survives the death of an authority and a restart of the web node
   page,
   site,
 }) => {
+  const killed = [site.authorities[0]!, site.web];
+  await site.runAsProcesses(...killed);
   const frames = new FrameLog();
   const { payer, stall } = await startStuckPayment(page, site, frames);
 
-  await Promise.all([site.authorities[0]?.kill(), site.web.kill()]);
+  await Promise.all(killed.map((server) => server.kill()));
   frames.loses = () => false;
   await expectScreen(page, 'Payment pending');
   await expectAccessible(page);
@@ -239,6 +241,7 @@ test('a payment survives the death of an authority and a restart of the web node
 });
 
 test('the page opens offline and shows the pending payment @https', async ({ page, site }) => {
+  await site.runAsProcesses(site.web);
   const frames = new FrameLog();
   const { payer } = await startStuckPayment(page, site, frames);
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));

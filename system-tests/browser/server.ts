@@ -1,17 +1,12 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-
-/** MESHPAY_LAUNCHER runs the tests against an installed package instead of this checkout. */
-export const LAUNCHER =
-  process.env.MESHPAY_LAUNCHER ?? fileURLToPath(new URL('../../meshpay', import.meta.url));
+import { CHECKOUT_LAUNCHER, type HostedCommand, LAUNCHER, startHosted } from './server-host.js';
 
 const POLL_MILLIS = 50;
-/** Six processes start at once, and each probe takes CPU time from them. */
-const START_POLL_MILLIS = 250;
+/** Several servers start at once, and each probe takes CPU time from them. */
+const START_POLL_MILLIS = 100;
 const TIMEOUT_MILLIS = 120_000;
 
 /** These servers live for minutes and do little, so they should start fast and stay small. */
@@ -19,12 +14,6 @@ const SERVER_JVM = '-XX:-UseZGC -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256
 
 /** The authorities' class archive fits only a JVM without compressed pointers. */
 const AUTHORITY_JVM = `${SERVER_JVM} -XX:-UseCompressedOops`;
-
-/** Runs a `meshpay` command with `--json`, and returns its result. */
-export async function meshpay<T = Record<string, unknown>>(...words: string[]): Promise<T> {
-  const { stdout } = await promisify(execFile)(LAUNCHER, [...words, '--json']);
-  return JSON.parse(stdout) as T;
-}
 
 /** Polls a condition, and fails after two minutes. */
 export async function until(
@@ -53,8 +42,12 @@ function locate(toml: string, name: string): [string, string, string] {
   return [toml.slice(0, at), line, toml.slice(at + line.length)];
 }
 
-/** An authority, gateway or web node, which a test can kill and start again. */
-export class ServerProcess {
+/**
+ * An authority, gateway or web node, which a test can stop and start again. It runs in the worker's
+ * JVM, unless it belongs to another installation or a test needs to send it a signal.
+ */
+export class Server {
+  private hosted: HostedCommand | undefined;
   private child: ChildProcess | undefined;
 
   /** The base URL of its /ready, /status and /metrics. */
@@ -88,32 +81,38 @@ export class ServerProcess {
     }
   }
 
-  /** The launcher of the last start. Two builds can report the same version. */
+  /** The launcher of the last process. Two builds can report the same version. */
   get startedWith(): string | undefined {
     return this.child?.spawnfile;
   }
 
   get isRunning(): boolean {
+    return this.hosted !== undefined || this.isProcess;
+  }
+
+  private get isProcess(): boolean {
     return this.child?.exitCode === null && this.child.signalCode === null;
   }
 
-  /** Starts the process unless it is running, and waits until this status page answers with 200. */
+  private get words(): string[] {
+    return [this.command, 'run', '--config', this.config];
+  }
+
+  private get log(): string {
+    return `${this.config}.log`;
+  }
+
+  /** Starts the server unless it is running, and waits until this status page answers with 200. */
   async start(probe: '/ready' | '/health' = '/ready'): Promise<void> {
-    const log = `${this.config}.log`;
     if (!this.isRunning) {
-      const output = openSync(log, 'a');
-      const jvm = this.command === 'authority' ? AUTHORITY_JVM : SERVER_JVM;
-      this.child = spawn(this.launcher, [this.command, 'run', '--config', this.config], {
-        stdio: ['ignore', output, output],
-        env: { ...process.env, MESHPAY_OPTS: jvm },
-      });
-      closeSync(output);
+      if (this.launcher === CHECKOUT_LAUNCHER) await this.host();
+      else this.spawn();
     }
     await until(
       `${this.config} to be ready`,
       async () => {
         if (!this.isRunning)
-          throw new Error(`${this.command} ended:\n${readFileSync(log, 'utf8')}`);
+          throw new Error(`${this.command} ended:\n${readFileSync(this.log, 'utf8')}`);
         const response = await fetch(`${this.statusUrl}${probe}`).catch(() => undefined);
         await response?.arrayBuffer();
         return response?.ok === true;
@@ -122,17 +121,53 @@ export class ServerProcess {
     );
   }
 
-  /** A stopped process keeps its connections open, and answers nothing until it is continued. */
-  signal(name: 'SIGSTOP' | 'SIGCONT'): void {
-    this.child?.kill(name);
+  /** Restarts the server as a process, unless it is one. It stays one until it ends. */
+  async becomeProcess(): Promise<void> {
+    if (this.isProcess) return;
+    await this.stop();
+    this.spawn();
   }
 
-  /** Sends the signal, and waits until the process has ended. */
+  private async host(): Promise<void> {
+    this.hosted = await startHosted(this.words);
+    void this.hosted.ended.then(({ out, err }) => {
+      this.hosted = undefined;
+      writeFileSync(this.log, out + err, { flag: 'a' });
+    });
+  }
+
+  private spawn(): void {
+    const output = openSync(this.log, 'a');
+    const jvm = this.command === 'authority' ? AUTHORITY_JVM : SERVER_JVM;
+    this.child = spawn(this.launcher, this.words, {
+      stdio: ['ignore', output, output],
+      env: { ...process.env, MESHPAY_OPTS: jvm },
+    });
+    closeSync(output);
+  }
+
+  /** A stopped process keeps its connections open, and answers nothing until it is continued. */
+  signal(name: 'SIGSTOP' | 'SIGCONT'): void {
+    this.requireProcess().kill(name);
+  }
+
+  /** Sends the signal to the process, and waits until it has ended. */
   async kill(signal: 'SIGKILL' | 'SIGTERM' = 'SIGKILL'): Promise<void> {
-    if (this.child && this.isRunning) {
-      const ended = once(this.child, 'exit');
-      this.child.kill(signal);
-      await ended;
-    }
+    const child = this.requireProcess();
+    const ended = once(child, 'exit');
+    child.kill(signal);
+    await ended;
+  }
+
+  /** Ends the server in the quickest way, if it is running. */
+  async stop(): Promise<void> {
+    if (this.isProcess) await this.kill();
+    this.hosted?.stop();
+    await this.hosted?.ended;
+  }
+
+  private requireProcess(): ChildProcess {
+    if (this.child && this.isProcess) return this.child;
+    throw new Error(`${this.config} is not a running process: call site.runAsProcesses first`);
   }
 }
