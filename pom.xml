@@ -53,8 +53,11 @@
     <integration.tests.at.once>3</integration.tests.at.once>
     <!-- Test classes run in parallel, and the methods of each class sequentially. Use @Isolated for classes that change global
          state, such as a system property. -->
+    <tests.concurrent>true</tests.concurrent>
+    <tests.timed>false</tests.timed>
     <tests.order>
-      junit.jupiter.execution.parallel.enabled = true
+      junit.jupiter.extensions.autodetection.enabled = ${tests.timed}
+      junit.jupiter.execution.parallel.enabled = ${tests.concurrent}
       junit.jupiter.execution.parallel.mode.default = same_thread
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
       junit.jupiter.execution.parallel.config.strategy = fixed
@@ -65,13 +68,16 @@
     <tests.jvm/>
     <build.folder>target</build.folder>
 
+    <!-- If Maven runs on an older JDK, a toolchain supplies javac, java and jlink. The profile "maven-on-jdk-25" needs none. -->
+    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+    <jdk.bin/>
+
     <!-- The first tier, mvn verify, leaves out the system tests and the static checks; the profiles "system" and "checks" add them. -->
     <excludedGroups>system</excludedGroups>
     <system.tests.groups>story</system.tests.groups>
     <browser.tests>story</browser.tests>
     <browser.skip>${skipTests}</browser.skip>
-    <checks.skip>true</checks.skip>
-    <japicmp.skip>${checks.skip}</japicmp.skip>
+    <japicmp.skip>true</japicmp.skip>
     <maven.compiler.proc>none</maven.compiler.proc>
 
     <agrona.version>2.6.0</agrona.version>
@@ -536,11 +542,11 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
-            <!-- Forked, because Maven itself may run on an older JDK than the toolchain's. -->
-            <fork>true</fork>
+            <!-- Inside Maven's JVM, only this API passes -XDprocloader to javac's file manager. -->
+            <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- Each javac run ends before the optimising compiler pays off. -->
+              <!-- The -J options apply to a toolchain's javac, whose runs end before the optimising compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- javac starts with an 8 MB heap and runs a full collection each time the heap grows. -->
@@ -564,6 +570,7 @@
             <!-- Timeout for all tests of a module: long enough for a slow machine, and identifies a test that hangs. -->
             <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
+            <additionalClasspathElements>${root.dir}/protocol/src/testing/resources</additionalClasspathElements>
             <properties>
               <configurationParameters>
                 ${tests.order}
@@ -674,6 +681,7 @@
           <configuration>
             <argLine>@${root.dir}/.mvn/meshpay.jvmargs -Xmx2g ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <additionalClasspathElements>${root.dir}/protocol/src/testing/resources</additionalClasspathElements>
             <properties>
               <configurationParameters>
                 ${tests.order}
@@ -724,8 +732,7 @@
             </goals>
             <configuration>
               <version>[25,)</version>
-              <!-- If Maven's own JDK matched, no toolchain would be set, and the build would run the first java on the PATH. -->
-              <useJdk>Never</useJdk>
+              <useJdk>${toolchain.jdk.mode}</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -734,6 +741,20 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Compiles inside Maven's JVM, which saves starting and warming up javac twice for each module. -->
+      <id>maven-on-jdk-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+        <file>
+          <exists>${java.home}/bin/javac</exists>
+        </file>
+      </activation>
+      <properties>
+        <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
+        <jdk.bin>${java.home}/bin/</jdk.bin>
+      </properties>
+    </profile>
     <profile>
       <!-- Benchmarks, for instance: mvn -Pjmh package -pl ingest-pipeline -am -Djmh=VerifierBenchmark -->
       <id>jmh</id>
@@ -760,7 +781,7 @@
                 </goals>
                 <configuration>
                   <skip>${jmh.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${jdk.bin}java</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>@${root.dir}/.mvn/meshpay.jvmargs</argument>
@@ -810,12 +831,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- The static checks: javac's warnings, Error Prone, NullAway, the formatter, the released API, tsc, ESLint and Prettier.
+      <!-- The compiler's checks: javac's warnings, Error Prone, NullAway and the released API.
            It has its own build directory, so that it never reuses unchecked classes. -->
       <id>checks</id>
       <properties>
         <build.folder>target/checked</build.folder>
-        <checks.skip>false</checks.skip>
+        <japicmp.skip>false</japicmp.skip>
         <maven.compiler.proc>full</maven.compiler.proc>
       </properties>
       <build>
@@ -826,6 +847,7 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <!-- .mvn/jvm.config has the same exports for Maven's own JVM. -->
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
@@ -839,6 +861,7 @@
                   <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                   <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                   <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                  <arg>-XDprocloader=SharedProcessorLoader</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -868,6 +891,53 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <profile>
+      <!-- For the stages of .ci/run, which has checked that the build is current: runs the tests, and compiles and copies nothing. -->
+      <id>prebuilt</id>
+      <properties>
+        <exec.skip>true</exec.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- The property for this, maven.test.skip, would skip the tests too. -->
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Runs only the Java tests of the module system-tests, whose profile of this name turns them on again. -->
+      <id>only-system-tests</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <browser.skip>true</browser.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For .ci/test-times: runs one class at a time in each JVM, and loads CpuTimeRecorder. -->
+      <id>timed</id>
+      <activation>
+        <property>
+          <name>env.MESHPAY_TEST_TIMES</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.timed>true</tests.timed>
+        <tests.concurrent>false</tests.concurrent>
+      </properties>
     </profile>
     <profile>
       <!-- Mutation testing. .ci/mutation runs it with the profile "quick", whose excluded tags PIT also skips, and passes the scope. -->
@@ -969,12 +1039,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- Checks that cover the whole tree and run only in the root module. -->
-      <id>root</id>
+      <!-- mvn -N verify -Dformat=check lists the Java files that are not formatted, and -Dformat=fix rewrites them. -->
+      <id>format</id>
       <activation>
-        <file>
-          <exists>.mvn/Format.java</exists>
-        </file>
+        <property>
+          <name>format</name>
+        </property>
       </activation>
       <build>
         <plugins>
@@ -990,7 +1060,6 @@
                   <goal>copy</goal>
                 </goals>
                 <configuration>
-                  <skip>${checks.skip}</skip>
                   <artifactItems>
                     <artifactItem>
                       <groupId>com.google.googlejavaformat</groupId>
@@ -1011,15 +1080,13 @@
             <inherited>false</inherited>
             <executions>
               <execution>
-                <!-- mvn -N -Pchecks verify -Dformat=fix rewrites what is not formatted. -->
                 <id>check-format</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${checks.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${jdk.bin}java</executable>
                   <arguments>
                     <argument>@${root.dir}/.mvn/formatter.jvmargs</argument>
                     <argument>-cp</argument>
@@ -1034,9 +1101,6 @@
           </plugin>
         </plugins>
       </build>
-      <properties>
-        <format>check</format>
-      </properties>
     </profile>
   </profiles>
 </project>

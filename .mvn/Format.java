@@ -34,7 +34,7 @@ final class Format {
     unformatted.forEach(
         file -> System.out.println((fix ? "formatted " : "not formatted: ") + file));
     if (!fix) {
-      System.out.println("To format them: mvn -N -Pchecks verify -Dformat=fix");
+      System.out.println("To format them: mvn -N verify -Dformat=fix");
       System.exit(1);
     }
   }

@@ -60,19 +60,6 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <id>lint-typescript</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${checks.skip}</skip>
-              <arguments>
-                <argument>lint</argument>
-              </arguments>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -164,7 +164,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>${root.dir}/.mvn/LeanLibraries.java</argument>
                 <argument>${launcher.dir}/lib</argument>
@@ -221,6 +221,7 @@
            They target the build machine's platform, which must be Linux with dpkg-deb. Unlike jdeb, which needs every file mode
            listed, dpkg-deb preserves the modes that a Java runtime needs, and its output is reproducible. -->
       <id>packages</id>
+      <!-- Each step sets "skip", so that it also runs with the profile "prebuilt". -->
       <build>
         <plugins>
           <plugin>
@@ -234,6 +235,7 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
+                  <skip>false</skip>
                   <target>
                     <delete dir="${launcher.dir}/packages"/>
                   </target>
@@ -272,7 +274,8 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jlink</executable>
+                  <skip>false</skip>
+                  <executable>${jdk.bin}jlink</executable>
                   <arguments>
                     <argument>@${project.basedir}/packages/runtime.jlink</argument>
                     <argument>--output</argument>
@@ -287,6 +290,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>false</skip>
                   <executable>${project.basedir}/packages/build.sh</executable>
                   <arguments>
                     <argument>${project.version}</argument>

@@ -155,7 +155,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${root.dir}/.mvn/ReleasedNames.java</argument>

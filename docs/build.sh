@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Without an argument, builds the manual's static site in target/manual. "check" reports every broken link, anchor and image in the
-# repository, and lints the site's configuration with the tools of browser/.
+# repository, and lints the site's configuration with the tools of browser/. "is-current" succeeds if no source is newer than the site.
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -12,6 +12,13 @@ fail() {
 install_packages() {
   [ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] || (cd "$1" && npm ci --loglevel error)
 }
+
+if [ "$*" = is-current ]; then
+  # A directory counts too, because deleting a page changes its time.
+  [ -d ../target/manual ] && [ -z "$(find . ../*.md ../pom.xml \( -name node_modules -o -path ./target \) -prune \
+    -o -newer ../target/manual -print | head -n 1)" ]
+  exit
+fi
 
 command -v npm >/dev/null || fail 'npm is not on the PATH. Install Node.js 20.19 or newer, or read the Markdown files in docs/.'
 install_packages .
@@ -36,5 +43,5 @@ case $* in
     eslint --max-warnings 0 .vitepress
     prettier --config ../browser/.prettierrc.json --check --log-level warn .vitepress
     ;;
-  *) fail "unknown argument \"$*\": expected none, or check" ;;
+  *) fail "unknown argument \"$*\": expected none, check or is-current" ;;
 esac

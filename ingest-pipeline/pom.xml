@@ -54,7 +54,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/generator/java/io/meshpay/pipeline/lanes/FieldSource.java</argument>

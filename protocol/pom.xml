@@ -119,7 +119,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${root.dir}/.mvn/ReleasedNames.java</argument>
@@ -137,7 +137,7 @@
             </goals>
             <configuration>
               <skip>${codecs.there}</skip>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>@${root.dir}/.mvn/meshpay.jvmargs</argument>
                 <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>

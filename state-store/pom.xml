@@ -65,7 +65,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>@${root.dir}/.mvn/meshpay.jvmargs</argument>
                 <argument>-cp</argument>

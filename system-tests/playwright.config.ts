@@ -8,8 +8,10 @@ const CHROMIUM = execSync('command -v chromium-headless-shell || command -v chro
 export default defineConfig<SiteOptions>({
   testDir: 'browser',
   outputDir: 'target/browser-tests',
-  // Each worker has a site of six JVMs, which some tests stop.
+  // Each worker has its own site, whose servers some tests stop.
   workers: 2,
+  // Otherwise one worker would idle while the other finishes a long file.
+  fullyParallel: true,
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: 30_000 },

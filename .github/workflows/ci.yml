@@ -1,4 +1,5 @@
-# Runs .ci/run for every change and each part of .ci/long once a week, and builds the release for a tag.
+# Runs each stage of .ci/run as a job for every change, and each part of .ci/long once a week. For a tag, one job runs the whole of
+# .ci/run and then builds the release.
 name: CI
 
 on:
@@ -25,9 +26,10 @@ jobs:
       - id: list
         shell: bash
         run: |
-          case $GITHUB_EVENT_NAME in
-            schedule | workflow_dispatch) commands=$(.ci/long --list | sed 's#^#.ci/long #') ;;
-            *) commands=.ci/run ;;
+          case $GITHUB_EVENT_NAME:$GITHUB_REF_TYPE in
+            schedule:* | workflow_dispatch:*) commands=$(.ci/long --list | sed 's#^#.ci/long #') ;;
+            push:tag) commands=.ci/run ;;
+            *) commands=$(.ci/run --list | sed 's#^#.ci/run #') ;;
           esac
           echo "list=$(jq --raw-input . <<<"$commands" | jq --slurp --compact-output .)" >>"$GITHUB_OUTPUT"
 
@@ -65,7 +67,7 @@ jobs:
         with:
           node-version: '20'
       # It installs geckodriver and actionlint, which Debian lacks.
-      - if: matrix.command == '.ci/run'
+      - if: startsWith(matrix.command, '.ci/run')
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

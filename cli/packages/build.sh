@@ -10,6 +10,13 @@ version=$1
 SOURCE_DATE_EPOCH=$(date --date "$2" +%s) # also used by dpkg-deb
 export SOURCE_DATE_EPOCH
 
+# The CI gate discards its packages, so it sets MESHPAY_COMPRESSION=fast. The formats are the same.
+if [ "${MESHPAY_COMPRESSION:-}" = fast ]; then
+  gzip_level=1 xz_level=0
+else
+  gzip_level=6 xz_level=1 # The default level of xz takes two minutes and saves only 5 %.
+fi
+
 packages=$PWD/cli/target/packages
 home=$packages/meshpay
 machine=$(uname -m)
@@ -65,7 +72,7 @@ create_class_caches() {
 
 make_archive() {
   tar --create --directory "$packages" --sort=name --format=gnu --owner=0 --group=0 --numeric-owner meshpay |
-    gzip --no-name >"$packages/meshpay-$version-linux-$machine.tar.gz"
+    gzip -$gzip_level --no-name >"$packages/meshpay-$version-linux-$machine.tar.gz"
 }
 
 make_deb() {
@@ -81,8 +88,7 @@ make_deb() {
     -e "s/@KIBIBYTES@/$(du --summarize --apparent-size --block-size=1K "$home" | cut -f 1)/" \
     cli/packages/debian/control >"$root/DEBIAN/control"
   normalize_metadata "$root"
-  # The default compression level takes two minutes and saves only 5 %.
-  dpkg-deb --root-owner-group -Zxz -z1 --build "$root" "$packages/meshpay_${debian_version}_$architecture.deb"
+  dpkg-deb --root-owner-group -Zxz -z$xz_level --build "$root" "$packages/meshpay_${debian_version}_$architecture.deb"
   rm -r "$root"
 }
 
@@ -130,7 +136,7 @@ make_image() {
   # The service user owns the data directory.
   tar --append --directory root --format=gnu --numeric-owner --owner=10000 --group=10000 --file layer.tar ./var/lib/meshpay
   layer=$(sha256sum layer.tar | cut -d ' ' -f 1)
-  gzip --no-name layer.tar
+  gzip -$gzip_level --no-name layer.tar
   cat >config.json <<END
 {"architecture": "$architecture", "os": "linux", "created": "$(date --utc --date "@$SOURCE_DATE_EPOCH" +%FT%TZ)",
  "config": {"User": "10000:10000", "Env": ["LC_ALL=C.UTF-8", "PATH=/opt/meshpay/runtime/bin"], "WorkingDir": "/var/lib/meshpay",
@@ -147,7 +153,7 @@ END
 }
 
 require_pages
-docs/build.sh
+docs/build.sh is-current || docs/build.sh
 collect_files
 create_class_caches
 make_archive

@@ -59,6 +59,9 @@ test.beforeAll(() => {
   console.log(`${machine}, load ${loadavg()[0]?.toFixed(1)}, CPU throttled ${CPU_SLOWDOWN}x`);
 });
 
+// As at a site, no server shares a JVM with another.
+test.beforeEach(({ site }) => site.runAsProcesses(...site.servers));
+
 test('first load', async ({ newPhone }) => {
   for (const path of ['/', '/till', '/desk']) {
     const millis: number[] = [];

@@ -3,6 +3,7 @@ package io.meshpay.load.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.Budget;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ public final class HeadlessChromium {
    * @param height the window height, which should fit the whole page
    */
   public RenderedPage render(Path page, int width, int height, boolean isDark) throws Exception {
+    Budget.countBrowserContext();
     Path picture = Files.createTempFile(directory, "page", ".png");
     Path dom = Files.createTempFile(directory, "page", ".dom");
     Path log = Files.createTempFile(directory, "page", ".log");

@@ -23,6 +23,7 @@ import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.witness.LogWitness;
 import io.meshpay.site.witness.WitnessGroup;
+import io.meshpay.testing.Budget;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,6 +89,7 @@ public final class TestSite implements AutoCloseable {
 
   private TestSite(Path directory) {
     Launcher.emulate(); // Commands such as "monitor" read files of the installation.
+    Budget.countSite();
     this.directory = directory;
     root = directory;
     clock = new SiteClock(directory.resolve("clock"));
