@@ -38,6 +38,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -594,6 +595,35 @@ final class ArchitectureTest {
               "io.vertx.core.json..",
               "com.fasterxml.jackson.core..",
               "com.fasterxml.jackson.databind..");
+
+  /**
+   * Micrometer's methods that take an object to measure hold it weakly; see {@code
+   * FunctionCounters}. The client cannot depend on that class, and does the same itself.
+   */
+  @ArchTest
+  static final ArchRule metersKeepTheirSourcesAlive =
+      noClasses()
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "Micrometer holds the measured object weakly; use Gauge.builder(name, supplier)"
+                      + " or FunctionCounters.builder",
+                  access ->
+                      access.getTargetOwner().getPackageName().startsWith("io.micrometer.")
+                          && access.getTarget() instanceof CodeUnitAccessTarget target
+                          && holdsItsObjectWeakly(target)
+                          && !(target.getOwner().getSimpleName().equals("FunctionCounter")
+                              && List.of("FunctionCounters", "ClientMetrics")
+                                  .contains(access.getOriginOwner().getSimpleName()))));
+
+  private static boolean holdsItsObjectWeakly(CodeUnitAccessTarget method) {
+    return (method.getName().startsWith("gauge") && !method.getRawParameterTypes().isEmpty())
+        || method.getRawParameterTypes().stream()
+            .anyMatch(
+                type ->
+                    type.isEquivalentTo(ToDoubleFunction.class)
+                        || type.isEquivalentTo(Number.class));
+  }
 
   @ArchTest
   static final ArchRule ratisStaysBehindTheReplicatedLog =

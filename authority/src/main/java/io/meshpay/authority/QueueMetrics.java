@@ -3,7 +3,7 @@ package io.meshpay.authority;
 import io.meshpay.authority.epoch.ChangeService;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.peer.PeerInbox;
-import io.micrometer.core.instrument.FunctionCounter;
+import io.meshpay.node.run.FunctionCounters;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -24,7 +24,7 @@ public final class QueueMetrics {
 
   private static <T> void register(
       MeterRegistry registry, String queue, T owner, ToDoubleFunction<T> count) {
-    FunctionCounter.builder("meshpay.queue.refused", owner, count)
+    FunctionCounters.builder("meshpay.queue.refused", () -> count.applyAsDouble(owner))
         .description("Messages dropped or refused because their sender had used up its share")
         .tag("queue", queue)
         .register(registry);

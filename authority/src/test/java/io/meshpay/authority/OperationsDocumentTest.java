@@ -28,7 +28,7 @@ final class OperationsDocumentTest {
   void documentsEveryMetricAndStatusField() throws Exception {
     Authority authority = new AuthorityFixture(temporary).start();
     try (HttpProbe http = new HttpProbe(authority.httpPort())) {
-      MetricTable.check("authority", "meshpay_", http.get("/metrics").body());
+      MetricTable.check("authority", "meshpay_", () -> http.get("/metrics").body());
 
       Set<String> fields = new TreeSet<>(http.json("/status").propertyNames());
       fields.add("reason"); // Present unless the authority is voting.

@@ -1,13 +1,15 @@
 package io.meshpay.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,6 +17,14 @@ import java.util.stream.Collectors;
 /** Generates a table of docs/reference/metrics.md from a scrape in the Prometheus text format. */
 public final class MetricTable {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
+
+  /**
+   * NaN is right for the target rate of a closed loop, for the usage of a pool without a limit, and
+   * for a CPU load that the JVM does not know yet.
+   */
+  private static final Pattern NOT_A_NUMBER =
+      Pattern.compile(
+          "(?!#|meshpay_load_target_rate |vertx_pool_ratio|(process|system)_cpu_usage ).* NaN");
 
   private static final int LISTED_VALUES_MAX = 12;
 
@@ -26,8 +36,17 @@ public final class MetricTable {
 
   private MetricTable() {}
 
-  /** Checks or rewrites a region, with the metrics whose names start with the prefix. */
-  public static void check(String region, String prefix, String scrape) throws IOException {
+  /**
+   * Checks or rewrites a region, with the metrics whose names start with the prefix. It scrapes
+   * after a garbage collection, and fails if any gauge has lost its source.
+   */
+  public static void check(String region, String prefix, Callable<String> source) throws Exception {
+    System.gc();
+    String scrape = source.call();
+    assertEquals(
+        List.of(),
+        scrape.lines().filter(NOT_A_NUMBER.asMatchPredicate()).toList(),
+        "series without a value after a garbage collection");
     Map<String, String> rows = new TreeMap<>();
     Pattern family =
         Pattern.compile("(?m)^(?:# HELP \\w+ ?(.*)\n)?# TYPE (" + prefix + "\\w+) (\\w+)");

@@ -13,11 +13,11 @@ import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.mesh.MeshCounters;
 import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.node.run.FunctionCounters;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings.Stage;
 import io.meshpay.protocol.error.ErrorCode;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -42,7 +42,7 @@ final class AuthorityMetrics {
 
   void addState(ServiceState serviceState) {
     for (AuthorityState state : AuthorityState.values()) {
-      Gauge.builder("meshpay.state", serviceState, now -> now.now().state() == state ? 1 : 0)
+      Gauge.builder("meshpay.state", () -> serviceState.now().state() == state ? 1 : 0)
           .tag("state", state.name().toLowerCase(Locale.ROOT))
           .description("1 for the authority's current state, otherwise 0.")
           .register(registry);
@@ -107,7 +107,7 @@ final class AuthorityMetrics {
   }
 
   void addClock(ClockSkewMonitor clock) {
-    Gauge.builder("meshpay.clock.seconds", clock, watch -> watch.nowMicros() / 1e6)
+    Gauge.builder("meshpay.clock.seconds", () -> clock.nowMicros() / 1e6)
         .description(
             "This machine's time in seconds since the Unix epoch, for detecting clock skew.")
         .register(registry);
@@ -115,7 +115,7 @@ final class AuthorityMetrics {
 
   void addEndpoint(EndpointMonitor endpoint) {
     for (Responder responder : List.of(Responder.ITSELF, Responder.NOBODY, Responder.ANOTHER)) {
-      Gauge.builder("meshpay.endpoint", endpoint, watch -> watch.responder() == responder ? 1 : 0)
+      Gauge.builder("meshpay.endpoint", () -> endpoint.responder() == responder ? 1 : 0)
           .tag("answers", responder.name().toLowerCase(Locale.ROOT))
           .description(
               "1 for the responder that this authority finds at its own endpoint in the"
@@ -126,20 +126,20 @@ final class AuthorityMetrics {
 
   void addPeers(Supplier<CommitteeView> peers) {
     for (ContactState contact : ContactState.values()) {
-      Gauge.builder("meshpay.contact", peers, now -> now.get().contact() == contact ? 1 : 0)
+      Gauge.builder("meshpay.contact", () -> peers.get().contact() == contact ? 1 : 0)
           .tag("contact", contact.name().toLowerCase(Locale.ROOT))
           .description(
               "1 for this authority's current state of contact with the committee,"
                   + " otherwise 0.")
           .register(registry);
     }
-    Gauge.builder("meshpay.peers.unreachable", peers, now -> now.get().unreachable().size())
+    Gauge.builder("meshpay.peers.unreachable", () -> peers.get().unreachable().size())
         .description("Members that send heartbeats but to which this authority cannot connect.")
         .register(registry);
-    Gauge.builder("meshpay.peers.rolled.back", peers, now -> now.get().rolledBack().size())
+    Gauge.builder("meshpay.peers.rolled.back", () -> peers.get().rolledBack().size())
         .description("Members whose journal is shorter than they once reported.")
         .register(registry);
-    Gauge.builder("meshpay.history.gap", peers, now -> now.get().historyGap().isEmpty() ? 0 : 1)
+    Gauge.builder("meshpay.history.gap", () -> peers.get().historyGap().isEmpty() ? 0 : 1)
         .description("1 if this authority is missing history that its peers have deleted.")
         .register(registry);
     count(
@@ -173,7 +173,7 @@ final class AuthorityMetrics {
   }
 
   void addEquivocators(Supplier<EquivocationView> known) {
-    Gauge.builder("meshpay.equivocators", known, now -> now.get().proofs().size())
+    Gauge.builder("meshpay.equivocators", () -> known.get().proofs().size())
         .description("Accounts known to have signed two orders with the same sequence number.")
         .register(registry);
     for (GossipResult result : GossipResult.values()) {
@@ -191,13 +191,13 @@ final class AuthorityMetrics {
   }
 
   void addSegments(SegmentStats segments) {
-    Gauge.builder("meshpay.deletion.held.by", segments, now -> now.heldBy().size())
+    Gauge.builder("meshpay.deletion.held.by", () -> segments.heldBy().size())
         .description("Members that hold back the deletion of old journal segments.")
         .register(registry);
-    Gauge.builder("meshpay.journal.segments", segments, now -> now.usage().segments())
+    Gauge.builder("meshpay.journal.segments", () -> segments.usage().segments())
         .description("Journal segments in the data directory.")
         .register(registry);
-    Gauge.builder("meshpay.journal.folder.bytes", segments, now -> now.usage().bytes())
+    Gauge.builder("meshpay.journal.folder.bytes", () -> segments.usage().bytes())
         .description("Size of the journal files in the data directory, in bytes.")
         .register(registry);
     count(
@@ -224,7 +224,7 @@ final class AuthorityMetrics {
         "Withdrawals since genesis for which gateways have signed contradicting receipts.",
         ledger,
         LedgerStats::receiptConflicts);
-    Gauge.builder("meshpay.account.map.usage.ratio", ledger, window -> window.last().mapUsage())
+    Gauge.builder("meshpay.account.map.usage.ratio", () -> ledger.last().mapUsage())
         .description("How full the account map is; at 1, transfers to new accounts are refused.")
         .register(registry);
     gauge(
@@ -257,22 +257,22 @@ final class AuthorityMetrics {
 
   private void gauge(
       String name, String help, LedgerStatsCache ledger, ToLongFunction<LedgerStats> value) {
-    Gauge.builder("meshpay." + name, ledger, window -> value.applyAsLong(window.last()))
+    Gauge.builder("meshpay." + name, () -> value.applyAsLong(ledger.last()))
         .description(help)
         .register(registry);
   }
 
   void addPipeline(Pipeline pipeline, int ringSlots) {
-    Gauge.builder("meshpay.ring.depth", pipeline, Pipeline::depth)
+    Gauge.builder("meshpay.ring.depth", pipeline::depth)
         .description("Messages in flight in the pipeline's ring buffer.")
         .register(registry);
     for (Stage stage : Stage.values()) {
-      Gauge.builder("meshpay.stage.depth", pipeline, each -> each.depth(stage))
+      Gauge.builder("meshpay.stage.depth", () -> pipeline.depth(stage))
           .tag("stage", stage.name().toLowerCase(Locale.ROOT))
           .description("Messages queued for or being processed by a pipeline stage.")
           .register(registry);
     }
-    Gauge.builder("meshpay.signers.expected", pipeline, Pipeline::signersExpected)
+    Gauge.builder("meshpay.signers.expected", pipeline::signersExpected)
         .description(
             "Known accounts whose key tables are still to be precomputed during idle time; 0 if the"
                 + " tables do not all fit, or if verifier.name names a library.")
@@ -390,7 +390,7 @@ final class AuthorityMetrics {
     addLinks("tcp", network.tcpCounters());
     addLinks("udp", network.udpCounters());
     MeshCounters tcp = network.tcpCounters();
-    Gauge.builder("meshpay.connections", tcp, MeshCounters::connectionsOpen)
+    Gauge.builder("meshpay.connections", tcp::connectionsOpen)
         .description("Open TCP connections.")
         .register(registry);
     count(
@@ -442,7 +442,7 @@ final class AuthorityMetrics {
       String direction,
       MeshCounters counters,
       ToDoubleFunction<MeshCounters> value) {
-    FunctionCounter.builder("meshpay." + name, counters, value)
+    FunctionCounters.builder("meshpay." + name, () -> value.applyAsDouble(counters))
         .tag("protocol", protocol)
         .tag("direction", direction)
         .description(help)
@@ -450,14 +450,14 @@ final class AuthorityMetrics {
   }
 
   private <T> void count(String name, String help, T counters, ToDoubleFunction<T> value) {
-    FunctionCounter.builder("meshpay." + name, counters, value)
+    FunctionCounters.builder("meshpay." + name, () -> value.applyAsDouble(counters))
         .description(help)
         .register(registry);
   }
 
   private <T> void counter(
       String name, String help, T counters, ToDoubleFunction<T> value, String label, Object of) {
-    FunctionCounter.builder("meshpay." + name, counters, value)
+    FunctionCounters.builder("meshpay." + name, () -> value.applyAsDouble(counters))
         .tag(label, of.toString())
         .description(help)
         .register(registry);

@@ -16,12 +16,12 @@ final class ChangeMetrics {
         .description("The authority's epoch; for a standby or retired one, the newest it knows.")
         .register(registry);
     for (ChangeProgress.Phase phase : ChangeProgress.Phase.values()) {
-      Gauge.builder("meshpay.change.phase", change, now -> now.phase() == phase ? 1 : 0)
+      Gauge.builder("meshpay.change.phase", () -> change.phase() == phase ? 1 : 0)
           .tag("phase", phase.name().toLowerCase(Locale.ROOT))
           .description("1 for the authority's phase in a committee change, otherwise 0.")
           .register(registry);
     }
-    Gauge.builder("meshpay.change.phase.age.seconds", change, ChangeProgress::ageSeconds)
+    Gauge.builder("meshpay.change.phase.age.seconds", change::ageSeconds)
         .description("Time in the current phase of a committee change; 0 without a change.")
         .register(registry);
   }

@@ -3,8 +3,8 @@ package io.meshpay.authority.status;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.maintenance.JournalScrubber;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
+import io.meshpay.node.run.FunctionCounters;
 import io.meshpay.state.journal.write.Journal;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
@@ -19,10 +19,10 @@ final class StorageMetrics {
   }
 
   void addJournal(Journal journal) {
-    FunctionCounter.builder("meshpay.journal.bytes", journal, Journal::writtenBytes)
+    FunctionCounters.builder("meshpay.journal.bytes", journal::writtenBytes)
         .description("Bytes of records written to the journal.")
         .register(registry);
-    Gauge.builder("meshpay.journal.durable.position", journal, Journal::durablePosition)
+    Gauge.builder("meshpay.journal.durable.position", journal::durablePosition)
         .description("Ledger changes since genesis that have been fsynced.")
         .register(registry);
   }
@@ -43,38 +43,38 @@ final class StorageMetrics {
   }
 
   void addScrubber(JournalScrubber check) {
-    Gauge.builder("meshpay.journal.checked.position", check, JournalScrubber::checkedPosition)
+    Gauge.builder("meshpay.journal.checked.position", check::checkedPosition)
         .description(
             "Position up to which the journal has been checked for corruption since startup.")
         .register(registry);
-    FunctionCounter.builder("meshpay.journal.checks", check, JournalScrubber::passes)
+    FunctionCounters.builder("meshpay.journal.checks", check::passes)
         .description("Completed checks of the whole journal for corruption.")
         .register(registry);
-    Gauge.builder("meshpay.journal.damaged", check, each -> each.corruption() == null ? 0 : 1)
+    Gauge.builder("meshpay.journal.damaged", () -> check.corruption() == null ? 0 : 1)
         .description("1 if the journal is corrupt; /status has the details.")
         .register(registry);
   }
 
   void addSnapshots(SnapshotScheduler snapshots) {
-    Gauge.builder("meshpay.snapshot.position", snapshots, SnapshotScheduler::lastPosition)
+    Gauge.builder("meshpay.snapshot.position", snapshots::lastPosition)
         .description("The journal position of the newest snapshot; 0 if there is none.")
         .register(registry);
-    Gauge.builder("meshpay.snapshot.age", snapshots, keeper -> keeper.ageMillis() / 1e3)
+    Gauge.builder("meshpay.snapshot.age", () -> snapshots.ageMillis() / 1e3)
         .baseUnit("seconds")
         .description(
             "Seconds since the newest snapshot or since startup; 0 if nothing has"
                 + " changed since the newest snapshot.")
         .register(registry);
-    FunctionCounter.builder("meshpay.snapshots", snapshots, SnapshotScheduler::created)
+    FunctionCounters.builder("meshpay.snapshots", snapshots::created)
         .description("Snapshots created.")
         .register(registry);
-    FunctionCounter.builder("meshpay.snapshots.failed", snapshots, SnapshotScheduler::failed)
+    FunctionCounters.builder("meshpay.snapshots.failed", snapshots::failed)
         .description("Failed attempts to create a snapshot.")
         .register(registry);
   }
 
   void addHistory(HistoryService history) {
-    Gauge.builder("meshpay.history.position", history, HistoryService::indexedPosition)
+    Gauge.builder("meshpay.history.position", history::indexedPosition)
         .description("Journal position up to which the history is indexed.")
         .register(registry);
   }

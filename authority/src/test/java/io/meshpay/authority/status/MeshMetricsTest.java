@@ -96,6 +96,6 @@ final class MeshMetricsTest {
   @Test
   @Tag("docs")
   void documentsEveryMetric() throws Exception {
-    MetricTable.check("mesh", "meshpay_", registry.scrape());
+    MetricTable.check("mesh", "meshpay_", registry::scrape);
   }
 }

@@ -101,7 +101,7 @@ public final class ClientMetrics {
         "refused.flows",
         "Payments and queries rejected because too many were in flight.",
         ClientCounters::refusedFlows);
-    Gauge.builder("meshpay.client.flows", counters, ClientCounters::flows)
+    Gauge.builder("meshpay.client.flows", counters::flows)
         .description("Payments and queries in flight.")
         .register(registry);
   }
@@ -112,7 +112,8 @@ public final class ClientMetrics {
 
   private void count(
       MeterRegistry registry, String name, String help, ToDoubleFunction<ClientCounters> value) {
-    FunctionCounter.builder("meshpay.client." + name, counters, value)
+    // Micrometer 1.17.2 holds the object weakly, so the function captures it.
+    FunctionCounter.builder("meshpay.client." + name, counters, _ -> value.applyAsDouble(counters))
         .description(help)
         .register(registry);
   }

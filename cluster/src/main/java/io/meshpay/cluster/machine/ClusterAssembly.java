@@ -200,9 +200,8 @@ final class ClusterAssembly extends Assembly {
     telemetry.add(pages, clients, new LedgerStatsCache(ledger::read, LedgerStats.NONE));
     telemetry.add(services.member()::view, services.member()::equivocators);
     ReadinessPoller members = pollMembers(telemetry, clients, security);
-    ClusterMetrics metrics = new ClusterMetrics(base.registry(), shards, services);
-    metrics.register(machine, storage.peerId(), peers);
-    steps.add("cluster metrics", _ -> metrics.close());
+    new ClusterMetrics(base.registry(), shards, services)
+        .register(machine, storage.peerId(), peers);
     MaintenanceComponent.watchClock(
         mesh.vertx(), context, writtenMicros, () -> signingTime(shards), telemetry);
     MaintenanceComponent.watchCommitteeFile(

@@ -8,11 +8,9 @@ import io.meshpay.cluster.credit.CreditStatistics;
 import io.meshpay.cluster.replica.Replica;
 import io.meshpay.cluster.replica.ReplicaPipeline;
 import io.meshpay.cluster.route.RouterCounters;
-import io.micrometer.core.instrument.FunctionCounter;
+import io.meshpay.node.run.FunctionCounters;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -24,9 +22,6 @@ final class ClusterMetrics {
   private final MeterRegistry registry;
   private final MachineShards shards;
   private final MachineServices services;
-
-  /** Micrometer refers to a counter's source only weakly. */
-  private final List<LongSupplier> sources = new ArrayList<>();
 
   ClusterMetrics(MeterRegistry registry, MachineShards shards, MachineServices services) {
     this.registry = registry;
@@ -199,8 +194,7 @@ final class ClusterMetrics {
   }
 
   private void counter(String name, String help, LongSupplier value, String... labels) {
-    sources.add(value);
-    FunctionCounter.builder(name, value, LongSupplier::getAsLong)
+    FunctionCounters.builder(name, value::getAsLong)
         .description(help)
         .tags(labels)
         .register(registry);
@@ -208,10 +202,5 @@ final class ClusterMetrics {
 
   private static String label(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Releases the counters' sources. */
-  void close() {
-    sources.clear();
   }
 }

@@ -127,7 +127,7 @@ public final class GatewayMetrics {
         .description("Always 1; the labels give the gateway's name and software versions.")
         .register(registry);
     for (GatewayState state : GatewayState.values()) {
-      Gauge.builder("meshpay.gateway.state", view, now -> now.get().state() == state ? 1 : 0)
+      Gauge.builder("meshpay.gateway.state", () -> view.get().state() == state ? 1 : 0)
           .tag("state", state.name().toLowerCase(Locale.ROOT))
           .description("1 for the gateway's current state, otherwise 0.")
           .register(registry);
@@ -165,17 +165,17 @@ public final class GatewayMetrics {
           LedgerBacklog backlog = view.get().backlog();
           return kind.apply(backlog == null ? LedgerBacklog.NONE : backlog);
         };
-    Gauge.builder("meshpay.gateway." + name, entries, now -> now.get().count())
+    Gauge.builder("meshpay.gateway." + name, () -> entries.get().count())
         .description(what + ", according to the ledger.")
         .register(registry);
-    Gauge.builder("meshpay.gateway." + name + ".age.seconds", entries, GatewayMetrics::ageSeconds)
+    Gauge.builder("meshpay.gateway." + name + ".age.seconds", () -> ageSeconds(entries.get()))
         .description(what + ": the age of the oldest; 0 if there is none.")
         .register(registry);
   }
 
   /** An entry that is dated ahead of a clock that was set back must still raise alerts. */
-  static double ageSeconds(Supplier<LedgerBacklog.PendingEntries> entries) {
-    long sinceMillis = entries.get().sinceMillis();
+  static double ageSeconds(LedgerBacklog.PendingEntries entries) {
+    long sinceMillis = entries.sinceMillis();
     return sinceMillis == 0 ? 0 : Math.abs(System.currentTimeMillis() - sinceMillis) / 1e3;
   }
 

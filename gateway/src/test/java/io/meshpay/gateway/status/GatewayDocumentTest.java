@@ -53,14 +53,14 @@ final class GatewayDocumentTest {
   void everyMetricIsDocumented() throws Exception {
     try (PrimaryLedger ledger =
             LedgerDatabase.openFile(folder.resolve("books"), () -> 0, registry);
-        GatewayHealthMonitor watch = GatewayHealthMonitor.start(ledger, () -> "", _ -> {})) {
+        GatewayHealthMonitor watch = GatewayHealthMonitor.start(ledger, () -> "", _ -> {});
+        var _ = new ProcessMetrics(registry)) {
       GatewayMetrics metrics = new GatewayMetrics(registry, committee.committee());
       metrics.add("gateway-1", watch::view);
       metrics.addQueue(() -> 0);
       LastBackup.register(registry, folder);
-      new ProcessMetrics(registry).close();
       metrics.addCopies(() -> LedgerCopies.NONE);
-      MetricTable.check("gateway", "meshpay_", registry.scrape());
+      MetricTable.check("gateway", "meshpay_", registry::scrape);
     }
   }
 

@@ -107,10 +107,10 @@ final class LoadMetricsCollectorTest {
 
   @Test
   @Tag("docs")
-  void everyMetricIsDocumented() throws IOException {
-    MetricTable.check("load generator", "meshpay_", text());
+  void everyMetricIsDocumented() throws Exception {
+    MetricTable.check("load generator", "meshpay_", this::text);
     PrometheusMeterRegistry clients = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     var _ = new ClientMetrics(clients);
-    MetricTable.check("client", "meshpay_", clients.scrape());
+    MetricTable.check("client", "meshpay_", clients::scrape);
   }
 }

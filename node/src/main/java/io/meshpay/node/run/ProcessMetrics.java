@@ -1,7 +1,6 @@
 package io.meshpay.node.run;
 
 import io.meshpay.mesh.fair.Limit;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -26,7 +25,7 @@ public final class ProcessMetrics implements AutoCloseable {
     new FileDescriptorMetrics().bindTo(registry);
     gcMetrics.bindTo(registry);
     for (Limit limit : Limit.values()) {
-      FunctionCounter.builder("meshpay.limit.reached", limit, Limit::count)
+      FunctionCounters.builder("meshpay.limit.reached", limit::count)
           .tag("limit", limit.name().toLowerCase(Locale.ROOT))
           .description(
               "Requests, messages and connections that a limit has refused, delayed or evicted.")

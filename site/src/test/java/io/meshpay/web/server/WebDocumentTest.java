@@ -52,7 +52,7 @@ final class WebDocumentTest {
     try (TestWebNode site =
         TestWebNode.start(
             folder, TestWebNode.TLS + TestWebNode.desk(folder) + TestWebNode.tills(folder))) {
-      MetricTable.check("web node", "meshpay_", site.statusPage("/metrics").body());
+      MetricTable.check("web node", "meshpay_", () -> site.statusPage("/metrics").body());
       Files.delete(live.key());
       Await.until(() -> site.metric("meshpay_web_certificate_reload_failing") == 1);
       Await.until(() -> site.statusPage("/status").body().contains("gatewayProblem"));

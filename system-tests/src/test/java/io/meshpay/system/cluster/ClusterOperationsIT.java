@@ -46,7 +46,8 @@ final class ClusterOperationsIT {
     site.start(site.convertToCluster(1, new ClusterShape(3, 1, 3)));
     site.machine(1).expect(ExitCode.DONE, "cluster status", "--wait", "60");
     pay();
-    MetricTable.check("cluster", "meshpay_cluster_", site.machine(1).get("/metrics").ok().body());
+    MetricTable.check(
+        "cluster", "meshpay_cluster_", () -> site.machine(1).get("/metrics").ok().body());
 
     site.machine(1).expect(ExitCode.DONE, "cluster handover", "--shard", "0", "--to", "machine-2");
     assertEquals("machine-2", leader());

@@ -2,10 +2,10 @@ package io.meshpay.web.status;
 
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.run.BuildVersion;
+import io.meshpay.node.run.FunctionCounters;
 import io.meshpay.node.tls.CertificateStatus;
 import io.meshpay.web.relay.RelayStatus;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
@@ -66,12 +66,10 @@ public final class WebMetrics {
     Gauge.builder("meshpay.web.http.connections", server::openConnections)
         .description("Open HTTP connections of phones, with TLS handshakes and without WebSockets")
         .register(registry);
-    FunctionCounter.builder(
-            "meshpay.web.http.connections.refused", server, NodeHttpServer::refusedConnections)
+    FunctionCounters.builder("meshpay.web.http.connections.refused", server::refusedConnections)
         .description("Connections closed because of a connection limit or the memory budget")
         .register(registry);
-    FunctionCounter.builder(
-            "meshpay.web.http.connections.timed.out", server, NodeHttpServer::timedOutConnections)
+    FunctionCounters.builder("meshpay.web.http.connections.timed.out", server::timedOutConnections)
         .description(
             "Connections closed because a request or WebSocket message did not end in time")
         .register(registry);
