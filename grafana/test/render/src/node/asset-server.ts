@@ -1,0 +1,45 @@
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { createServer, type Server } from 'node:http';
+import { extname, join } from 'node:path';
+
+const BUNDLES = import.meta.dirname;
+const GRAFANA_ASSETS = join(BUNDLES, '../node_modules/@grafana/ui/dist/public');
+/** Where Debian's fonts-inter puts Grafana's font, which the npm packages do not contain. */
+const FONTS = '/usr/share/fonts/opentype/inter';
+
+const BLANK_ICON = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"/>';
+
+const CONTENT_TYPES: Record<string, string> = {
+  '.css': 'text/css',
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.otf': 'font/otf',
+  '.svg': 'image/svg+xml',
+};
+
+/** Serves the page, and the icons and fonts at the URLs that Grafana's components request. */
+export async function startAssetServer(): Promise<Server> {
+  if (!existsSync(FONTS)) throw new Error(`${FONTS} does not exist: install fonts-inter`);
+  const server = createServer((request, response) => {
+    const file = fileFor(new URL(request.url ?? '/', 'http://localhost').pathname);
+    const contentType = CONTENT_TYPES[extname(file)] ?? 'application/octet-stream';
+    const send = (content: Buffer | string) =>
+      response.writeHead(200, { 'content-type': contentType }).end(content);
+    readFile(file).then(
+      send,
+      // The package lacks a few icons, such as one of the time picker's arrows.
+      () => (file.endsWith('.svg') ? send(BLANK_ICON) : response.writeHead(404).end()),
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return server;
+}
+
+function fileFor(path: string): string {
+  const font = /^\/public\/fonts\/inter\/(.+)\.woff2$/.exec(path)?.[1];
+  if (font) return join(FONTS, `${font}.otf`);
+  const asset = /^\/public\/build\/(.+)$/.exec(path)?.[1];
+  return asset ? join(GRAFANA_ASSETS, asset) : join(BUNDLES, path);
+}
