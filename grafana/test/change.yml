@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. Committee changes, and the quorum alerts during and after them.
+# Run by check-rules.js. Committee changes, and the quorum alerts during and after them.
 rule_files:
   - ../rules/recording.yml
   - ../rules/alerts.yml

@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. Clusters, whose machines share one authority label.
+# Run by check-rules.js. Clusters, whose machines share one authority label.
 rule_files:
   - ../rules/recording.yml
   - ../rules/alerts.yml

@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. Every cause begins within the first two hours and then lasts. Its alert must fire at each of the 360
+# Run by check-rules.js. Every cause begins within the first two hours and then lasts. Its alert must fire at each of the 360
 # evaluations of the last day. Each cause has its own committee; in `stopped`, the servers stop after an hour without a repair.
 rule_files:
   - ../rules/recording.yml

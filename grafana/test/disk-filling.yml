@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. Each alert has cases that fire and similar cases that do not.
+# Run by check-rules.js. Each alert has cases that fire and similar cases that do not.
 rule_files:
   - ../rules/recording.yml
   - ../rules/alerts.yml

@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. Each alert about an authority's peers has a case that fires and one that does not.
+# Run by check-rules.js. Each alert about an authority's peers has a case that fires and one that does not.
 # These alerts use no recording rule, and the cases run faster without them.
 rule_files:
   - ../rules/alerts.yml

@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. An alert that outlasts its server ends once there is evidence of a repair, or the target is removed.
+# Run by check-rules.js. An alert that outlasts its server ends once there is evidence of a repair, or the target is removed.
 rule_files:
   - ../rules/recording.yml
   - ../rules/alerts.yml

@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. The cases show which server an alert links to when its own instance is down.
+# Run by check-rules.js. The cases show which server an alert links to when its own instance is down.
 rule_files:
   - ../rules/recording.yml
   - ../rules/alerts.yml

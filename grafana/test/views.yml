@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. The quorum alerts, from the metrics of one member and from those of all.
+# Run by check-rules.js. The quorum alerts, from the metrics of one member and from those of all.
 rule_files:
   - ../rules/recording.yml
   - ../rules/alerts.yml

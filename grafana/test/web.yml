@@ -1,4 +1,4 @@
-# Run by `promtool test rules`. Each alert has cases that fire and similar cases that do not.
+# Run by check-rules.js. Each alert has cases that fire and similar cases that do not.
 # These alerts use no recording rule, and the cases run faster without them.
 rule_files:
   - ../rules/alerts.yml
