@@ -1,7 +1,11 @@
 # Severity critical: act now; warning: act today. grafana/test/ has firing and non-firing cases for every alert.
 #
 # An alert fires for as long as its cause lasts; grafana/test/day.yml checks each over a day. An expression that reads ALERTS holds its
-# alert until there is evidence that the cause has ended. keep_firing_for keeps a failed scrape from starting a long `for` again.
+# alert until there is evidence that the cause has ended.
+#
+# No alert resolves while things get worse; grafana/test/escalation.yml checks the pairs. keep_firing_for outlasts a server's shutdown
+# and the minute until its "Down" alert fires, and keeps a failed scrape from starting a long `for` again. If the next alert takes longer,
+# the expression holds its alert while that one is pending. The alerts about the quorum use only such holds, so they clear at once.
 #
 # `runbook` is the alert's section in the source of the manual. `runbook_url` is that section on a server that is up, which
 # need not be the subject of the alert, or else on `meshpay docs --port 7390`. See the group `manual` in recording.yml.
@@ -11,6 +15,9 @@ groups:
       - alert: MeshPayQuorumLost
         expr: >-
           committee:meshpay_voting_power:possible < committee:meshpay_voting_power:quorum
+          or committee:meshpay_voting_power:voting < committee:meshpay_voting_power:quorum
+          and on (committee) ALERTS{alertname="MeshPayQuorumLost", alertstate="firing"} unless on (committee) ALERTS{alertname="MeshPayQuorumUnknown", alertstate="firing"}
+          and on (committee) (up{job="meshpay-authority"} unless ignoring (state) meshpay_state{state=~"standby|retired"} == 1)
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -23,6 +30,7 @@ groups:
           count by (committee) (up{job="meshpay-authority"} unless ignoring (state) meshpay_state{state=~"standby|retired"} == 1)
           unless committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum
           unless committee:meshpay_voting_power:possible < committee:meshpay_voting_power:quorum
+          or max by (committee) (ALERTS{alertname="MeshPayQuorumUnknown", alertstate="firing"} and on (committee) ALERTS{alertname="MeshPayQuorumLost", alertstate="pending"})
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -35,6 +43,8 @@ groups:
           (committee:meshpay_voting_power:voting - committee:meshpay_voting_power:largest < committee:meshpay_voting_power:quorum)
           and on (committee) (committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum)
           and on (committee) (committee:meshpay_voting_power:voting < committee:meshpay_voting_power:all)
+          or committee:meshpay_voting_power:voting and on (committee) ALERTS{alertname="MeshPayQuorumAtRisk", alertstate="firing"}
+          and on (committee) ALERTS{alertname=~"MeshPayQuorumLost|MeshPayQuorumUnknown", alertstate="pending"}
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -46,7 +56,7 @@ groups:
         expr: >-
           max by (committee, member) (meshpay_member_state{state="ready"} and ignoring (member) instance:meshpay_committee_power:current) == 0
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.member }} of {{ $labels.committee }} is not seen voting"
@@ -57,6 +67,7 @@ groups:
         expr: >-
           count by (committee) (sum by (committee, authority) (meshpay_change_phase{phase=~"stopped|locked|following"}) > 0)
         for: 2m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "A committee change of {{ $labels.committee }} is stuck"
@@ -68,7 +79,7 @@ groups:
           committee:meshpay_state_digest:agreeing < count by (committee) (count by (committee, authority) (meshpay_state_digest_prefix))
           and on (committee) (committee:meshpay_executions:increase5m == 0 or ALERTS{alertname="MeshPayStateDigestsDiffer", alertstate="firing"})
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Authorities of {{ $labels.committee }} have different states while idle"
@@ -80,7 +91,7 @@ groups:
           abs(authority:meshpay_clock:offset_seconds - on (committee) group_left ()
           (quantile by (committee) (0.5, authority:meshpay_clock:offset_seconds) * (count by (committee) (authority:meshpay_clock:offset_seconds) > bool 1))) > 300
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.authority }} of {{ $labels.committee }} differs from its peers' clocks"
@@ -114,7 +125,7 @@ groups:
         expr: >-
           meshpay_state{state=~"read_only|failed"} == 1
           or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityReadOnly", alertstate="firing"}
-          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stopping"} == 1)
+          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stalled|stopping"} == 1)
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: {{ $labels.state }}"
@@ -136,7 +147,7 @@ groups:
         expr: >-
           meshpay_state{state="disk_full"} == 1
           or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityDiskFull", alertstate="firing"}
-          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stopping"} == 1)
+          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stalled|stopping"} == 1)
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: its disk is full"
@@ -147,6 +158,7 @@ groups:
         expr: >-
           meshpay_state{state="stalled"} == 1
         for: 30s
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is running but cannot vote"
@@ -157,7 +169,7 @@ groups:
         expr: >-
           meshpay_state{state="recovering"} == 1
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} serves reads only"
@@ -167,8 +179,10 @@ groups:
       - alert: MeshPayAuthorityStarting
         expr: >-
           meshpay_state{state="starting"} == 1
+          or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityStarting", alertstate="firing"}
+          and on (job, instance) ALERTS{alertname="MeshPayAuthorityRecovering", alertstate="pending"})
         for: 15m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is still starting"
@@ -178,8 +192,10 @@ groups:
       - alert: MeshPayAuthorityUnreached
         expr: >-
           meshpay_endpoint{answers=~"nobody|another"} == 1
+          or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityUnreached", alertstate="firing"}
+          and on (job, instance) ALERTS{alertname="MeshPayAuthorityUnreached", alertstate="pending"})
         for: 15m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Clients may be unable to reach {{ $labels.authority }} of {{ $labels.committee }}"
@@ -190,6 +206,7 @@ groups:
         expr: >-
           meshpay_contact{contact="partitioned"} == 1
         for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is partitioned from a quorum of its peers"
@@ -199,8 +216,10 @@ groups:
       - alert: MeshPayAuthorityDegraded
         expr: >-
           meshpay_contact{contact="degraded"} == 1
+          or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityDegraded", alertstate="firing"}
+          and on (job, instance) ALERTS{alertname="MeshPayAuthorityCatchingUp", alertstate="pending"})
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is not in sync with every member"
@@ -210,8 +229,10 @@ groups:
       - alert: MeshPayAuthorityCatchingUp
         expr: >-
           meshpay_contact{contact="recovering"} == 1
+          or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityCatchingUp", alertstate="firing"}
+          and on (job, instance) ALERTS{alertname="MeshPayHistoryGap", alertstate="pending"})
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is still catching up"
@@ -221,8 +242,10 @@ groups:
       - alert: MeshPayPeerUnreachable
         expr: >-
           meshpay_peers_unreachable > 0
+          or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayPeerUnreachable", alertstate="firing"}
+          and on (job, instance) ALERTS{alertname="MeshPayAuthorityDegraded", alertstate="pending"})
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} receives from a peer but cannot connect to it"
@@ -247,7 +270,7 @@ groups:
           or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayHistoryGap", alertstate="firing"}
           and on (job, instance) up unless on (job, instance) meshpay_contact{contact=~"connected|degraded"} == 1)
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is missing payments that its peers no longer serve"
@@ -258,7 +281,7 @@ groups:
         expr: >-
           meshpay_deletion_held_by > 0
         for: 1h
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} keeps old segments for an absent member"
@@ -281,6 +304,7 @@ groups:
         expr: >-
           min_over_time(meshpay_ring_depth[1m]) > 0 and increase(meshpay_batches_total[1m]) == 0
         for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "The pipeline of {{ $labels.authority }} of {{ $labels.committee }} is stalled"
@@ -291,7 +315,7 @@ groups:
         expr: >-
           sum by (committee, authority) (rate(meshpay_refusals_total{code="OVERLOADED"}[5m])) > 1
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is overloaded"
@@ -302,7 +326,7 @@ groups:
         expr: >-
           rate(meshpay_queue_refused_total[5m]) > 10
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "A sender exceeds its share of a queue at {{ $labels.authority }} of {{ $labels.committee }}"
@@ -313,7 +337,7 @@ groups:
         expr: >-
           authority:meshpay_event_loop_lag_seconds:p99_rate5m > 0.1
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The event loops of {{ $labels.authority }} of {{ $labels.committee }} are lagging"
@@ -324,7 +348,7 @@ groups:
         expr: >-
           authority:meshpay_refusals:rate5m > 1 > 3 * authority:meshpay_refusals:baseline
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The refusal rate of {{ $labels.authority }} of {{ $labels.committee }} is rising"
@@ -341,6 +365,7 @@ groups:
           and authority:meshpay_request_slow:ratio_rate5m > 14.4 * 0.01
           and authority:meshpay_requests:rate5m > 1
         for: 2m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is burning its latency error budget fast"
@@ -353,7 +378,7 @@ groups:
           and authority:meshpay_request_slow:ratio_rate30m > 6 * 0.01
           and authority:meshpay_requests:rate5m > 1
         for: 15m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is burning its latency error budget steadily"
@@ -367,7 +392,7 @@ groups:
         expr: >-
           authority:meshpay_step_seconds:p99_rate5m{step="journal"} > 0.1
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The journal of {{ $labels.authority }} of {{ $labels.committee }} is slow"
@@ -380,7 +405,7 @@ groups:
           and on (committee, authority) authority:meshpay_disk_free:ratio < 0.5
           and on (committee, authority) meshpay_disk_free_bytes offset 1h
         for: 30m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.authority }} of {{ $labels.committee }} will be full within three days"
@@ -391,7 +416,7 @@ groups:
         expr: >-
           authority:meshpay_disk_free:ratio < 0.05
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.authority }} of {{ $labels.committee }} is nearly full"
@@ -402,7 +427,7 @@ groups:
         expr: >-
           meshpay_account_map_usage_ratio > 0.8
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is running out of capacity for new accounts"
@@ -413,7 +438,7 @@ groups:
         expr: >-
           authority:meshpay_entries:ratio > 0.9
         for: 15m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The account map of {{ $labels.authority }} of {{ $labels.committee }} is nearly full"
@@ -424,7 +449,7 @@ groups:
         expr: >-
           meshpay_snapshot_age_seconds > 2 * 3600
         for: 15m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The newest snapshot of {{ $labels.authority }} of {{ $labels.committee }} is too old"
@@ -445,7 +470,7 @@ groups:
           (meshpay_journal_durable_position - meshpay_history_position > 100000)
           or (meshpay_journal_durable_position - meshpay_history_position > 0 and changes(meshpay_history_position[15m]) == 0)
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The history index of {{ $labels.authority }} of {{ $labels.committee }} is lagging"
@@ -465,7 +490,7 @@ groups:
         expr: >-
           min by (committee, job, authority) (meshpay_backup_age_seconds) > 26 * 3600
         for: 2h
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "A server of {{ $labels.committee }} has no recent backup"
@@ -479,7 +504,7 @@ groups:
         expr: >-
           process_files_open_files{job=~"meshpay-(authority|gateway|web)"} / process_files_max_files > 0.8
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.committee }} is running out of file descriptors"
@@ -492,7 +517,7 @@ groups:
           or label_replace(rate(meshpay_gateway_refusals_total{code="OVERLOADED"}[5m]) > 0.1, "limit", "withdrawals", "", "")
           or label_replace(rate(meshpay_cluster_frames_total{route="queue_full"}[5m]) > 0.1, "limit", "forwarding", "", "")
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.committee }} keeps reaching its limit {{ $labels.limit }}"
@@ -503,7 +528,7 @@ groups:
         expr: >-
           max by (committee, authority) (meshpay_accounts > 0.8 * 25e6 or meshpay_cluster_raft_term > 0.8 * 2097151)
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is near a limit of one epoch"
@@ -517,6 +542,7 @@ groups:
         expr: >-
           max by (committee, authority, shard) (meshpay_cluster_shard_has_leader) == 0
         for: 30s
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} has no leader"
@@ -527,7 +553,7 @@ groups:
         expr: >-
           max by (committee, authority, shard) (meshpay_cluster_replicas_in_service) == 2
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} has lost a replica"
@@ -537,8 +563,10 @@ groups:
       - alert: MeshPayReplicaLagging
         expr: >-
           meshpay_cluster_replica_lag_changes > 100000
+          or max_over_time(meshpay_cluster_replica_lag_changes[15m]) and on (job, instance, shard) ALERTS{alertname="MeshPayReplicaLagging", alertstate="firing"}
+          and on (committee, authority, shard) ALERTS{alertname="MeshPayShardDegraded", alertstate="pending"}
         for: 10m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "A replica of shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} is lagging"
@@ -549,6 +577,7 @@ groups:
         expr: >-
           max by (committee, authority, shard) (increase(meshpay_cluster_leader_changes_total[15m])) > 6
         for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The leader of shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} keeps changing"
@@ -559,7 +588,7 @@ groups:
         expr: >-
           meshpay_cluster_machine_reachable == 0
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.machine }} of {{ $labels.authority }} of {{ $labels.committee }} is unreachable within its cluster"
@@ -571,7 +600,7 @@ groups:
           max by (committee, authority, shard) (min_over_time(meshpay_cluster_credits_backlog_changes[5m]) > 0
           and resets(meshpay_cluster_credits_backlog_changes[5m]) == 0)
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} cannot deliver its cross-shard credits"
@@ -619,7 +648,7 @@ groups:
         expr: >-
           meshpay_gateway_ledger_copies < meshpay_gateway_ledger_copies_expected
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "A copy of the ledger of {{ $labels.gateway }} of {{ $labels.committee }} is not current"
@@ -630,7 +659,7 @@ groups:
         expr: >-
           meshpay_gateway_state{state="no_quorum"} == 1
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} cannot reach a quorum of authorities"
@@ -653,7 +682,7 @@ groups:
         expr: >-
           meshpay_gateway_withdrawals_held > 0
         for: 1h
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} has withdrawals on hold"
@@ -678,7 +707,7 @@ groups:
         expr: >-
           max by (committee) (meshpay_gateway_withdrawals_untold_age_seconds) > 900
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Withdrawal receipts are not reaching the authorities of {{ $labels.committee }}"
@@ -701,6 +730,7 @@ groups:
         expr: >-
           meshpay_web_state{state=~"no_quorum|excluded"} == 1
         for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} cannot reach a quorum of authorities"
@@ -710,8 +740,10 @@ groups:
       - alert: MeshPayWebCertificateExpiring
         expr: >-
           meshpay_web_certificate_expiry_timestamp_seconds - time() < 14 * 86400 > 2 * 86400
+          or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayWebCertificateExpiring", alertstate="firing"}
+          and on (job, instance) ALERTS{alertname="MeshPayWebCertificateExpiryImminent", alertstate="pending"})
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.web }} of {{ $labels.committee }} expires within 14 days"
@@ -722,7 +754,7 @@ groups:
         expr: >-
           meshpay_web_certificate_expiry_timestamp_seconds - time() <= 2 * 86400
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
           summary: "The certificate of {{ $labels.web }} of {{ $labels.committee }} expires within two days, or has expired"
@@ -733,7 +765,7 @@ groups:
         expr: >-
           meshpay_web_certificate_reload_failing == 1
         for: 5m
-        keep_firing_for: 1m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} cannot use its certificate files"
@@ -747,6 +779,7 @@ groups:
           or sum by (committee, web) (rate(meshpay_web_relay_closed_total{reason="evicted"}[1m])) > 0
           or sum by (committee, web) (rate(meshpay_web_relay_refused_total{reason="queue_full"}[1m])) > 0
         for: 2m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} is turning phones away"
@@ -757,6 +790,7 @@ groups:
         expr: >-
           sum by (committee, web) (increase(meshpay_web_desk_requests_total{result="unavailable"}[5m])) > 2
         for: 0m
+        keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
           summary: "The cash desk of {{ $labels.web }} of {{ $labels.committee }} is failing"
