@@ -71,7 +71,9 @@ groups:
           / sum by (committee, authority)
           (rate(meshpay_request_seconds_count{request=~"transfer|confirmation"}[6h]))
 
+  # The home dashboard shows a fault within 30 seconds, whatever the global evaluation interval is.
   - name: committee
+    interval: 5s
     rules:
       - record: committee:meshpay_executions:rate1m
         expr: max by (committee) (authority:meshpay_executions:rate1m)
@@ -138,6 +140,154 @@ groups:
         expr: >-
           max by (committee) (count by (committee, digest)
           (count_values by (committee, authority) ("digest", meshpay_state_digest_prefix)))
+      # The members in the current views, or in the last ones while there is none.
+      - record: committee:meshpay_members:last
+        expr: >-
+          group by (committee, member) (meshpay_member_state and ignoring (member) instance:meshpay_committee_power:current)
+          or last_over_time(committee:meshpay_members:last[1h]) and on (committee) up{job="meshpay-authority"}
+          unless on (committee) instance:meshpay_committee_power:current
+      # A web node or gateway serves only while it reaches a quorum that would vote.
+      - record: committee:meshpay_quorum:reached
+        expr: >-
+          group by (committee) (meshpay_web_state{state="serving"} == 1 or meshpay_gateway_state{state="serving"} == 1)
+      - record: committee:meshpay_quorum:lost
+        expr: >-
+          group by (committee) (committee:meshpay_voting_power:possible < committee:meshpay_voting_power:quorum)
+          unless committee:meshpay_quorum:reached
+
+      # The findings behind "Can people pay?". The hundreds of a code are the answer: 0 yes, 1 at risk, 2 unknown and 3 no. Among the
+      # findings with one answer, a root cause has a higher code than its effects. docs/reference/alerts.md explains each cause.
+      - record: committee:meshpay_finding:code
+        expr: >-
+          390 + 0 * group by (committee) (committee:meshpay_quorum:lost unless on (committee) up{job=~"meshpay-(authority|gateway|web)"} == 1)
+        labels: {affects: all, cause: "No server responds"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          385 + 0 * group by (committee) (committee:meshpay_quorum:lost and on (committee) meshpay_change_phase{phase=~"stopped|locked|following"} == 1)
+        labels: {affects: all, cause: "A committee change is under way"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          380 + 0 * group by (committee) (committee:meshpay_quorum:lost)
+        labels: {affects: all, cause: "Too few authorities vote"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          370 + 0 * group by (committee) (meshpay_web_state{state="certificate_expired"} == 1
+          unless on (committee) meshpay_web_state{state="serving"} == 1)
+        labels: {affects: all, cause: "The web certificate has expired"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          365 + 0 * group by (committee) (meshpay_web_state{state=~"no_quorum|excluded"} == 1
+          unless on (committee) meshpay_web_state{state="serving"} == 1)
+        labels: {affects: all, cause: "No web node reaches a quorum"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          360 + 0 * group by (committee) (up{job="meshpay-web"} unless on (committee) meshpay_web_state{state="serving"} == 1)
+        labels: {affects: all, cause: "No web node is running"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          350 + 0 * group by (committee) (meshpay_gateway_state{state="ledger_behind"} == 1
+          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: gateway, cause: "The ledger has lost entries"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          345 + 0 * group by (committee) (meshpay_gateway_state{state="books_away"} == 1
+          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: gateway, cause: "The ledger database is unavailable"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          340 + 0 * group by (committee) (meshpay_gateway_state{state="no_quorum"} == 1
+          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: gateway, cause: "No gateway reaches a quorum"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          330 + 0 * group by (committee) (up{job="meshpay-gateway"} unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: gateway, cause: "No gateway is running"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          320 + 0 * group by (committee) (max by (committee) (meshpay_web_node_reachable
+          and on (committee, node) label_replace(meshpay_gateway_info, "node", "$1", "name", "(.*)")) == 0)
+        labels: {affects: withdraw, cause: "No web node reaches a gateway"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          310 + 0 * group by (committee) (meshpay_gateway_credits_owed_age_seconds > 30
+          unless on (committee) increase(meshpay_gateway_paid_out_total[30s]) > 0)
+        labels: {affects: top_up, cause: "Top-ups are not being paid"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          280 + 0 * group by (committee) (up{job=~"meshpay-(authority|gateway|web)"}
+          unless on (committee) committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum
+          unless on (committee) committee:meshpay_quorum:reached)
+        labels: {affects: all, cause: "No monitored server sees a quorum"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          210 + 0 * group by (committee) (up{job=~"meshpay-(authority|web)"} unless on (committee) up{job="meshpay-gateway"})
+        labels: {affects: gateway, cause: "No gateway is monitored"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          180 + 0 * group by (committee) (up{job="meshpay-authority"}
+          unless on (committee) committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum)
+        labels: {affects: all, cause: "No monitored authority sees a quorum"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          170 + 0 * group by (committee) (committee:meshpay_voting_power:voting - committee:meshpay_voting_power:largest < committee:meshpay_voting_power:quorum
+          and committee:meshpay_voting_power:voting < committee:meshpay_voting_power:all)
+        labels: {affects: all, cause: "One more failure stops payments"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          160 + 0 * group by (committee) (up{job="meshpay-web"} unless on (job, instance) meshpay_web_state{state="serving"} == 1)
+        labels: {affects: all, cause: "A web node is not serving"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          155 + 0 * group by (committee) (up{job="meshpay-gateway"} and on (committee) meshpay_web_till_requests_total
+          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: pay, cause: "Cards need a serving gateway"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          150 + 0 * group by (committee) (meshpay_gateway_credits_owed_age_seconds > 30)
+        labels: {affects: top_up, cause: "Top-ups are delayed"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          140 + 0 * group by (committee) (up{job="meshpay-gateway"} unless on (job, instance) meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: gateway, cause: "A gateway is not serving"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          135 + 0 * group by (committee) (meshpay_gateway_ledger_copies < meshpay_gateway_ledger_copies_expected)
+        labels: {affects: gateway, cause: "A copy of the ledger is missing"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          130 + 0 * group by (committee) (rate(meshpay_refusals_total{code="OVERLOADED"}[1m]) > 1)
+        labels: {affects: all, cause: "An authority is overloaded"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          125 + 0 * group by (committee) (meshpay_account_map_usage_ratio >= 1)
+        labels: {affects: all, cause: "No room for new accounts"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          120 + 0 * group by (committee) (meshpay_contact{contact=~"recovering|partitioned"} == 1)
+        labels: {affects: withdraw, cause: "An authority is not in sync"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          10 + 0 * group by (committee) (meshpay_gateway_state{state="serving"} == 1)
+        labels: {affects: gateway, cause: "A gateway is serving"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          0 + 0 * group by (committee) (committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum
+          or committee:meshpay_quorum:reached)
+        labels: {affects: all, cause: "A quorum votes"}
+
+      # For each action, the worst finding that affects it.
+      - record: committee:meshpay_verdict:code
+        expr: >-
+          max without (affects) (topk by (committee) (1, committee:meshpay_finding:code{affects=~"all|pay"}))
+        labels: {action: pay}
+      - record: committee:meshpay_verdict:code
+        expr: >-
+          max without (affects) (topk by (committee) (1, committee:meshpay_finding:code{affects=~"all|gateway|top_up"}))
+        labels: {action: top_up}
+      - record: committee:meshpay_verdict:code
+        expr: >-
+          max without (affects) (topk by (committee) (1, committee:meshpay_finding:code{affects=~"all|gateway|withdraw"}))
+        labels: {action: withdraw}
 
   # The servers to which alerts and dashboards link for the manual. To use one fixed server, replace the last expression with
   #   label_replace(vector(1), "instance", "HOST:PORT", "", "")
