@@ -23,7 +23,7 @@ export type RenderResponse = DashboardReport | { error: string };
 
 export interface DashboardReport {
   variables: Record<string, VariableReport>;
-  /** In the order of the dashboard's file, without the panels of collapsed rows. */
+  /** From top to bottom and left to right, without the panels of collapsed rows. */
   panels: PanelReport[];
 }
 

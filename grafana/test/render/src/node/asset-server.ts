@@ -9,7 +9,10 @@ const GRAFANA_ASSETS = join(BUNDLES, '../node_modules/@grafana/ui/dist/public');
 /** Where Debian's fonts-inter puts Grafana's font, which the npm packages do not contain. */
 const FONTS = '/usr/share/fonts/opentype/inter';
 
-const BLANK_ICON = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"/>';
+/** The time picker's left arrow, which the package lacks. */
+const DOUBLE_LEFT_ICON = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24">
+  <path d="M11 9l-3 3 3 3M16.5 9l-3 3 3 3" fill="none" stroke="currentColor" stroke-width="2"
+    stroke-linecap="round" stroke-linejoin="round"/></svg>`;
 
 const CONTENT_TYPES: Record<string, string> = {
   '.css': 'text/css',
@@ -27,11 +30,8 @@ export async function startAssetServer(): Promise<Server> {
     const contentType = CONTENT_TYPES[extname(file)] ?? 'application/octet-stream';
     const send = (content: Buffer | string) =>
       response.writeHead(200, { 'content-type': contentType }).end(content);
-    readFile(file).then(
-      send,
-      // The package lacks a few icons, such as one of the time picker's arrows.
-      () => (file.endsWith('.svg') ? send(BLANK_ICON) : response.writeHead(404).end()),
-    );
+    if (file.endsWith('angle-double-left.svg')) send(DOUBLE_LEFT_ICON);
+    else readFile(file).then(send, () => response.writeHead(404).end());
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return server;

@@ -22,7 +22,10 @@ export class Renderer {
   static async start(prometheusUrl: string): Promise<Renderer> {
     const executablePath = findChromium();
     const assetServer = await startAssetServer();
-    const browser = await chromium.launch({ executablePath, args: ['--disable-gpu'] });
+    const browser = await chromium.launch({
+      executablePath,
+      args: ['--disable-gpu', '--font-render-hinting=none'],
+    });
     return new Renderer(browser, assetServer, prometheusUrl);
   }
 

@@ -1,5 +1,4 @@
 import {
-  type MultiValueVariable,
   type SceneComponentProps,
   type SceneGridLayout,
   SceneObjectBase,
@@ -13,7 +12,7 @@ import { type Dashboard, type DashboardLink, VariableHide } from '@grafana/schem
 import { Button, RefreshPicker } from '@grafana/ui';
 import type { RenderRequest } from '../../protocol';
 import { createGrid } from './grid';
-import { createVariable } from './variables';
+import { createVariable, type Variable } from './variables';
 
 interface State extends SceneObjectState {
   title: string;
@@ -45,8 +44,8 @@ export class DashboardScene extends SceneObjectBase<State> {
     });
   }
 
-  get variables(): MultiValueVariable[] {
-    return this.state.$variables?.state.variables as MultiValueVariable[];
+  get variables(): Variable[] {
+    return this.state.$variables?.state.variables as Variable[];
   }
 }
 

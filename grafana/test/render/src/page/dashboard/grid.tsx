@@ -1,5 +1,5 @@
 // Behaves like public/app/features/dashboard-scene/serialization/transformSaveModelToScene.ts.
-import type { FieldConfigSource } from '@grafana/data';
+import type { DataTransformerConfig, FieldConfigSource } from '@grafana/data';
 import {
   SceneDataTransformer,
   type SceneDataQuery,
@@ -62,15 +62,17 @@ function createPanel(json: Panel): VizPanel {
   for (const option of ['repeat', 'timeFrom', 'timeShift'] as const) {
     if (json[option]) throw new Error(`"${json.title}" uses "${option}", which is not supported`);
   }
+  const pluginId = panelPlugin(json.type).meta.id;
+  if (!json.targets?.length) throw new Error(`"${json.title}" has no queries`);
   const queryRunner = new SceneQueryRunner({
     datasource: json.datasource ?? undefined,
-    queries: (json.targets ?? []) as SceneDataQuery[],
+    queries: json.targets as SceneDataQuery[],
     minInterval: json.interval,
     maxDataPoints: json.maxDataPoints,
     maxDataPointsFromWidth: true,
   });
   return new VizPanel({
-    pluginId: panelPlugin(json.type).meta.id,
+    pluginId,
     title: json.title ?? '',
     description: json.description,
     options: json.options ?? {},
@@ -82,7 +84,7 @@ function createPanel(json: Panel): VizPanel {
     menu: new VizPanelMenu({}),
     $data: new SceneDataTransformer({
       $data: queryRunner,
-      transformations: json.transformations ?? [],
+      transformations: (json.transformations ?? []) as DataTransformerConfig[],
     }),
   });
 }

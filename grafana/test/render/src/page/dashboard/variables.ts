@@ -1,17 +1,16 @@
-import { DataSourceVariable, type MultiValueVariable, QueryVariable } from '@grafana/scenes';
+import { DataSourceVariable, QueryVariable } from '@grafana/scenes';
 import type { VariableModel } from '@grafana/schema';
 
+export type Variable = DataSourceVariable | QueryVariable;
+
 /** `selection` has the effect of `var-NAME=VALUE` in the dashboard's URL. */
-export function createVariable(
-  json: VariableModel,
-  selection?: string | string[],
-): MultiValueVariable {
+export function createVariable(json: VariableModel, selection?: string | string[]): Variable {
   const variable = fromJson(json);
   if (selection !== undefined) variable.urlSync?.updateFromUrl({ [`var-${json.name}`]: selection });
   return variable;
 }
 
-function fromJson(json: VariableModel): MultiValueVariable {
+function fromJson(json: VariableModel): Variable {
   const state = {
     name: json.name,
     label: json.label,

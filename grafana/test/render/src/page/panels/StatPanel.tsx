@@ -89,7 +89,7 @@ export const statPlugin = new PanelPlugin(observablePanel(StatPanel))
   .useFieldConfig()
   .setNoPadding()
   .setPanelOptions(
-    withDefaults({
+    withDefaults<Options>({
       ...defaultOptions,
       orientation: VizOrientation.Auto,
       reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },

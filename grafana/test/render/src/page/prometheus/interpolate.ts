@@ -4,7 +4,7 @@ import type { Macros } from './intervals';
 
 /** Replaces the macros, and the variables of the panel or variable that made a request. */
 export function interpolate(text: string, scope: ScopedVars | undefined, macros: Macros): string {
-  const origin = scope?.__sceneObject?.value.valueOf() as SceneObject;
+  const origin = (scope?.__sceneObject?.value as object).valueOf() as SceneObject;
   const values = Object.entries(macros).map(([name, value]) => [name, { value }] as const);
   return sceneGraph.interpolate(origin, text, Object.fromEntries(values), formatValue);
 }

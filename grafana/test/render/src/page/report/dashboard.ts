@@ -1,4 +1,4 @@
-import { type MultiValueVariable, sceneGraph, type VizPanel } from '@grafana/scenes';
+import { sceneGraph, type VizPanel } from '@grafana/scenes';
 import {
   type DashboardReport,
   type PanelReport,
@@ -7,8 +7,9 @@ import {
 } from '../../protocol';
 import type { DashboardScene } from '../dashboard/DashboardScene';
 import { visiblePanels } from '../dashboard/grid';
+import type { Variable } from '../dashboard/variables';
 import { readContent } from './content';
-import { all, panelElement, textOf } from './dom';
+import { all, hasEllipsis, panelElement, textOf } from './dom';
 
 export function reportDashboard(scene: DashboardScene): DashboardReport {
   return {
@@ -19,11 +20,8 @@ export function reportDashboard(scene: DashboardScene): DashboardReport {
   };
 }
 
-function reportVariable({ state: { value, options } }: MultiValueVariable): VariableReport {
-  return {
-    value: Array.isArray(value) ? value.map(String) : String(value),
-    options: options.map((option) => String(option.value)),
-  };
+function reportVariable({ state: { value, options } }: Variable): VariableReport {
+  return { value, options: options.map((option) => option.value) } as VariableReport;
 }
 
 function reportPanel(panel: VizPanel, row: string): PanelReport {
@@ -38,7 +36,7 @@ function reportPanel(panel: VizPanel, row: string): PanelReport {
     type,
     row,
     isAboveFold: element.getBoundingClientRect().bottom <= VIEWPORT.height,
-    isTitleCut: heading !== null && heading.scrollWidth > heading.clientWidth,
+    isTitleCut: heading !== null && hasEllipsis(heading),
     errors: [
       ...errors.map((error) => error.message ?? 'unknown error'),
       ...all(element, '.panel-error').map(textOf),

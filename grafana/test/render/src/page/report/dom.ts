@@ -22,17 +22,26 @@ export function needsScrolling(element: Element): boolean {
   );
 }
 
-/** Whether any of an element's text is to the left or right of its content box. */
+/** Whether any of an element's text is to the left or right of a container. */
 export function isTextCut(element: Element, container = element): boolean {
-  const range = document.createRange();
-  range.selectNodeContents(element);
-  const text = range.getBoundingClientRect();
+  const text = textBounds(element);
   const box = container.getBoundingClientRect();
   return text.width > 0 && (text.left < box.left - TOLERANCE || text.right > box.right + TOLERANCE);
+}
+
+/** An ellipsis appears for a fraction of a pixel, which `scrollWidth` would round away. */
+export function hasEllipsis(element: Element): boolean {
+  return textBounds(element).width > element.getBoundingClientRect().width + 0.05;
 }
 
 export function sticksOutVertically(element: Element, container: Element): boolean {
   const inner = element.getBoundingClientRect();
   const outer = container.getBoundingClientRect();
   return inner.top < outer.top - TOLERANCE || inner.bottom > outer.bottom + TOLERANCE;
+}
+
+function textBounds(element: Element): DOMRect {
+  const range = document.createRange();
+  range.selectNodeContents(element);
+  return range.getBoundingClientRect();
 }

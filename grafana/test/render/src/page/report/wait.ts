@@ -9,6 +9,9 @@ const TIMEOUT_MILLIS = 60_000;
 const QUIET_FRAMES = 2;
 
 let pendingFetches = 0;
+let hasUncaughtError = false;
+
+window.addEventListener('error', () => (hasUncaughtError = true));
 
 // Icons are fetched after they are mounted, and nothing in the DOM says that one is still missing.
 const nativeFetch = window.fetch.bind(window);
@@ -37,6 +40,7 @@ export async function waitUntilRendered(scene: DashboardScene): Promise<void> {
   try {
     while (quietFrames <= QUIET_FRAMES) {
       await new Promise(requestAnimationFrame);
+      if (hasUncaughtError) throw new Error('the page threw an error');
       const pending = pendingWork(scene);
       quietFrames = pending.length === 0 ? quietFrames + 1 : 0;
       if (performance.now() > deadline) {
