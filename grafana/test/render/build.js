@@ -1,32 +1,25 @@
 // Bundles the renderer and its page into target/.
 import { build } from 'esbuild';
+import { readFileSync } from 'node:fs';
 
-/**
- * Scenes is bundled from its CommonJS build, which would load second copies of the other Grafana
- * packages.
- * @type {import('esbuild').Plugin}
- */
-const requireAsImport = {
-  name: 'require-as-import',
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+
+/** Packages that no rendered component uses. package.json installs a placeholder in their place. */
+const OMITTED = Object.entries(manifest.overrides)
+  .filter(([, version]) => version === '$omitted')
+  .map(([name]) => name);
+
+/** The panel builders of scenes, which are not used here, import a name that this module lacks. */
+const TABLE_SCHEMA = '@grafana/schema/dist/esm/raw/composable/table';
+
+const stubs = {
+  name: 'stubs',
   setup(bundler) {
-    bundler.onResolve({ filter: /^@grafana\// }, ({ path, kind, resolveDir }) =>
-      kind === 'require-call'
-        ? bundler.resolve(path, { kind: 'import-statement', resolveDir })
-        : null,
-    );
-  },
-};
-
-const UNUSED = ['monaco-editor'];
-
-/** @type {import('esbuild').Plugin} */
-const omitUnused = {
-  name: 'omit-unused',
-  setup(bundler) {
-    const filter = new RegExp(`^(${UNUSED.join('|')})(/|$)`);
-    bundler.onResolve({ filter }, ({ path }) => ({ path, namespace: 'unused' }));
-    bundler.onLoad({ filter: /^/, namespace: 'unused' }, () => ({
-      contents: 'module.exports = {}',
+    const filter = new RegExp(`^(${[...OMITTED, TABLE_SCHEMA].join('|')})(/|$)`);
+    bundler.onResolve({ filter }, () => ({ path: 'stub', namespace: 'stub' }));
+    // Any name can be imported from a CommonJS module.
+    bundler.onLoad({ filter: /^/, namespace: 'stub' }, () => ({
+      contents: 'module.exports = class {}',
     }));
   },
 };
@@ -47,7 +40,10 @@ await Promise.all([
     format: 'esm',
     loader: { '.html': 'copy' },
     define: { 'process.env.NODE_ENV': '"production"', 'process.env': '{}', global: 'window' },
-    plugins: [omitUnused, requireAsImport],
+    // The "module" entry of scenes names a missing file, and its CommonJS build would load second
+    // copies of the other Grafana packages.
+    alias: { '@grafana/scenes': '@grafana/scenes/dist/esm/packages/scenes/src/index.js' },
+    plugins: [stubs],
     logLevel: 'error',
   }),
 ]);
