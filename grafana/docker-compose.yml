@@ -1,7 +1,9 @@
 # Runs Prometheus on http://127.0.0.1:9090 and Grafana on http://127.0.0.1:3000 for a committee on this machine:
 #   docker compose up
+# Runs only Grafana, for a Prometheus that is running already, such as that of meshpay monitor:
+#   PROMETHEUS_URL=http://127.0.0.1:9090 GRAFANA_PORT=3000 docker compose up grafana
 # Both use the host network, because authorities serve metrics only on the loopback address. This works on Linux; Docker
-# Desktop needs "host networking" enabled. Anyone who can reach port 3000 has read-only access.
+# Desktop needs "host networking" enabled. Anyone who can reach Grafana has read-only access.
 services:
   prometheus:
     image: prom/prometheus:v3.13.1
@@ -19,6 +21,7 @@ services:
     network_mode: host
     environment:
       GF_SERVER_HTTP_ADDR: 127.0.0.1
+      GF_SERVER_HTTP_PORT: ${GRAFANA_PORT:-3000}
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       # No administrator is created, and both the login form and basic authentication are disabled.
@@ -27,7 +30,8 @@ services:
       GF_AUTH_BASIC_ENABLED: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_PATHS_PROVISIONING: /etc/meshpay/provisioning
-      PROMETHEUS_URL: http://127.0.0.1:9090
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/meshpay/dashboards/committee.json
+      PROMETHEUS_URL: ${PROMETHEUS_URL:-http://127.0.0.1:9090}
       MESHPAY_DASHBOARDS: /etc/meshpay/dashboards
     volumes:
       - .:/etc/meshpay:ro

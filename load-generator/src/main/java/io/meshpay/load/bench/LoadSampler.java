@@ -123,10 +123,13 @@ final class LoadSampler implements LoadSampleListener {
 
   /** Records the final partial interval when the phase ends. */
   void end(LoadAggregator reading) {
+    end(reading, LoadStatistics.Gauges.IDLE);
+  }
+
+  /** Like {@link #end(LoadAggregator)}, for a load that continues with another phase at once. */
+  void end(LoadAggregator reading, LoadStatistics.Gauges next) {
     LoadCounts counts = counts(reading);
-    subject
-        .figures()
-        .add(subject.phase(), counts.since(lastCounts), reading, LoadStatistics.Gauges.IDLE);
+    subject.figures().add(subject.phase(), counts.since(lastCounts), reading, next);
     lastCounts = counts;
   }
 

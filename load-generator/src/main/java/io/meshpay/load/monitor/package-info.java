@@ -1,6 +1,6 @@
 /**
- * {@code meshpay monitor}: runs Prometheus with the project's rules against local authorities and
- * gateways.
+ * {@code meshpay monitor}: runs Prometheus and Grafana with the project's rules and dashboards
+ * against local servers.
  */
 @NullMarked
 package io.meshpay.load.monitor;

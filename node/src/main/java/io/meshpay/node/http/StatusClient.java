@@ -129,10 +129,19 @@ public final class StatusClient implements AutoCloseable {
 
   /** Fetches {@code /status} with another timeout. */
   public JsonNode status(Duration timeout) throws IOException, InterruptedException {
+    return json("/status", timeout);
+  }
+
+  /** Fetches any JSON document. */
+  public JsonNode json(String path) throws IOException, InterruptedException {
+    return json(path, TIMEOUT);
+  }
+
+  private JsonNode json(String path, Duration timeout) throws IOException, InterruptedException {
     try {
-      return JsonMapper.shared().readTree(body("/status", timeout));
+      return JsonMapper.shared().readTree(body(path, timeout));
     } catch (JacksonException e) {
-      throw new IOException(root + "/status returned invalid JSON", e);
+      throw new IOException(root + path + " returned invalid JSON", e);
     }
   }
 

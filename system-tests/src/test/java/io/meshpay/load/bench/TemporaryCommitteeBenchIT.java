@@ -11,6 +11,10 @@ import io.meshpay.load.report.LoadResult;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.CommitteeBuilder;
 import io.meshpay.system.harness.Launcher;
+import io.meshpay.system.harness.Poll;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,6 +100,30 @@ final class TemporaryCommitteeBenchIT {
       String difference = result.check().differences().getFirst();
       assertTrue(difference.startsWith("authority-4 ended"), difference);
       assertEquals(false, result.check().isDelivered());
+
+      steadyLoadKeepsItsRate(committee);
+    }
+  }
+
+  /** Shares a committee with another test, because starting one costs four JVMs. */
+  private static void steadyLoadKeepsItsRate(LocalCommittee committee) throws Exception {
+    int perSecond = 20;
+    MeterRegistry registry = new SimpleMeterRegistry();
+    LoadStatistics statistics = new LoadStatistics();
+    statistics.meters().add(registry);
+    long startNanos = System.nanoTime();
+    try (SteadyLoad load = SteadyLoad.start(committee, perSecond, statistics)) {
+      double confirmed =
+          Poll.until(
+              () -> {
+                load.check();
+                Counter payments =
+                    registry.find("meshpay.client.payments").tag("outcome", "confirmed").counter();
+                return payments == null ? 0.0 : payments.count();
+              },
+              count -> count >= 2 * perSecond);
+      double seconds = (System.nanoTime() - startNanos) / 1e9;
+      assertTrue(confirmed <= perSecond * seconds + 1, confirmed + " in " + seconds + " s");
     }
   }
 }

@@ -17,5 +17,8 @@ final class ClusterTargetsTest {
     assertEquals(
         site.authorities().stream().map(Server::local).toList(),
         ScrapeTargets.authoritiesIn(folder.resolve("c")));
+    assertEquals(
+        "4 authorities of c, on 6 machines",
+        MonitorCommand.describe(ScrapeTargets.authoritiesIn(folder.resolve("c")), "c"));
   }
 }
