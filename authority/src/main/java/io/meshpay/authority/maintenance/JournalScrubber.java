@@ -66,6 +66,7 @@ public final class JournalScrubber {
   private volatile @Nullable String corruption;
 
   // The rest belongs to the scrubber's thread.
+  private final DescriptorProbe descriptors = new DescriptorProbe();
   private long firstPosition = Long.MAX_VALUE;
   private long nextPosition = 1;
   private long resumedPosition;
@@ -194,7 +195,8 @@ public final class JournalScrubber {
     } catch (SegmentsMissingException pruned) {
       throw pruned;
     } catch (IOException unreadable) {
-      if (isClosing || ++readErrors < READ_ERRORS_MAX) {
+      // A process without file descriptors cannot open a sound segment either.
+      if (isClosing || !descriptors.problem().isEmpty() || ++readErrors < READ_ERRORS_MAX) {
         throw unreadable;
       }
       skip(
