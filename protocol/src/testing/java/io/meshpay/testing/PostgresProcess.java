@@ -27,13 +27,15 @@ public final class PostgresProcess implements AutoCloseable {
 
   private final Path directory;
   private final int port;
-  private final Process process;
+  private final List<String> command;
+  private Process process;
   private int databases;
 
-  private PostgresProcess(Path directory, int port, Process process) {
+  private PostgresProcess(Path directory, int port, List<String> command) throws IOException {
     this.directory = directory;
     this.port = port;
-    this.process = process;
+    this.command = command;
+    process = start(command, directory);
   }
 
   /** Returns the directory of the PostgreSQL binaries, or null if PostgreSQL is not installed. */
@@ -67,21 +69,19 @@ public final class PostgresProcess implements AutoCloseable {
         asUser(
             isRoot, binDirectory.resolve("initdb"), "-U", USER, "-A", "trust", "--no-sync", data),
         directory);
-    Process process =
-        start(
-            asUser(
-                isRoot,
-                binDirectory.resolve("postgres"),
-                "-D",
-                data,
-                "-p",
-                port,
-                "-k",
-                directory,
-                "-h",
-                "127.0.0.1"),
-            directory);
-    PostgresProcess server = new PostgresProcess(directory, port, process);
+    List<String> command =
+        asUser(
+            isRoot,
+            binDirectory.resolve("postgres"),
+            "-D",
+            data,
+            "-p",
+            port,
+            "-k",
+            directory,
+            "-h",
+            "127.0.0.1");
+    PostgresProcess server = new PostgresProcess(directory, port, command);
     server.await();
     return server;
   }
@@ -123,6 +123,18 @@ public final class PostgresProcess implements AutoCloseable {
         process.waitFor(50, TimeUnit.MILLISECONDS);
       }
     }
+  }
+
+  /** Stops the server and disconnects its clients, which is a fast shutdown (postgres(1)). */
+  public void stop() throws Exception {
+    run(List.of("kill", "-INT", String.valueOf(process.pid())), directory);
+    process.waitFor();
+  }
+
+  /** Starts a stopped server again, on the same port and data. */
+  public void restart() throws Exception {
+    process = start(command, directory);
+    await();
   }
 
   private Connection connect(String database) throws SQLException {

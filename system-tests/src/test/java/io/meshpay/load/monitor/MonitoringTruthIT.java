@@ -15,16 +15,13 @@ import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.FaultyDisk;
 import io.meshpay.system.harness.NamespaceNetwork;
 import io.meshpay.system.harness.Poll;
-import io.meshpay.system.harness.Response;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +37,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,13 +47,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Holds monitoring to the truth. Each row of {@link #faults} breaks a real committee of four, makes
  * a payment, and compares its outcome with {@code /ready}, {@code committee status} and the
- * critical alerts of a real Prometheus. It then repairs the committee, and every signal must
- * recover.
+ * critical alerts of a real Prometheus. It then repairs the committee as the runbook says, and
+ * every signal must recover.
  *
  * <p>Prometheus has three views, as three values of the label {@code committee}: all members, only
  * member 1, which stays healthy unless all fail, and only member 4, which every fault hits. It
@@ -73,9 +70,6 @@ final class MonitoringTruthIT {
   private static final String AT_RISK = "QuorumAtRisk";
   private static final String LOST = "QuorumLost";
   private static final String UNKNOWN = "QuorumUnknown";
-
-  /** Outlasts the time in which a member notices some lost peers before others. */
-  private static final String PENDING = "5s";
 
   /** The latency alerts depend on this machine's speed, so they may be true at any time. */
   private static final String CRITICAL =
@@ -121,7 +115,7 @@ final class MonitoringTruthIT {
   private Path folder;
   private NamespaceNetwork network;
   private TestSite site;
-  private PrometheusProcess prometheus;
+  private TestPrometheus prometheus;
 
   private List<Fault> faults() {
     List<String> risk = List.of(AT_RISK, AT_RISK, AT_RISK);
@@ -132,6 +126,7 @@ final class MonitoringTruthIT {
     Set<Integer> one = Set.of(4);
     Set<Integer> two = Set.of(3, 4);
     Set<String> stalled = Set.of("AuthorityStalled");
+    Set<String> stuck = Set.of("AuthorityStalled", "PipelineStuck");
     Set<String> readOnly = Set.of("AuthorityReadOnly");
     Set<String> full = Set.of("AuthorityDiskFull", "DiskNearlyFull");
     Set<String> silent = Set.of();
@@ -141,8 +136,10 @@ final class MonitoringTruthIT {
         new Fault("wrong key", this::startWithWrongKey, true, one, blind, silent),
         new Fault("read-only", () -> failDisks(one), true, one, risk, readOnly),
         new Fault("hung disk", () -> hangDisks(one), true, one, risk, stalled),
-        new Fault("full disk", this::fillDisk, true, one, risk, full),
+        new Fault("hung disk with waiting orders", this::hangDiskAndPay, true, one, risk, stuck),
         new Fault("no descriptors", () -> takeDescriptors(one), true, one, risk, stalled),
+        // After the row above: a snapshot that the full disk has delayed needs descriptors.
+        new Fault("full disk", this::fillDisk, true, one, risk, full),
         new Fault(
             "cannot send", () -> cut(one, Set.of(CLIENTS, 1, 2, 3)), true, none, blind, silent),
         new Fault(
@@ -176,12 +173,17 @@ final class MonitoringTruthIT {
             Set.of("ChangeStuck")));
   }
 
+  /** Returns the alerts that some row of the table awaits, and then sees end. */
+  Set<String> provenAlerts() {
+    return faults().stream()
+        .flatMap(each -> Stream.concat(each.quorumAlerts().stream(), each.causes().stream()))
+        .map(name -> "MeshPay" + name)
+        .collect(Collectors.toSet());
+  }
+
   @BeforeAll
   void start(@TempDir Path temporary) throws Exception {
     folder = temporary;
-    Path program =
-        Objects.requireNonNull(
-            PrometheusProcess.find(System.getenv("PATH")), "apt-get install prometheus");
     network = new NamespaceNetwork(MEMBERS.size());
     opened.push(network);
     site =
@@ -212,15 +214,9 @@ final class MonitoringTruthIT {
         List.of(
             targets.getFirst().replace("\"all\"", "\"bystander\""),
             targets.getLast().replace("\"all\"", "\"victim\"")));
-    edit(files.config(), "(scrape_interval|evaluation_interval): \\d+s", "$1: 2s");
-    edit(files.root().resolve("rules/alerts.yml"), "(for): \\d+[sm]\n", "$1: " + PENDING + "\n");
-    prometheus = PrometheusProcess.start(program, files, TestSite.freePort());
+    prometheus = TestPrometheus.startWithShortWindows(files);
     opened.push(prometheus);
     awaitHealthy();
-  }
-
-  private static void edit(Path file, String pattern, String replacement) throws IOException {
-    Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
   }
 
   @AfterAll
@@ -233,6 +229,7 @@ final class MonitoringTruthIT {
   @ParameterizedTest
   @MethodSource("faults")
   void monitoringAgreesWithAPayment(Fault fault) throws Exception {
+    site.collectGarbage();
     long startNanos = System.nanoTime();
     fault.inject().run();
     List<Set<String>> alerts = new ArrayList<>();
@@ -272,7 +269,8 @@ final class MonitoringTruthIT {
   }
 
   private void awaitHealthy() throws Exception {
-    Poll.until(() -> query("committee:meshpay_voting_power:voting == 4").size() == VIEWS.size());
+    prometheus.await(
+        "committee:meshpay_voting_power:voting == 4", views -> views.size() == VIEWS.size());
     await(
         new Signals(
             Set.of(),
@@ -286,12 +284,7 @@ final class MonitoringTruthIT {
 
   private void await(Signals expected) throws Exception {
     // The alerts come last and cost least to read.
-    Poll.until(
-        () -> {
-          prometheus.check(500);
-          return alerts();
-        },
-        expected.alerts()::equals);
+    prometheus.await(this::alerts, expected.alerts()::equals);
     Poll.until(
         () ->
             new Signals(
@@ -328,20 +321,11 @@ final class MonitoringTruthIT {
   }
 
   private Set<String> alertNames(String expression) {
-    return query(expression)
+    return prometheus
+        .query(expression)
         .valueStream()
         .map(alert -> alert.at("/metric/alertname").asString().replace("MeshPay", ""))
-        // After a minute, this alert reports a hung disk too.
-        .map(name -> name.replace("PipelineStuck", "AuthorityStalled"))
         .collect(Collectors.toSet());
-  }
-
-  private JsonNode query(String expression) {
-    String encoded = URLEncoder.encode(expression, StandardCharsets.UTF_8);
-    return Response.get(prometheus.root() + "/api/v1/query?query=" + encoded)
-        .ok()
-        .json()
-        .at("/data/result");
   }
 
   private CommandRun wallet(String command, Object... options) {
@@ -408,6 +392,11 @@ final class MonitoringTruthIT {
       repairs.push(disk(member)::repair);
       disk(member).hang();
     }
+  }
+
+  private void hangDiskAndPay() throws Exception {
+    hangDisks(Set.of(4));
+    assertEquals(ExitCode.DONE, wallet("pay", "--to", site.address(2), "--amount=1").exitCode());
   }
 
   /** The journal is preallocated, so votes go on until its segments are used up. */

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The disk of an authority that runs as a process. Its data directory is a small tmpfs, which can
- * be filled. A preloaded library (LD_PRELOAD in ld.so(8)) makes its fsyncs hang or fail while a
- * file says so. It needs root and a C compiler.
+ * be filled. A preloaded library (LD_PRELOAD in ld.so(8)) makes its fsyncs slow, hang or fail while
+ * a file says so. It needs root and a C compiler.
  */
 public final class FaultyDisk implements AutoCloseable {
   private static final String LIBRARY =
@@ -28,6 +28,7 @@ public final class FaultyDisk implements AutoCloseable {
       #include <unistd.h>
       static int sync_file(long call, int fd) {
         while (access(HANG, F_OK) == 0) usleep(50000);
+        if (access(SLOW, F_OK) == 0) usleep(100000);
         if (access(FAIL, F_OK) == 0) { errno = EIO; return -1; }
         return syscall(call, fd);
       }
@@ -36,12 +37,14 @@ public final class FaultyDisk implements AutoCloseable {
       """;
 
   private final Path data;
+  private final Path slow;
   private final Path hang;
   private final Path fail;
 
   /** Equips an authority that has not run yet. */
   public FaultyDisk(Server authority) throws IOException, InterruptedException {
     data = Files.createDirectories(authority.settings().data());
+    slow = authority.file("fsync-is-slow");
     hang = authority.file("fsync-hangs");
     fail = authority.file("fsync-fails");
     Path library = authority.file("fsync.so");
@@ -50,6 +53,7 @@ public final class FaultyDisk implements AutoCloseable {
         "cc",
         "-shared",
         "-fPIC",
+        "-DSLOW=\"" + slow + '"',
         "-DHANG=\"" + hang + '"',
         "-DFAIL=\"" + fail + '"',
         "-o",
@@ -57,6 +61,11 @@ public final class FaultyDisk implements AutoCloseable {
         source);
     authority.setEnvironment(Map.of("LD_PRELOAD", library.toString()));
     run("mount", "-t", "tmpfs", "-o", "size=128m,mode=700", "tmpfs", data);
+  }
+
+  /** Makes every fsync take 100 ms. */
+  public void slowDown() throws IOException {
+    Files.createFile(slow);
   }
 
   public void hang() throws IOException {
@@ -84,7 +93,7 @@ public final class FaultyDisk implements AutoCloseable {
   }
 
   public void repair() throws IOException {
-    for (Path file : List.of(hang, fail, data.resolve("filler"))) {
+    for (Path file : List.of(slow, hang, fail, data.resolve("filler"))) {
       Files.deleteIfExists(file);
     }
   }

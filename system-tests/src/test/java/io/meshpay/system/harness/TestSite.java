@@ -356,6 +356,17 @@ public final class TestSite implements AutoCloseable {
     }
   }
 
+  /** Runs a full garbage collection in every started server. */
+  public void collectGarbage() throws IOException, InterruptedException {
+    System.gc();
+    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    for (Server each : servers()) {
+      if (each.isProcess() && each.isAlive()) {
+        FaultyDisk.run(jcmd, each.handle().pid(), "GC.run");
+      }
+    }
+  }
+
   /** Sets the wall clock of the processes and the embedded authorities. It keeps running. */
   public void setClock(Instant time) throws IOException {
     clock.set(time);
