@@ -85,6 +85,8 @@ test('a tab that is killed at any step of a payment pays exactly once', async ({
       // The page finishes the payment without a tap, and scanning the code again pays nothing.
       await expectAccount(site, payer, { balance: `${20 - orders}.00`, orders });
       await expectBalance(page, `${20 - orders}.00`);
+      // The balance can change first. A payment that the page still lists as pending would say "Paid".
+      await expect(page.getByRole('region', { name: 'Pending' })).toBeHidden();
       await openLink(page, request);
       await expectScreen(page, 'Already paid');
     });
