@@ -55,7 +55,7 @@ collect_files() {
   cp -r site/systemd "$home/tools" # Installed units name this path.
   cp -r web/systemd web/site "$home/web"
   cp -r --parents cli/containers "$home"
-  find grafana -mindepth 1 -maxdepth 1 ! -name test -exec cp -r {} "$home/grafana" \;
+  find grafana -mindepth 1 -maxdepth 1 ! -name test ! -name generator -exec cp -r {} "$home/grafana" \;
 }
 
 # The class caches survive moving the directory if each library keeps its size and timestamp (JDK 25,

@@ -85,6 +85,13 @@ function anchorRows(md: MarkdownRenderer): void {
   };
 }
 
+/** The home dashboard links to an alert by its name, which Grafana cannot turn into lower case. */
+function anchorAlerts(md: MarkdownRenderer): void {
+  const render = md.render.bind(md);
+  md.render = (source, env: MarkdownEnv) =>
+    render(source, env).replace(/(<h3 [^>]*>)(MeshPay[A-Z]\w+)/g, '$1<span id="$2">$2</span>');
+}
+
 /** The index has an entry per heading (splitPageIntoSections in VitePress), so rows become headings. */
 const renderForSearch = (
   source: string,
@@ -128,7 +135,7 @@ export default defineConfig({
   head: [['link', { rel: 'icon', href: 'data:,' }]],
   markdown: {
     attrs: { disable: true },
-    config: (md) => void md.use(githubMarkdown).use(anchorRows),
+    config: (md) => void md.use(githubMarkdown).use(anchorRows).use(anchorAlerts),
   },
   vue: { template: { transformAssetUrls: false } },
   vite: { plugins: [listLicences], build: { chunkSizeWarningLimit: 2000 } },

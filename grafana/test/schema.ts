@@ -2,9 +2,7 @@
 // @grafana/schema is that of the Grafana image in docker-compose.yml.
 import type { Dataquery } from "@grafana/grafana-foundation-sdk/prometheus";
 import type * as schema from "@grafana/schema";
-import type * as heatmap from "@grafana/schema/dist/esm/raw/composable/heatmap/panelcfg/x/HeatmapPanelCfg_types.gen";
 import type * as stat from "@grafana/schema/dist/esm/raw/composable/stat/panelcfg/x/StatPanelCfg_types.gen";
-import type * as timeline from "@grafana/schema/dist/esm/raw/composable/statetimeline/panelcfg/x/StateTimelinePanelCfg_types.gen";
 import type * as table from "@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen";
 import type * as series from "@grafana/schema/dist/esm/raw/composable/timeseries/panelcfg/x/TimeSeriesPanelCfg_types.gen";
 
@@ -29,8 +27,12 @@ type Panel<Type, Options, Custom> = With<
   }
 >;
 
-// The fields that the Prometheus data source adds to annotations and variables are in neither package.
-type Annotation = schema.AnnotationQuery & { expr: string; titleFormat: string; textFormat: string };
+type AnyPanel =
+  | Panel<"stat", stat.Options, never>
+  | Panel<"table", table.Options, table.FieldConfig>
+  | Panel<"timeseries", series.Options, series.FieldConfig>;
+
+// The fields that the Prometheus data source adds to variables are in neither package.
 type Variable = With<schema.VariableModel, { definition?: string; query: string | { query: string; refId: string } }>;
 
 export type Dashboard = Json<
@@ -38,16 +40,8 @@ export type Dashboard = Json<
     schema.Dashboard,
     {
       links: Link[];
-      annotations: { list: Annotation[] };
       templating: { list: Variable[] };
-      panels: (
-        | schema.RowPanel
-        | Panel<"heatmap", heatmap.Options, heatmap.FieldConfig>
-        | Panel<"stat", stat.Options, never>
-        | Panel<"state-timeline", timeline.Options, timeline.FieldConfig>
-        | Panel<"table", table.Options, table.FieldConfig>
-        | Panel<"timeseries", series.Options, series.FieldConfig>
-      )[];
+      panels: (With<schema.RowPanel, { panels: AnyPanel[] }> | AnyPanel)[];
     }
   >
 >;

@@ -1,3 +1,4 @@
+# For a Grafana that serves only MeshPay. In an existing one, this would replace a data source named Prometheus.
 apiVersion: 1
 datasources:
   - name: Prometheus
@@ -5,7 +6,6 @@ datasources:
     type: prometheus
     access: proxy
     url: ${PROMETHEUS_URL}
-    isDefault: true
     jsonData:
       timeInterval: 5s
       httpMethod: POST

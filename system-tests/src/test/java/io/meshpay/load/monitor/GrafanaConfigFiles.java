@@ -45,15 +45,24 @@ final class GrafanaConfigFiles {
       return file.getFileName().toString();
     }
 
-    /** Returns the panels, excluding rows. */
-    List<JsonNode> panels() {
-      List<JsonNode> panels = new ArrayList<>();
-      for (JsonNode panel : json.path("panels")) {
-        if (!panel.path("type").asString().equals("row")) {
-          panels.add(panel);
-        }
+    String baseName() {
+      return name().replace(".json", "");
+    }
+
+    /** Includes the panels in collapsed rows. */
+    List<JsonNode> panelsAndRows() {
+      List<JsonNode> all = new ArrayList<>();
+      for (JsonNode each : json.path("panels")) {
+        all.add(each);
+        each.path("panels").forEach(all::add);
       }
-      return panels;
+      return all;
+    }
+
+    List<JsonNode> panels() {
+      return panelsAndRows().stream()
+          .filter(each -> !each.path("type").asString().equals("row"))
+          .toList();
     }
   }
 

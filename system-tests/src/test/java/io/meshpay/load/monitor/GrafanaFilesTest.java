@@ -47,13 +47,17 @@ final class GrafanaFilesTest {
       assertTrue(uids.add(dashboard.json().path("uid").asString()), dashboard.name());
       assertTrue(titles.add(dashboard.json().path("title").asString()), dashboard.name());
       Set<Integer> ids = new HashSet<>();
-      for (JsonNode panel : dashboard.json().path("panels")) {
+      for (JsonNode panel : dashboard.panelsAndRows()) {
         assertTrue(
             panel.path("id").isInt() && ids.add(panel.path("id").asInt()), where(dashboard, panel));
       }
     }
-    assertEquals(8, uids.size());
-    assertFalse(uids.contains(""));
+    // Users' bookmarks and links have these.
+    assertEquals(
+        Stream.of("authority", "cluster", "committee", "gateway", "jvm", "load", "mesh", "web")
+            .map(name -> "meshpay-" + name)
+            .collect(Collectors.toSet()),
+        uids);
   }
 
   @Test
@@ -69,11 +73,49 @@ final class GrafanaFilesTest {
     }
   }
 
+  /** Grafana gives a panel without data the colour of its first threshold, by default green. */
+  @Test
+  void noTileIsGreenOrRedWithoutData() throws IOException {
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      for (JsonNode panel : dashboard.panels()) {
+        if (!panel.path("type").asString().equals("timeseries")) {
+          String colour = panel.at("/fieldConfig/defaults/thresholds/steps/0/color").asString("");
+          assertTrue(colour.matches("text|#(..)\\1\\1"), where(dashboard, panel));
+        }
+      }
+    }
+  }
+
+  /** topk picks among equal values at random, so it would name refusals that never happened. */
+  @Test
+  void noGraphUsesTopkForItsLegend() throws IOException {
+    for (Query query : GrafanaConfigFiles.panelQueries()) {
+      assertFalse(query.expression().startsWith("topk"), query.toString());
+    }
+  }
+
+  @Test
+  void theRunbookExplainsEveryCauseAndServerState() throws IOException {
+    String runbook = GrafanaConfigFiles.page(RUNBOOK);
+    String rules = Files.readString(GrafanaConfigFiles.GRAFANA.resolve("rules/recording.yml"));
+    Set<String> words = new TreeSet<>(found("cause: \"(.+)\"", rules));
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      for (JsonNode panel : dashboard.panels()) {
+        if (panel.at("/links/0/url").asString().endsWith("#server-states")) {
+          words.addAll(panel.at("/fieldConfig/defaults/mappings").findValuesAsString("text"));
+        }
+      }
+    }
+    assertTrue(words.containsAll(Set.of("Too few authorities vote", "Down")));
+    words.removeIf(each -> runbook.contains("*" + each + "*"));
+    assertEquals(Set.of(), words);
+  }
+
   @Test
   void panelsDoNotOverlap() throws IOException {
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
       Set<List<Integer>> taken = new HashSet<>();
-      for (JsonNode panel : dashboard.json().path("panels")) {
+      for (JsonNode panel : dashboard.panelsAndRows()) {
         JsonNode place = panel.path("gridPos");
         int right = place.path("x").asInt() + place.path("w").asInt();
         assertTrue(right <= 24, where(dashboard, panel));
@@ -92,7 +134,6 @@ final class GrafanaFilesTest {
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
       assertEquals("datasource", dashboard.json().at("/templating/list/0/name").asString());
       List<JsonNode> users = new ArrayList<>();
-      dashboard.json().path("annotations").path("list").forEach(users::add);
       for (JsonNode variable : dashboard.json().at("/templating/list")) {
         if (variable.path("type").asString().equals("query")) {
           users.add(variable);
@@ -149,17 +190,18 @@ final class GrafanaFilesTest {
     String machine = "meshpay_journal_(position|folder_bytes)(\\{[^}]*})?";
     String shard = "meshpay_((journal_durable|snapshot|history)_position|map_bytes)(\\{[^}]*})?";
     Pattern mixed = Pattern.compile("%1$s [-+/] %2$s|%2$s [-+/] %1$s".formatted(machine, shard));
-    List<Query> found =
-        queries().stream().filter(query -> mixed.matcher(query.expression()).find()).toList();
-    // This panel's description says that it is for single machines.
-    assertEquals(1, found.size(), found.toString());
-    assertTrue(found.getFirst().where().contains("Not yet durable"), found.toString());
+    assertEquals(
+        List.of(),
+        queries().stream().filter(query -> mixed.matcher(query.expression()).find()).toList());
   }
 
   @Test
-  void everyMetricIsUsedOrListedAsUnused() throws IOException {
+  void everyMetricAndRecordingRuleIsUsedOrListedAsUnused() throws IOException {
     Set<String> used = new TreeSet<>();
     queries().forEach(query -> used.addAll(query.metrics()));
+    for (Rule alert : GrafanaConfigFiles.alerts()) {
+      used.add(alert.field("runbook_url").replaceFirst(".* query \"(.*?)\".*", "$1"));
+    }
     Set<String> unused = new TreeSet<>();
     GrafanaConfigFiles.page(METRICS)
         .lines()
@@ -171,30 +213,27 @@ final class GrafanaFilesTest {
                 Stream.of("", "_bucket", "_sum", "_count")
                     .noneMatch(part -> used.contains(metric + part)))
         .forEach(unused::add);
+    GrafanaConfigFiles.rules().stream()
+        .filter(rule -> !rule.isAlert() && !used.contains(rule.name()))
+        .forEach(rule -> unused.add(rule.name()));
     Set<String> said = new TreeSet<>();
     for (String line :
         Files.readAllLines(GrafanaConfigFiles.GRAFANA.resolve("unused-metrics.txt"))) {
       if (!line.startsWith("#") && !line.isBlank()) {
-        assertTrue(line.matches("meshpay_[a-z_]+: .+"), "no reason: " + line);
-        said.add(line.substring(0, line.indexOf(':')));
+        assertTrue(line.matches("\\S+: .+"), "no reason: " + line);
+        said.add(line.substring(0, line.indexOf(": ")));
       }
     }
     assertEquals(said, unused);
   }
 
   @Test
-  void everyRecordingRuleIsWellNamedAndUsed() throws IOException {
-    Set<String> used = new TreeSet<>();
-    queries().forEach(query -> used.addAll(query.metrics()));
-    for (Rule alert : GrafanaConfigFiles.alerts()) {
-      used.add(alert.field("runbook_url").replaceFirst(".* query \"(.*?)\".*", "$1"));
-    }
+  void everyRecordingRuleIsWellNamed() throws IOException {
     for (Rule rule : GrafanaConfigFiles.rules()) {
       if (!rule.isAlert()) {
         assertTrue(
             rule.name().matches("(authority|committee|instance):meshpay_[a-z_]+:[a-z0-9_]+"),
             rule.name());
-        assertTrue(used.contains(rule.name()), rule.name() + " is used nowhere");
       }
     }
   }

@@ -65,14 +65,20 @@ final class TestPrometheus implements AutoCloseable {
 
   /** Shortens the intervals, {@code for} and {@code keep_firing_for} in the files, and starts. */
   static TestPrometheus start(PrometheusDirectory files) throws IOException, InterruptedException {
-    Path program =
-        Objects.requireNonNull(
-            PrometheusProcess.find(System.getenv("PATH")), "apt-get install prometheus");
     edit(files.config(), "(scrape_interval|evaluation_interval): \\d+s", "$1: " + INTERVAL);
     for (Path rules : ruleFiles(files)) {
       edit(rules, "(?m)^( +(?:interval|keep_firing_for)): \\w+$", "$1: " + INTERVAL);
       edit(rules, "(?m)^( +for): [1-9]\\w+$", "$1: " + PENDING);
     }
+    return startAsShipped(files);
+  }
+
+  /** Starts without changing the files. */
+  static TestPrometheus startAsShipped(PrometheusDirectory files)
+      throws IOException, InterruptedException {
+    Path program =
+        Objects.requireNonNull(
+            PrometheusProcess.find(System.getenv("PATH")), "apt-get install prometheus");
     return new TestPrometheus(PrometheusProcess.start(program, files, TestSite.freePort()));
   }
 

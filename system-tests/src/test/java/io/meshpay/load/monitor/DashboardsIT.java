@@ -1,0 +1,410 @@
+package io.meshpay.load.monitor;
+
+import static io.meshpay.load.monitor.MonitoredSite.ALL;
+import static io.meshpay.load.monitor.MonitoredSite.OWN;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.load.monitor.DashboardRenderer.Page;
+import io.meshpay.load.monitor.GrafanaConfigFiles.Dashboard;
+import io.meshpay.load.monitor.GrafanaConfigFiles.Query;
+import io.meshpay.load.monitor.GrafanaConfigFiles.Rule;
+import io.meshpay.node.http.Manual;
+import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.TestSite;
+import io.meshpay.testing.Await;
+import io.meshpay.testing.LongRun;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Renders the dashboards against a real Prometheus while one site gets worse step by step. In each
+ * state, visitors try to pay, top up and withdraw, and the home dashboard must agree with what
+ * happens to them. A long run also requires that within 30 seconds, with the shipped intervals.
+ *
+ * <p>The stage "dashboards" of .ci/run builds the renderer, and then enables this class.
+ */
+@EnabledIfSystemProperty(named = "meshpay.dashboards", matches = "true")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+final class DashboardsIT {
+  private static final String HOME = "committee.json";
+  private static final List<String> QUESTIONS =
+      List.of("Can people pay?", "Can people top up?", "Can people withdraw?");
+
+  /** The rest of the 30 seconds is the dashboard's refresh interval. */
+  private static final Duration VERDICT_DELAY = Duration.ofSeconds(25);
+
+  /** An attempt that has not succeeded by then has failed. */
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private static final String YES = "Yes, green";
+  private static final String AT_RISK = "At risk, orange";
+  private static final String NO = "No, red";
+  private static final String UNKNOWN = "Unknown, neutral";
+  private static final String VOTING = "Voting, green";
+  private static final String DOWN = "Down, red";
+
+  private static final Pattern SELECTOR = Pattern.compile("[\\w:]+\\{[^}]*}");
+
+  /** These exist only in a cluster, or without a quorum. */
+  private static final Predicate<String> IS_ABSENT_WHEN_HEALTHY =
+      metric ->
+          metric.startsWith("ALERTS")
+              || metric.startsWith("committee:meshpay_quorum:lost")
+              || (metric.startsWith("meshpay_cluster_") && !LongRun.IS_ON);
+
+  private Path folder;
+  private MonitoredSite monitored;
+  private TestSite site;
+  private TestPrometheus prometheus;
+  private DashboardRenderer renderer;
+
+  @BeforeAll
+  void start(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    monitored = new MonitoredSite(folder);
+    site = monitored.site;
+    prometheus = monitored.prometheus;
+    renderer = new DashboardRenderer(prometheus.root());
+    site.gateway().expect(0, "gateway backup", "--to", folder.resolve("empty.backup"));
+    monitored.runLoadTest();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    try (MonitoredSite _ = monitored;
+        DashboardRenderer _ = renderer) {
+      // Closes those that were opened.
+    }
+  }
+
+  @Test
+  @Order(1)
+  void healthy() throws Exception {
+    Page home =
+        assertHome(
+            "healthy",
+            Map.of("A quorum votes", YES),
+            Map.of("A gateway is serving", YES),
+            Map.of("A gateway is serving", YES));
+    assertEquals(members(VOTING, VOTING, VOTING, VOTING), home.tiles("Authorities"));
+    assertEquals(Map.of("gateway-1", "Serving, green"), home.tiles("Gateways"));
+    assertEquals(
+        Map.of("web-1", "Serving, green", "web-2", "Serving, green"), home.tiles("Web nodes"));
+    assertFitsTheScreen(renderer.besideMenu(HOME, ALL, Instant.now(), "home-beside-menu"));
+
+    prometheus.await(
+        "meshpay_gateway_withdrawals_payable == 0 and on () sum(meshpay_gateway_money_total) == 2");
+    Page gateway = renderer.firstScreen("gateway.json", ALL, Instant.now(), "gateway-money");
+    assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money in since start"));
+    assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money out since start"));
+  }
+
+  /** An alert's expression is empty while all is well, but every series that it reads must exist. */
+  @Test
+  @Order(2)
+  void everySeriesOfARuleOrPanelExists() throws Exception {
+    Set<String> selectors = new TreeSet<>();
+    for (Rule rule : GrafanaConfigFiles.rules()) {
+      selectors.addAll(rule.query().metrics());
+      if (!rule.isAlert()) {
+        selectors.add(rule.name());
+      }
+    }
+    for (Query query : GrafanaConfigFiles.panelQueries()) {
+      String expression =
+          query.expression().replace("$committee", ALL).replaceAll("\\$(authority|gateway|web)", ".+");
+      SELECTOR.matcher(expression).results().forEach(each -> selectors.add(each.group()));
+    }
+    selectors.removeIf(IS_ABSENT_WHEN_HEALTHY);
+    prometheus.await(
+        () -> {
+          selectors.removeIf(each -> !prometheus.query(each).isEmpty());
+          return selectors;
+        },
+        Set::isEmpty);
+    prometheus.awaitEvaluation();
+  }
+
+  @Test
+  @Order(3)
+  void everyDashboardIsReadableAndShowsNoFault() throws Exception {
+    Instant now = Instant.now();
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      Page page = renderer.whole(dashboard.name(), ALL, now, dashboard.baseName());
+      assertReadable(page);
+      // A slow machine can cause an alert on the latency.
+      List<String> red = new ArrayList<>(page.panelsWith("red"));
+      red.remove("Alerts");
+      assertEquals(List.of(), red, dashboard.name());
+      if (LongRun.IS_ON || !dashboard.name().equals("cluster.json")) {
+        assertEquals(List.of(), emptyPanels(page), dashboard.name());
+      }
+    }
+  }
+
+  /** Returns the panels without data, except those that are empty while nothing goes wrong. */
+  private static List<String> emptyPanels(Page page) {
+    return page.panels().stream()
+        .filter(
+            panel ->
+                panel.has("message")
+                    ? !panel.path("message").asString().equals("None seen")
+                    : panel.findValuesAsString("text").contains("Unknown"))
+        .map(panel -> panel.path("title").asString())
+        .toList();
+  }
+
+  @Test
+  @Order(4)
+  void ownMemberOnly() throws Exception {
+    Map<String, String> unmonitored = Map.of("No gateway is monitored", UNKNOWN);
+    Page home =
+        awaitHome(
+            OWN,
+            Instant.now().minus(VERDICT_DELAY),
+            "own-member-only",
+            List.of(Map.of("A quorum votes", YES), unmonitored, unmonitored));
+    String seen = "Seen voting, green";
+    assertEquals(members(seen, seen, seen, VOTING), home.tiles("Authorities"));
+    assertEquals(List.of("Can people pay?", "Authorities"), home.panelsWith("green"));
+  }
+
+  /** That is what a Grafana shows that has picked another data source. */
+  @Test
+  @Order(5)
+  void withoutDataNothingIsGreenOrRed() throws Exception {
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      Page page =
+          renderer.whole(dashboard.name(), "other", Instant.now(), dashboard.baseName() + "-no-data");
+      assertReadable(page);
+      for (String colour : List.of("green", "orange", "red")) {
+        assertEquals(List.of(), page.panelsWith(colour), dashboard.name());
+      }
+      for (JsonNode panel : page.panels()) {
+        assertFalse(
+            panel.findValuesAsString("text").stream().anyMatch(text -> text.matches("\\d.*|No alerts")),
+            panel::toString);
+      }
+    }
+  }
+
+  @Test
+  @Order(6)
+  void webNodesDead() throws Exception {
+    monitored.takeDown(monitored.webNodes());
+    Map<String, String> no = Map.of("No web node is running", NO);
+    Page home = assertHome("web-nodes-dead", no, no, no);
+    assertEquals(Map.of("web-1", DOWN, "web-2", DOWN), home.tiles("Web nodes"));
+    assertEquals(List.of("Authorities", "Gateways"), home.panelsWith("green"));
+    assertAlertLeadsToRunbook("MeshPayWebNodeDown");
+    site.start();
+  }
+
+  @Test
+  @Order(7)
+  void gatewayBehind() throws Exception {
+    Server gateway = site.gateway();
+    Path backup = folder.resolve("empty.backup");
+    gateway.stop();
+    Files.copy(backup, gateway.file("gateway.books"), StandardCopyOption.REPLACE_EXISTING);
+    // As in a machine that returns from an image, so that only the mesh shows the loss.
+    Files.deleteIfExists(gateway.file("gateway.books-wal"));
+    Files.delete(gateway.file("gateway.ledger-marker"));
+    gateway.launch().awaitStatus("state", "LEDGER_BEHIND");
+    Map<String, String> no = Map.of("The ledger has lost entries", NO);
+    Page home =
+        assertHome("gateway-behind", Map.of("Cards need a serving gateway", AT_RISK), no, no);
+    assertEquals(Map.of("gateway-1", "Ledger behind, red"), home.tiles("Gateways"));
+    assertEquals(List.of("Authorities", "Web nodes"), home.panelsWith("green"));
+
+    monitored.visitors.close();
+    gateway.stop();
+    gateway.expect(0, "gateway restore", "--from", backup);
+    gateway.start();
+  }
+
+  @Test
+  @Order(8)
+  void oneMemberDown() throws Exception {
+    monitored.takeDown(site.machines(4));
+    Instant since = Instant.now();
+    Map<String, String> atRisk = Map.of("One more failure stops payments", AT_RISK);
+    Page home = assertHome("one-member-down", atRisk, atRisk, atRisk);
+    assertEquals(members(VOTING, VOTING, VOTING, DOWN), home.tiles("Authorities"));
+    assertAlertLeadsToRunbook("MeshPayQuorumAtRisk");
+
+    // Its operator cannot know that the payments have succeeded.
+    Map<String, String> unknown = Map.of("No monitored server sees a quorum", UNKNOWN);
+    Page own = awaitHome(OWN, since, "own-member-down", List.of(unknown, unknown, unknown));
+    assertEquals(members(UNKNOWN, UNKNOWN, UNKNOWN, DOWN), own.tiles("Authorities"));
+    assertEquals(List.of(), own.panelsWith("green"));
+    Page details = renderer.whole(HOME, OWN, Instant.now(), "own-member-down-whole");
+    assertEquals(Map.of("", UNKNOWN), details.tiles("Active voting power"));
+  }
+
+  @Test
+  @Order(9)
+  void quorumLost() throws Exception {
+    monitored.takeDown(site.machines(3));
+    Map<String, String> no = Map.of("Too few authorities vote", NO);
+    Page home = assertHome("quorum-lost", no, no, no);
+    String alone = "No quorum, orange";
+    assertEquals(members(alone, alone, DOWN, DOWN), home.tiles("Authorities"));
+    assertEquals(List.of(), home.panelsWith("green"));
+    assertEquals(Map.of("", "0.0 /s, neutral"), home.tiles("Payments"));
+  }
+
+  @Test
+  @Order(10)
+  void everythingDead() throws Exception {
+    monitored.takeDown(site.servers().stream().filter(Server::isStarted).toList());
+    Map<String, String> no = Map.of("No server responds", NO);
+    Page home = assertHome("everything-dead", no, no, no);
+    assertEquals(members(DOWN, DOWN, DOWN, DOWN), home.tiles("Authorities"));
+    assertEquals(Map.of("", UNKNOWN), home.tiles("Payments"));
+    Instant now = Instant.now();
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      Page page = renderer.whole(dashboard.name(), ALL, now, dashboard.baseName() + "-dead");
+      assertEquals(List.of(), page.panelsWith("green"), dashboard.name());
+    }
+  }
+
+  /**
+   * Checks the three verdicts, each as a cause and an answer, on the dashboard and with visitors.
+   * The fault has just begun.
+   */
+  private Page assertHome(
+      String state, Map<String, String> pay, Map<String, String> topUp, Map<String, String> withdraw)
+      throws Exception {
+    Instant since = Instant.now();
+    List<Map<String, String>> verdicts = List.of(pay, topUp, withdraw);
+    List<CompletableFuture<?>> attempts = monitored.visitors.attempt().all();
+    Page home = awaitHome(ALL, since, state, verdicts);
+    Await.until(() -> Instant.now().isAfter(since.plus(PATIENCE)));
+    for (int i = 0; i < QUESTIONS.size(); i++) {
+      String question = QUESTIONS.get(i);
+      if (verdicts.get(i).containsValue(NO)) {
+        assertFalse(attempts.get(i).isDone(), question + " They can.");
+      } else {
+        Await.until(attempts.get(i)::isDone, () -> question + " They cannot.");
+      }
+    }
+    return home;
+  }
+
+  private Page awaitHome(
+      String committee, Instant since, String state, List<Map<String, String>> verdicts)
+      throws Exception {
+    Instant time = since.plus(VERDICT_DELAY);
+    if (LongRun.IS_ON) {
+      prometheus.await("vector(time()) > " + (time.getEpochSecond() + 1));
+    } else {
+      time = awaitSettled(committee, verdicts);
+    }
+    Page home = renderer.firstScreen(HOME, committee, time, "home-" + state);
+    assertEquals(verdicts, QUESTIONS.stream().map(home::tiles).toList());
+    assertReadable(home);
+    assertFitsTheScreen(home);
+    return home;
+  }
+
+  private static void assertFitsTheScreen(Page page) {
+    for (JsonNode panel : page.panels()) {
+      assertTrue(panel.path("isAboveFold").asBoolean(), panel::toString);
+      assertFalse(panel.path("isTitleCut").asBoolean(), panel::toString);
+    }
+  }
+
+  /** Returns a time at which the rules name the expected causes, and every target is up to date. */
+  private Instant awaitSettled(String committee, List<Map<String, String>> verdicts)
+      throws Exception {
+    Set<String> causes = new TreeSet<>();
+    verdicts.forEach(each -> causes.addAll(each.keySet()));
+    String query = "committee:meshpay_verdict:code{committee='%s'}".formatted(committee);
+    Predicate<JsonNode> isExpected =
+        series -> causes.equals(Set.copyOf(series.findValuesAsString("cause")));
+    prometheus.await(query, isExpected);
+    // The servers notice a fault one after another, and a rate needs two samples.
+    prometheus.awaitEvaluation();
+    prometheus.await(query, isExpected);
+    return Instant.now();
+  }
+
+  /** Follows an alert's link on the dashboard, and its link in notifications, to a live server. */
+  private void assertAlertLeadsToRunbook(String name) throws Exception {
+    prometheus.await("ALERTS{alertstate='firing', committee='%s', alertname='%s'}".formatted(ALL, name));
+    Page home = renderer.firstScreen(HOME, ALL, Instant.now(), "home-" + name);
+    JsonNode row =
+        home.panel("Alerts")
+            .path("rows")
+            .valueStream()
+            .filter(each -> each.at("/1/text").asString().equals(name))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(name + " is not in " + home.panel("Alerts")));
+    assertEquals("Critical, red", row.at("/0/text").asString() + ", " + row.at("/0/colour").asString());
+    JsonNode alert =
+        Response.get(prometheus.root() + "/api/v1/alerts")
+            .json()
+            .at("/data/alerts")
+            .valueStream()
+            .filter(each -> each.at("/labels/alertname").asString().equals(name))
+            .findFirst()
+            .orElseThrow();
+    for (JsonNode link : List.of(row.at("/1/link"), alert.at("/annotations/runbook_url"))) {
+      URI url = URI.create(link.asString());
+      assertTrue(name.equalsIgnoreCase(url.getFragment()), url.toString());
+      String page = Response.get(url.toString()).body();
+      // Only a server with the manual's route says that this checkout has not built the manual.
+      assertTrue(
+          page.contains(" id=\"" + url.getFragment() + "\"") || page.contains(Manual.NOT_BUILT),
+          url + ": " + page);
+    }
+  }
+
+  private static void assertReadable(Page page) {
+    for (JsonNode panel : page.panels()) {
+      assertTrue(panel.path("errors").isEmpty(), panel::toString);
+      assertFalse(panel.path("isTitleCut").asBoolean(), panel::toString);
+      assertFalse(panel.findValuesAsString("isCut").contains("true"), panel::toString);
+      // A table may have any number of rows, and then scrolls.
+      boolean isLongTable = panel.path("rows").size() > 6;
+      assertFalse(panel.path("isOverflowing").asBoolean() && !isLongTable, panel::toString);
+      assertTrue(panel.path("legend").size() <= 8, panel::toString);
+    }
+  }
+
+  private static Map<String, String> members(String... states) {
+    Map<String, String> tiles = new TreeMap<>();
+    for (int i = 0; i < states.length; i++) {
+      tiles.put("authority-" + (i + 1), states[i]);
+    }
+    return tiles;
+  }
+}
