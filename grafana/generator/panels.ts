@@ -93,7 +93,6 @@ export function figure(panel: Figure): Panel {
 interface Tiles extends Stat {
   /** The text and colour of each range of values, including both ends. */
   readonly ranges: readonly { from: number; to: number; text: string; colour: Colour }[];
-  /** Without it, the text shrinks to fit any number of tiles. */
   readonly valuePixels?: number;
 }
 
@@ -111,7 +110,7 @@ export function tiles(panel: Tiles): Panel {
     { unit: 'none', mappings, thresholds: steps(GREY) },
     {
       colorMode: 'background_solid',
-      text: panel.valuePixels ? { titleSize: 14, valueSize: panel.valuePixels } : {},
+      text: { titleSize: 14, valueSize: panel.valuePixels ?? 16 },
     },
   );
 }

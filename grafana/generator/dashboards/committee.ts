@@ -48,7 +48,7 @@ function alertRows(): string {
   const active = ['alertstate="firing"', 'severity="critical"']
     .map((matcher) => `ALERTS{@, alertname=~"MeshPay.+", ${matcher}}`)
     .join(' or ');
-  const levelled = `label_join(${active}, "level", " ", "alertstate", "severity")`;
+  const levelled = `label_join(${active}, "level", " ", "severity", "alertstate")`;
   const named = `label_join(${levelled}, "server", "", "authority", "gateway", "web", "member")`;
   const each = `group by (level, alertname, server) (${withLabel(named, 'server', 'all', 'server')})`;
   const counts = `count_values by (level, alertname) ("server", count without (server) (${each}) > 1)`;
@@ -72,9 +72,9 @@ const alerts = table({
       field: 'level',
       widthPixels: 135,
       words: {
-        'firing critical': ['Critical', 'red'],
-        'firing warning': ['Warning', 'orange'],
-        'pending critical': ['Critical soon', 'text'],
+        'critical firing': ['Critical', 'red'],
+        'warning firing': ['Warning', 'orange'],
+        'critical pending': ['Critical soon', 'text'],
         none: ['No alerts', 'text'],
       },
     },
@@ -200,7 +200,18 @@ export const committee: Dashboard = {
     }),
   ],
   details: {
-    'Quorum and epoch': [
+    'Quorum and members': [
+      line(
+        5,
+        stateTiles(
+          {
+            title: 'All members',
+            description: 'The tiles of the authorities again, with room for a large committee.',
+            manual: SERVER_STATES,
+          },
+          ALL_MEMBERS,
+        ),
+      ),
       line(
         3,
         figure({

@@ -83,7 +83,12 @@ final class DashboardRenderer implements AutoCloseable {
   }
 
   private Page render(
-      String file, String committee, Instant time, String screenshot, boolean expandRows, boolean hasMenu)
+      String file,
+      String committee,
+      Instant time,
+      String screenshot,
+      boolean expandRows,
+      boolean hasMenu)
       throws IOException {
     Path dashboard = GrafanaConfigFiles.GRAFANA.resolve("dashboards").resolve(file);
     Map<String, ?> request =

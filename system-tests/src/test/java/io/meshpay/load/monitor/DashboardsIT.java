@@ -72,13 +72,6 @@ final class DashboardsIT {
 
   private static final Pattern SELECTOR = Pattern.compile("[\\w:]+\\{[^}]*}");
 
-  /** These exist only in a cluster, or without a quorum. */
-  private static final Predicate<String> IS_ABSENT_WHEN_HEALTHY =
-      metric ->
-          metric.startsWith("ALERTS")
-              || metric.startsWith("committee:meshpay_quorum:lost")
-              || (metric.startsWith("meshpay_cluster_") && !LongRun.IS_ON);
-
   private Path folder;
   private MonitoredSite monitored;
   private TestSite site;
@@ -126,7 +119,9 @@ final class DashboardsIT {
     assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money out since start"));
   }
 
-  /** An alert's expression is empty while all is well, but every series that it reads must exist. */
+  /**
+   * An alert's expression is empty while all is well, but every series that it reads must exist.
+   */
   @Test
   @Order(2)
   void everySeriesOfARuleOrPanelExists() throws Exception {
@@ -139,10 +134,13 @@ final class DashboardsIT {
     }
     for (Query query : GrafanaConfigFiles.panelQueries()) {
       String expression =
-          query.expression().replace("$committee", ALL).replaceAll("\\$(authority|gateway|web)", ".+");
+          query
+              .expression()
+              .replace("$committee", ALL)
+              .replaceAll("\\$(authority|gateway|web)", ".+");
       SELECTOR.matcher(expression).results().forEach(each -> selectors.add(each.group()));
     }
-    selectors.removeIf(IS_ABSENT_WHEN_HEALTHY);
+    selectors.removeIf(DashboardsIT::isAbsentWhenHealthy);
     prometheus.await(
         () -> {
           selectors.removeIf(each -> !prometheus.query(each).isEmpty());
@@ -150,6 +148,12 @@ final class DashboardsIT {
         },
         Set::isEmpty);
     prometheus.awaitEvaluation();
+  }
+
+  private static boolean isAbsentWhenHealthy(String metric) {
+    return metric.startsWith("ALERTS")
+        || metric.startsWith("committee:meshpay_quorum:lost")
+        || (metric.startsWith("meshpay_cluster_") && !LongRun.IS_ON);
   }
 
   @Test
@@ -202,14 +206,16 @@ final class DashboardsIT {
   void withoutDataNothingIsGreenOrRed() throws Exception {
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
       Page page =
-          renderer.whole(dashboard.name(), "other", Instant.now(), dashboard.baseName() + "-no-data");
+          renderer.whole(
+              dashboard.name(), "other", Instant.now(), dashboard.baseName() + "-no-data");
       assertReadable(page);
       for (String colour : List.of("green", "orange", "red")) {
         assertEquals(List.of(), page.panelsWith(colour), dashboard.name());
       }
       for (JsonNode panel : page.panels()) {
         assertFalse(
-            panel.findValuesAsString("text").stream().anyMatch(text -> text.matches("\\d.*|No alerts")),
+            panel.findValuesAsString("text").stream()
+                .anyMatch(text -> text.matches("\\d.*|No alerts")),
             panel::toString);
       }
     }
@@ -301,7 +307,10 @@ final class DashboardsIT {
    * The fault has just begun.
    */
   private Page assertHome(
-      String state, Map<String, String> pay, Map<String, String> topUp, Map<String, String> withdraw)
+      String state,
+      Map<String, String> pay,
+      Map<String, String> topUp,
+      Map<String, String> withdraw)
       throws Exception {
     Instant since = Instant.now();
     List<Map<String, String>> verdicts = List.of(pay, topUp, withdraw);
@@ -359,7 +368,8 @@ final class DashboardsIT {
 
   /** Follows an alert's link on the dashboard, and its link in notifications, to a live server. */
   private void assertAlertLeadsToRunbook(String name) throws Exception {
-    prometheus.await("ALERTS{alertstate='firing', committee='%s', alertname='%s'}".formatted(ALL, name));
+    prometheus.await(
+        "ALERTS{alertstate='firing', committee='%s', alertname='%s'}".formatted(ALL, name));
     Page home = renderer.firstScreen(HOME, ALL, Instant.now(), "home-" + name);
     JsonNode row =
         home.panel("Alerts")
@@ -368,7 +378,8 @@ final class DashboardsIT {
             .filter(each -> each.at("/1/text").asString().equals(name))
             .findFirst()
             .orElseThrow(() -> new AssertionError(name + " is not in " + home.panel("Alerts")));
-    assertEquals("Critical, red", row.at("/0/text").asString() + ", " + row.at("/0/colour").asString());
+    assertEquals(
+        "Critical, red", row.at("/0/text").asString() + ", " + row.at("/0/colour").asString());
     JsonNode alert =
         Response.get(prometheus.root() + "/api/v1/alerts")
             .json()

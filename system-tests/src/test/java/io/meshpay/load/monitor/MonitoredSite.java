@@ -49,7 +49,7 @@ final class MonitoredSite implements AutoCloseable {
       site = open(createSite());
       site.start();
       visitors = open(new Visitors(site, LOAD_WALLETS + 1));
-      System.gc(); // The metrics of collections appear with the first one.
+      site.collectGarbage(); // The metrics of collections appear with the first one.
       PrometheusDirectory files = prometheusFiles();
       prometheus =
           open(LongRun.IS_ON ? TestPrometheus.startAsShipped(files) : TestPrometheus.start(files));
