@@ -12,11 +12,13 @@ export interface StateList {
 }
 
 export function stateTiles(common: Common, { label, states, empty }: StateList): Panel {
+  // Grafana maps the names too, so no code may equal a name such as "0".
+  const coded = states.map((state, index) => [-1 - index, ...state] as const);
   // "or" keeps the first result for each server.
-  const expression = states
-    .map(([, , each], index) => `${index} * group by (${label ?? ''}) (${each})`)
+  const expression = coded
+    .map(([code, , , each]) => `${code} * group by (${label ?? ''}) (${each})`)
     .join(' or ');
-  const ranges = states.map(([text, colour], index) => ({ from: index, to: index, text, colour }));
+  const ranges = coded.map(([code, text, colour]) => ({ from: code, to: code, text, colour }));
   return tiles({ ...common, expression, label, ranges, empty });
 }
 

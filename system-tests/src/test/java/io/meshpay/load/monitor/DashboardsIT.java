@@ -170,6 +170,9 @@ final class DashboardsIT {
       if (LongRun.IS_ON || !dashboard.name().equals("cluster.json")) {
         assertEquals(List.of(), emptyPanels(page), dashboard.name());
       }
+      if (LongRun.IS_ON && dashboard.name().equals("cluster.json")) {
+        assertEquals(Map.of("0", "Serving, green", "1", "Serving, green"), page.tiles("Shards"));
+      }
     }
   }
 
