@@ -195,8 +195,7 @@ public final class JournalScrubber {
     } catch (SegmentsMissingException pruned) {
       throw pruned;
     } catch (IOException unreadable) {
-      // A process without file descriptors cannot open a sound segment either.
-      if (isClosing || !descriptors.problem().isEmpty() || ++readErrors < READ_ERRORS_MAX) {
+      if (isClosing || isShortageOfDescriptors(unreadable) || ++readErrors < READ_ERRORS_MAX) {
         throw unreadable;
       }
       skip(
@@ -205,6 +204,15 @@ public final class JournalScrubber {
           "the journal is damaged: the segment with position %d cannot be read: %s"
               .formatted(nextPosition, FailureText.describe(unreadable)));
     }
+  }
+
+  /**
+   * A process that lacks file descriptors cannot open a sound segment either. The message, from
+   * strerror(3), may be translated, and the probe succeeds if just one descriptor is free.
+   */
+  private boolean isShortageOfDescriptors(IOException failure) {
+    return String.valueOf(failure.getMessage()).contains("Too many open files")
+        || !descriptors.problem().isEmpty();
   }
 
   /** Reports a corrupt segment and continues after it, so that it hides no later damage. */

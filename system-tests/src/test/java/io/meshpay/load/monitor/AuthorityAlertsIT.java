@@ -16,11 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Proves the critical alerts about an authority's data and latency, and their runbook. These faults
@@ -72,11 +75,21 @@ final class AuthorityAlertsIT {
   }
 
   /** The remedy for damage removes segments, so a false alert would cost history. */
-  @Test
-  void shortageOfDescriptorsIsNoDamage() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shortageOfDescriptorsIsNoDamage(int free) throws Exception {
     victim.asProcess().start();
     Poll.until(() -> victim.metric("meshpay_journal_checks_total") > 0);
-    FaultyDisk.run("prlimit", "--pid", victim.handle().pid(), "--nofile=3:");
+    long pid = victim.handle().pid();
+    // The limit is one more than the highest number that a new descriptor may have (getrlimit(2)).
+    int limit =
+        IntStream.iterate(0, number -> number + 1)
+            .filter(
+                number -> !Files.isSymbolicLink(Path.of("/proc/%d/fd/%d".formatted(pid, number))))
+            .skip(free)
+            .findFirst()
+            .orElseThrow();
+    FaultyDisk.run("prlimit", "--pid", pid, "--nofile=%d:".formatted(limit));
     // The scrubber gives up on an unreadable segment before this pause.
     String log =
         Poll.until(
