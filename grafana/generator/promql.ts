@@ -59,3 +59,12 @@ export const BATCHED_SHARE = {
   shade: 'blue',
   empty: 'No payments seen',
 } as const;
+
+/**
+ * Drops the samples of an expression that are older than 30 seconds. Prometheus returns the last
+ * ones for five minutes after it has restarted, after its rules have stopped, and to a viewer whose
+ * clock is ahead.
+ */
+export function fresh(expression: string): string {
+  return expression.replace(/[\w:]+\{[^}]*\}/g, '($& and timestamp($&) > time() - 30)');
+}

@@ -1,5 +1,6 @@
 // The state of each server in words. A server's tile shows the first state of its list that applies.
 import { type Colour, type Common, GREY, type Panel, tiles } from './panels.js';
+import { fresh } from './promql.js';
 
 /** A state applies to the servers for which its expression has a result. */
 type State = readonly [text: string, colour: Colour, expression: string];
@@ -16,7 +17,10 @@ export function stateTiles(common: Common, { label, states, empty }: StateList):
   const coded = states.map((state, index) => [-1 - index, ...state] as const);
   // "or" keeps the first result for each server.
   const expression = coded
-    .map(([code, , , each]) => `${code} * group by (${label ?? ''}) (${each})`)
+    .map(
+      ([code, , colour, each]) =>
+        `${code} * group by (${label ?? ''}) (${colour === 'green' ? fresh(each) : each})`,
+    )
     .join(' or ');
   const ranges = coded.map(([code, text, colour]) => ({ from: code, to: code, text, colour }));
   return tiles({ ...common, expression, label, ranges, empty });

@@ -102,15 +102,16 @@ groups:
           max by (committee) (meshpay_voting_power_quorum
           unless (instance:meshpay_epoch:last < on (committee) group_left () committee:meshpay_epoch:newest))
           or last_over_time(committee:meshpay_voting_power:quorum[1h]) and on (committee) up{job="meshpay-authority"}
-      # Each scraped authority's view of the whole committee. Version 1.0.0 has none.
+      # Each scraped authority's view of the whole committee. Version 1.0.0 has none. After a restart, Prometheus writes no stale
+      # markers for a target that is down, and returns its last samples for five minutes ("Staleness" in its manual), hence up == 0.
       - record: instance:meshpay_committee_power:current
         expr: >-
-          meshpay_committee_power
+          meshpay_committee_power unless on (job, instance) up == 0
           unless ignoring (state) (instance:meshpay_epoch:last < on (committee) group_left () committee:meshpay_epoch:newest)
       # What a member says of itself. Every machine of a cluster reports the member's voting power, which counts once.
       - record: authority:meshpay_voting_power:voting
         expr: >-
-          max by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"}
+          max by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"} unless on (job, instance) up == 0
           unless (instance:meshpay_epoch:last < on (committee) group_left () committee:meshpay_epoch:newest))
       # The voting power that is known to vote: the best view, or the sum of the members that have no view, or 0.
       - record: committee:meshpay_voting_power:voting
@@ -146,14 +147,26 @@ groups:
           group by (committee, member) (meshpay_member_state and ignoring (member) instance:meshpay_committee_power:current)
           or last_over_time(committee:meshpay_members:last[1h]) and on (committee) up{job="meshpay-authority"}
           unless on (committee) instance:meshpay_committee_power:current
-      # A web node or gateway serves only while it reaches a quorum that would vote.
+      # The web nodes and gateways that serve. A web node with a wrong clock does not notice that its certificate has expired.
+      - record: instance:meshpay_serving:current
+        expr: >-
+          (meshpay_web_state{state="serving"} == 1 or meshpay_gateway_state{state="serving"} == 1) unless on (job, instance) up == 0
+          unless on (job, instance) meshpay_web_certificate_expiry_timestamp_seconds < time()
+      # A target that has never responded may only be listed wrongly, so its silence proves nothing.
+      - record: instance:meshpay_scraped:ever
+        expr: >-
+          up{job=~"meshpay-(gateway|web)"} == 1 or last_over_time(instance:meshpay_scraped:ever[1h]) and up
+      # Since version 1.1.0, a web node or gateway serves only while it reaches a quorum that would vote.
       - record: committee:meshpay_quorum:reached
         expr: >-
-          group by (committee) (meshpay_web_state{state="serving"} == 1 or meshpay_gateway_state{state="serving"} == 1)
+          group by (committee) (instance:meshpay_serving:current
+          unless on (job, instance) (meshpay_web_info{version=~"(0|1[.]0)[.].*"} or meshpay_gateway_info{version=~"(0|1[.]0)[.].*"}))
+      # One faulty member can report an epoch or a quorum that makes the votes of all others seem too few.
       - record: committee:meshpay_quorum:lost
         expr: >-
           group by (committee) (committee:meshpay_voting_power:possible < committee:meshpay_voting_power:quorum)
           unless committee:meshpay_quorum:reached
+          unless on (committee) (meshpay_committee_can_pay == 1 unless on (job, instance) up == 0)
 
       # The findings behind "Can people pay?". The hundreds of a code are the answer: 0 yes, 1 at risk, 2 unknown and 3 no. Among the
       # findings with one answer, a root cause has a higher code than its effects. docs/reference/alerts.md explains each cause.
@@ -171,37 +184,39 @@ groups:
         labels: {affects: all, cause: "Too few authorities vote"}
       - record: committee:meshpay_finding:code
         expr: >-
-          370 + 0 * group by (committee) (meshpay_web_state{state="certificate_expired"} == 1
-          unless on (committee) meshpay_web_state{state="serving"} == 1)
+          370 + 0 * group by (committee) ((meshpay_web_state{state="certificate_expired"} == 1 or meshpay_web_certificate_expiry_timestamp_seconds < time())
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-web"})
         labels: {affects: all, cause: "The web certificate has expired"}
       - record: committee:meshpay_finding:code
         expr: >-
           365 + 0 * group by (committee) (meshpay_web_state{state=~"no_quorum|excluded"} == 1
-          unless on (committee) meshpay_web_state{state="serving"} == 1)
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-web"})
         labels: {affects: all, cause: "No web node reaches a quorum"}
       - record: committee:meshpay_finding:code
         expr: >-
-          360 + 0 * group by (committee) (up{job="meshpay-web"} unless on (committee) meshpay_web_state{state="serving"} == 1)
-        labels: {affects: all, cause: "No web node is running"}
+          360 + 0 * group by (committee) (instance:meshpay_scraped:ever{job="meshpay-web"}
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-web"})
+        labels: {affects: all, cause: "No web node responds"}
       - record: committee:meshpay_finding:code
         expr: >-
           350 + 0 * group by (committee) (meshpay_gateway_state{state="ledger_behind"} == 1
-          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-gateway"})
         labels: {affects: gateway, cause: "The ledger has lost entries"}
       - record: committee:meshpay_finding:code
         expr: >-
           345 + 0 * group by (committee) (meshpay_gateway_state{state="books_away"} == 1
-          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-gateway"})
         labels: {affects: gateway, cause: "The ledger database is unavailable"}
       - record: committee:meshpay_finding:code
         expr: >-
           340 + 0 * group by (committee) (meshpay_gateway_state{state="no_quorum"} == 1
-          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-gateway"})
         labels: {affects: gateway, cause: "No gateway reaches a quorum"}
       - record: committee:meshpay_finding:code
         expr: >-
-          330 + 0 * group by (committee) (up{job="meshpay-gateway"} unless on (committee) meshpay_gateway_state{state="serving"} == 1)
-        labels: {affects: gateway, cause: "No gateway is running"}
+          330 + 0 * group by (committee) (instance:meshpay_scraped:ever{job="meshpay-gateway"}
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-gateway"})
+        labels: {affects: gateway, cause: "No gateway responds"}
       - record: committee:meshpay_finding:code
         expr: >-
           320 + 0 * group by (committee) (max by (committee) (meshpay_web_node_reachable
@@ -209,15 +224,39 @@ groups:
         labels: {affects: withdraw, cause: "No web node reaches a gateway"}
       - record: committee:meshpay_finding:code
         expr: >-
+          315 + 0 * group by (committee) (sum by (committee) (increase(meshpay_web_desk_requests_total{result="unavailable"}[30s])) > 2
+          unless on (committee) increase(meshpay_web_desk_requests_total{operation=~"top-up|cash-out", result="ok"}[30s]) > 0)
+        labels: {affects: gateway, cause: "The cash desk is failing"}
+      - record: committee:meshpay_finding:code
+        expr: >-
           310 + 0 * group by (committee) (meshpay_gateway_credits_owed_age_seconds > 30
           unless on (committee) increase(meshpay_gateway_paid_out_total[30s]) > 0)
         labels: {affects: top_up, cause: "Top-ups are not being paid"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          305 + 0 * group by (committee) (committee:meshpay_voting_power:voting - sum by (committee) (authority:meshpay_voting_power:voting
+          and on (committee, authority) meshpay_contact{contact="recovering"} == 1) < committee:meshpay_voting_power:quorum
+          and committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum)
+        labels: {affects: withdraw, cause: "Too few authorities are in sync"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          290 + 0 * group by (committee) (committee:meshpay_voting_power:possible < committee:meshpay_voting_power:quorum
+          unless committee:meshpay_quorum:reached)
+        labels: {affects: all, cause: "The authorities contradict each other"}
       - record: committee:meshpay_finding:code
         expr: >-
           280 + 0 * group by (committee) (up{job=~"meshpay-(authority|gateway|web)"}
           unless on (committee) committee:meshpay_voting_power:voting >= committee:meshpay_voting_power:quorum
           unless on (committee) committee:meshpay_quorum:reached)
         labels: {affects: all, cause: "No monitored server sees a quorum"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          260 + 0 * group by (committee) (up{job="meshpay-web"} unless on (committee) instance:meshpay_serving:current{job="meshpay-web"})
+        labels: {affects: all, cause: "No web node has been scraped"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          230 + 0 * group by (committee) (up{job="meshpay-gateway"} unless on (committee) instance:meshpay_serving:current{job="meshpay-gateway"})
+        labels: {affects: gateway, cause: "No gateway has been scraped"}
       - record: committee:meshpay_finding:code
         expr: >-
           210 + 0 * group by (committee) (up{job=~"meshpay-(authority|web)"} unless on (committee) up{job="meshpay-gateway"})
@@ -234,12 +273,12 @@ groups:
         labels: {affects: all, cause: "One more failure stops payments"}
       - record: committee:meshpay_finding:code
         expr: >-
-          160 + 0 * group by (committee) (up{job="meshpay-web"} unless on (job, instance) meshpay_web_state{state="serving"} == 1)
+          160 + 0 * group by (committee) (up{job="meshpay-web"} unless on (job, instance) instance:meshpay_serving:current{job="meshpay-web"})
         labels: {affects: all, cause: "A web node is not serving"}
       - record: committee:meshpay_finding:code
         expr: >-
           155 + 0 * group by (committee) (up{job="meshpay-gateway"} and on (committee) meshpay_web_till_requests_total
-          unless on (committee) meshpay_gateway_state{state="serving"} == 1)
+          unless on (committee) instance:meshpay_serving:current{job="meshpay-gateway"})
         labels: {affects: pay, cause: "Cards need a serving gateway"}
       - record: committee:meshpay_finding:code
         expr: >-
@@ -247,7 +286,11 @@ groups:
         labels: {affects: top_up, cause: "Top-ups are delayed"}
       - record: committee:meshpay_finding:code
         expr: >-
-          140 + 0 * group by (committee) (up{job="meshpay-gateway"} unless on (job, instance) meshpay_gateway_state{state="serving"} == 1)
+          145 + 0 * group by (committee) (sum by (committee) (increase(meshpay_web_desk_requests_total{result="unavailable"}[30s])) > 0)
+        labels: {affects: gateway, cause: "Some desk requests fail"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          140 + 0 * group by (committee) (up{job="meshpay-gateway"} unless on (job, instance) instance:meshpay_serving:current{job="meshpay-gateway"})
         labels: {affects: gateway, cause: "A gateway is not serving"}
       - record: committee:meshpay_finding:code
         expr: >-
@@ -267,7 +310,11 @@ groups:
         labels: {affects: withdraw, cause: "An authority is not in sync"}
       - record: committee:meshpay_finding:code
         expr: >-
-          10 + 0 * group by (committee) (meshpay_gateway_state{state="serving"} == 1)
+          115 + 0 * group by (committee) (meshpay_gateway_credits_owed_age_seconds != meshpay_gateway_credits_owed_age_seconds)
+        labels: {affects: top_up, cause: "An old gateway hides its backlog"}
+      - record: committee:meshpay_finding:code
+        expr: >-
+          10 + 0 * group by (committee) (instance:meshpay_serving:current{job="meshpay-gateway"})
         labels: {affects: gateway, cause: "A gateway is serving"}
       - record: committee:meshpay_finding:code
         expr: >-

@@ -14,7 +14,7 @@ import {
   table,
   tiles,
 } from '../panels.js';
-import { PAYMENT_REQUESTS, currentRate, paymentRate, quantile, rate } from '../promql.js';
+import { PAYMENT_REQUESTS, currentRate, fresh, paymentRate, quantile, rate } from '../promql.js';
 import { ALL_MEMBERS, GATEWAY, SERVER_STATES, WEB_NODE, stateTiles } from '../states.js';
 
 const POWER = 'committee:meshpay_voting_power';
@@ -26,8 +26,7 @@ function verdict(title: string, action: string, description: string): Panel {
     title,
     description: `${description} Unknown without a cause means that this data source has no current results of MeshPay's rules.`,
     manual: CAUSES,
-    // Prometheus would otherwise return the last verdict for five minutes after its rules have stopped.
-    expression: `max by (cause) (${code} and time() - timestamp(${code}) < 30)`,
+    expression: `max by (cause) (${fresh(code)})`,
     label: 'cause',
     ranges: [
       { from: 0, to: 99, text: 'Yes', colour: 'green' },
@@ -48,14 +47,17 @@ function alertRows(): string {
   const active = ['alertstate="firing"', 'severity="critical"']
     .map((matcher) => `ALERTS{@, alertname=~"MeshPay.+", ${matcher}}`)
     .join(' or ');
-  const levelled = `label_join(${active}, "level", " ", "severity", "alertstate")`;
+  // The rules hold the first of these until the second fires, but its runbook says that payments continue.
+  const outdated =
+    'ALERTS{@, alertname="MeshPayQuorumAtRisk"} and on () ALERTS{@, alertname="MeshPayQuorumLost"}';
+  const levelled = `label_join((${active}) unless (${outdated}), "level", " ", "severity", "alertstate")`;
   const named = `label_join(${levelled}, "server", "", "authority", "gateway", "web", "member")`;
-  const each = `group by (level, alertname, server) (${withLabel(named, 'server', 'all', 'server')})`;
+  const each = `group by (level, alertname, server) (${withLabel(named, 'server', '-', 'server')})`;
   const counts = `count_values by (level, alertname) ("server", count without (server) (${each}) > 1)`;
   const several = withLabel(counts, 'server', '$1 servers', 'server', '(.*)');
   // Without the rules' results, an empty list would say nothing.
-  const none = withLabel('group(committee:meshpay_verdict:code{@})', 'level', 'none');
-  const blank = withLabel(withLabel(none, 'alertname', ' '), 'server', ' ');
+  const none = withLabel(`group(${fresh('committee:meshpay_verdict:code{@}')})`, 'level', 'none');
+  const blank = withLabel(withLabel(none, 'alertname', '-'), 'server', '-');
   return `${several} or on (level, alertname) ${each} or on () ${blank}`;
 }
 
@@ -70,11 +72,11 @@ const alerts = table({
     {
       title: 'Severity',
       field: 'level',
-      widthPixels: 135,
+      widthPixels: 145,
       words: {
         'critical firing': ['Critical', 'red'],
         'warning firing': ['Warning', 'orange'],
-        'critical pending': ['Critical soon', 'text'],
+        'critical pending': ['Critical (pending)', 'text'],
         none: ['No alerts', 'text'],
       },
     },
@@ -336,7 +338,7 @@ export const committee: Dashboard = {
           title: 'Last backup',
           description: 'The age of the last complete backup of each authority and gateway.',
           manual: runbook('BackupTooOld'),
-          expression: `min by (server) (label_join(clamp_max(meshpay_backup_age_seconds{@}, ${NEVER}), "server", "", "authority", "gateway"))`,
+          expression: `min by (server) (label_join(clamp_max(${fresh('meshpay_backup_age_seconds{@}')}, ${NEVER}), "server", "", "authority", "gateway"))`,
           label: 'server',
           ranges: [
             { from: NEVER, to: NEVER, text: 'Never', colour: 'orange' },

@@ -14,6 +14,9 @@ const DOUBLE_LEFT_ICON = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 2
   <path d="M11 9l-3 3 3 3M16.5 9l-3 3 3 3" fill="none" stroke="currentColor" stroke-width="2"
     stroke-linecap="round" stroke-linejoin="round"/></svg>`;
 
+/** The package lacks other icons too, such as one that a panel shows only during a slow query. */
+const BLANK_ICON = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"/>';
+
 const CONTENT_TYPES: Record<string, string> = {
   '.css': 'text/css',
   '.html': 'text/html',
@@ -31,6 +34,7 @@ export async function startAssetServer(): Promise<Server> {
     const send = (content: Buffer | string) =>
       response.writeHead(200, { 'content-type': contentType }).end(content);
     if (file.endsWith('angle-double-left.svg')) send(DOUBLE_LEFT_ICON);
+    else if (file.endsWith('.svg') && !existsSync(file)) send(BLANK_ICON);
     else readFile(file).then(send, () => response.writeHead(404).end());
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

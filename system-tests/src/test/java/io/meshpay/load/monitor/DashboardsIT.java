@@ -4,6 +4,7 @@ import static io.meshpay.load.monitor.MonitoredSite.ALL;
 import static io.meshpay.load.monitor.MonitoredSite.OWN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.load.monitor.DashboardRenderer.Page;
@@ -16,6 +17,7 @@ import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.LongRun;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +27,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,23 +103,28 @@ final class DashboardsIT {
   @Test
   @Order(1)
   void healthy() throws Exception {
-    Page home =
-        assertHome(
-            "healthy",
-            Map.of("A quorum votes", YES),
-            Map.of("A gateway is serving", YES),
-            Map.of("A gateway is serving", YES));
-    assertEquals(members(VOTING, VOTING, VOTING, VOTING), home.tiles("Authorities"));
-    assertEquals(Map.of("gateway-1", "Serving, green"), home.tiles("Gateways"));
-    assertEquals(
-        Map.of("web-1", "Serving, green", "web-2", "Serving, green"), home.tiles("Web nodes"));
+    assertHome(
+        "healthy",
+        Map.of("A quorum votes", YES),
+        Map.of("A gateway is serving", YES),
+        Map.of("A gateway is serving", YES),
+        home -> {
+          assertEquals(members(VOTING, VOTING, VOTING, VOTING), home.tiles("Authorities"));
+          assertEquals(Map.of("gateway-1", "Serving, green"), home.tiles("Gateways"));
+          assertEquals(
+              Map.of("web-1", "Serving, green", "web-2", "Serving, green"),
+              home.tiles("Web nodes"));
+        });
     assertFitsTheScreen(renderer.besideMenu(HOME, ALL, Instant.now(), "home-beside-menu"));
 
     prometheus.await(
         "meshpay_gateway_withdrawals_payable == 0 and on () sum(meshpay_gateway_money_total) == 2");
-    Page gateway = renderer.firstScreen("gateway.json", ALL, Instant.now(), "gateway-money");
-    assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money in since start"));
-    assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money out since start"));
+    eventually(
+        () -> {
+          Page gateway = renderer.firstScreen("gateway.json", ALL, Instant.now(), "gateway-money");
+          assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money in since start"));
+          assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money out since start"));
+        });
   }
 
   /**
@@ -159,20 +167,23 @@ final class DashboardsIT {
   @Test
   @Order(3)
   void everyDashboardIsReadableAndShowsNoFault() throws Exception {
-    Instant now = Instant.now();
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
-      Page page = renderer.whole(dashboard.name(), ALL, now, dashboard.baseName());
-      assertReadable(page);
-      // A slow machine can cause an alert on the latency.
-      List<String> red = new ArrayList<>(page.panelsWith("red"));
-      red.remove("Alerts");
-      assertEquals(List.of(), red, dashboard.name());
-      if (LongRun.IS_ON || !dashboard.name().equals("cluster.json")) {
-        assertEquals(List.of(), emptyPanels(page), dashboard.name());
-      }
-      if (LongRun.IS_ON && dashboard.name().equals("cluster.json")) {
-        assertEquals(Map.of("0", "Serving, green", "1", "Serving, green"), page.tiles("Shards"));
-      }
+      eventually(() -> assertShowsNoFault(dashboard));
+    }
+  }
+
+  private void assertShowsNoFault(Dashboard dashboard) throws IOException {
+    Page page = renderer.whole(dashboard.name(), ALL, Instant.now(), dashboard.baseName());
+    assertReadable(page);
+    // A slow machine can cause an alert on the latency.
+    List<String> red = new ArrayList<>(page.panelsWith("red"));
+    red.remove("Alerts");
+    assertEquals(List.of(), red, dashboard.name());
+    if (LongRun.IS_ON || !dashboard.name().equals("cluster.json")) {
+      assertEquals(List.of(), emptyPanels(page), dashboard.name());
+    }
+    if (LongRun.IS_ON && dashboard.name().equals("cluster.json")) {
+      assertEquals(Map.of("0", "Serving, green", "1", "Serving, green"), page.tiles("Shards"));
     }
   }
 
@@ -192,20 +203,30 @@ final class DashboardsIT {
   @Order(4)
   void ownMemberOnly() throws Exception {
     Map<String, String> unmonitored = Map.of("No gateway is monitored", UNKNOWN);
-    Page home =
-        awaitHome(
-            OWN,
-            Instant.now().minus(VERDICT_DELAY),
-            "own-member-only",
-            List.of(Map.of("A quorum votes", YES), unmonitored, unmonitored));
-    String seen = "Seen voting, green";
-    assertEquals(members(seen, seen, seen, VOTING), home.tiles("Authorities"));
-    assertEquals(List.of("Can people pay?", "Authorities"), home.panelsWith("green"));
+    awaitHome(
+        OWN,
+        Instant.now().minus(VERDICT_DELAY),
+        "own-member-only",
+        List.of(Map.of("A quorum votes", YES), unmonitored, unmonitored),
+        home -> {
+          String seen = "Seen voting, green";
+          assertEquals(members(seen, seen, seen, VOTING), home.tiles("Authorities"));
+          assertEquals(List.of("Can people pay?", "Authorities"), home.panelsWith("green"));
+        });
+  }
+
+  /** That is what a viewer sees whose clock is ahead, or whose Prometheus has just restarted. */
+  @Test
+  @Order(5)
+  void oldSamplesAreNotGreen() throws Exception {
+    Page home = renderer.whole(HOME, ALL, Instant.now().plusSeconds(120), "home-old-samples");
+    assertEquals(List.of(), home.panelsWith("green"));
+    assertEquals(Map.of("", UNKNOWN), home.tiles("Can people pay?"));
   }
 
   /** That is what a Grafana shows that has picked another data source. */
   @Test
-  @Order(5)
+  @Order(6)
   void withoutDataNothingIsGreenOrRed() throws Exception {
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
       Page page =
@@ -225,19 +246,26 @@ final class DashboardsIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void webNodesDead() throws Exception {
     monitored.takeDown(monitored.webNodes());
-    Map<String, String> no = Map.of("No web node is running", NO);
-    Page home = assertHome("web-nodes-dead", no, no, no);
-    assertEquals(Map.of("web-1", DOWN, "web-2", DOWN), home.tiles("Web nodes"));
-    assertEquals(List.of("Authorities", "Gateways"), home.panelsWith("green"));
-    assertAlertLeadsToRunbook("MeshPayWebNodeDown");
+    Map<String, String> no = Map.of("No web node responds", NO);
+    assertHome(
+        "web-nodes-dead",
+        no,
+        no,
+        no,
+        home -> {
+          assertEquals(Map.of("web-1", DOWN, "web-2", DOWN), home.tiles("Web nodes"));
+          assertEquals(List.of("Authorities", "Gateways"), home.panelsWith("green"));
+        });
+    eventually(() -> assertAlertLeadsToRunbook("MeshPayWebNodeDown"));
+    monitored.visitors.close();
     site.start();
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void gatewayBehind() throws Exception {
     Server gateway = site.gateway();
     Path backup = folder.resolve("empty.backup");
@@ -248,10 +276,15 @@ final class DashboardsIT {
     Files.delete(gateway.file("gateway.ledger-marker"));
     gateway.launch().awaitStatus("state", "LEDGER_BEHIND");
     Map<String, String> no = Map.of("The ledger has lost entries", NO);
-    Page home =
-        assertHome("gateway-behind", Map.of("Cards need a serving gateway", AT_RISK), no, no);
-    assertEquals(Map.of("gateway-1", "Ledger behind, red"), home.tiles("Gateways"));
-    assertEquals(List.of("Authorities", "Web nodes"), home.panelsWith("green"));
+    assertHome(
+        "gateway-behind",
+        Map.of("Cards need a serving gateway", AT_RISK),
+        no,
+        no,
+        home -> {
+          assertEquals(Map.of("gateway-1", "Ledger behind, red"), home.tiles("Gateways"));
+          assertEquals(List.of("Authorities", "Web nodes"), home.panelsWith("green"));
+        });
 
     monitored.visitors.close();
     gateway.stop();
@@ -260,44 +293,71 @@ final class DashboardsIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void oneMemberDown() throws Exception {
     monitored.takeDown(site.machines(4));
     Instant since = Instant.now();
     Map<String, String> atRisk = Map.of("One more failure stops payments", AT_RISK);
-    Page home = assertHome("one-member-down", atRisk, atRisk, atRisk);
-    assertEquals(members(VOTING, VOTING, VOTING, DOWN), home.tiles("Authorities"));
-    assertAlertLeadsToRunbook("MeshPayQuorumAtRisk");
+    assertHome(
+        "one-member-down",
+        atRisk,
+        atRisk,
+        atRisk,
+        home -> {
+          assertEquals(members(VOTING, VOTING, VOTING, DOWN), home.tiles("Authorities"));
+        });
+    eventually(() -> assertAlertLeadsToRunbook("MeshPayQuorumAtRisk"));
 
     // Its operator cannot know that the payments have succeeded.
     Map<String, String> unknown = Map.of("No monitored server sees a quorum", UNKNOWN);
-    Page own = awaitHome(OWN, since, "own-member-down", List.of(unknown, unknown, unknown));
-    assertEquals(members(UNKNOWN, UNKNOWN, UNKNOWN, DOWN), own.tiles("Authorities"));
-    assertEquals(List.of(), own.panelsWith("green"));
-    Page details = renderer.whole(HOME, OWN, Instant.now(), "own-member-down-whole");
-    assertEquals(Map.of("", UNKNOWN), details.tiles("Active voting power"));
-  }
-
-  @Test
-  @Order(9)
-  void quorumLost() throws Exception {
-    monitored.takeDown(site.machines(3));
-    Map<String, String> no = Map.of("Too few authorities vote", NO);
-    Page home = assertHome("quorum-lost", no, no, no);
-    String alone = "No quorum, orange";
-    assertEquals(members(alone, alone, DOWN, DOWN), home.tiles("Authorities"));
-    assertEquals(List.of(), home.panelsWith("green"));
-    assertEquals(Map.of("", "0.0 /s, neutral"), home.tiles("Payments"));
+    awaitHome(
+        OWN,
+        since,
+        "own-member-down",
+        List.of(unknown, unknown, unknown),
+        own -> {
+          assertEquals(members(UNKNOWN, UNKNOWN, UNKNOWN, DOWN), own.tiles("Authorities"));
+          assertEquals(List.of(), own.panelsWith("green"));
+        });
+    eventually(
+        () -> {
+          Page details = renderer.whole(HOME, OWN, Instant.now(), "own-member-down-whole");
+          assertEquals(Map.of("", UNKNOWN), details.tiles("Active voting power"));
+        });
   }
 
   @Test
   @Order(10)
+  void quorumLost() throws Exception {
+    monitored.takeDown(site.machines(3));
+    Map<String, String> no = Map.of("Too few authorities vote", NO);
+    assertHome(
+        "quorum-lost",
+        no,
+        no,
+        no,
+        home -> {
+          String alone = "No quorum, orange";
+          assertEquals(members(alone, alone, DOWN, DOWN), home.tiles("Authorities"));
+          assertEquals(List.of(), home.panelsWith("green"));
+          assertEquals(Map.of("", "0.0 /s, neutral"), home.tiles("Payments"));
+        });
+  }
+
+  @Test
+  @Order(11)
   void everythingDead() throws Exception {
     monitored.takeDown(site.servers().stream().filter(Server::isStarted).toList());
     Map<String, String> no = Map.of("No server responds", NO);
-    Page home = assertHome("everything-dead", no, no, no);
-    assertEquals(members(DOWN, DOWN, DOWN, DOWN), home.tiles("Authorities"));
-    assertEquals(Map.of("", UNKNOWN), home.tiles("Payments"));
+    assertHome(
+        "everything-dead",
+        no,
+        no,
+        no,
+        home -> {
+          assertEquals(members(DOWN, DOWN, DOWN, DOWN), home.tiles("Authorities"));
+          assertEquals(Map.of("", UNKNOWN), home.tiles("Payments"));
+        });
     Instant now = Instant.now();
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
       Page page = renderer.whole(dashboard.name(), ALL, now, dashboard.baseName() + "-dead");
@@ -309,42 +369,73 @@ final class DashboardsIT {
    * Checks the three verdicts, each as a cause and an answer, on the dashboard and with visitors.
    * The fault has just begun.
    */
-  private Page assertHome(
+  private void assertHome(
       String state,
       Map<String, String> pay,
       Map<String, String> topUp,
-      Map<String, String> withdraw)
+      Map<String, String> withdraw,
+      Consumer<Page> check)
       throws Exception {
     Instant since = Instant.now();
     List<Map<String, String>> verdicts = List.of(pay, topUp, withdraw);
-    List<CompletableFuture<?>> attempts = monitored.visitors.attempt().all();
-    Page home = awaitHome(ALL, since, state, verdicts);
+    List<CompletableFuture<?>> attempts = monitored.visitors.attempt();
+    awaitHome(ALL, since, state, verdicts, check);
     Await.until(() -> Instant.now().isAfter(since.plus(PATIENCE)));
     for (int i = 0; i < QUESTIONS.size(); i++) {
       String question = QUESTIONS.get(i);
+      CompletableFuture<?> attempt = attempts.get(i);
       if (verdicts.get(i).containsValue(NO)) {
-        assertFalse(attempts.get(i).isDone(), question + " They can.");
+        assertNull(attempt.getNow(null), question + " They can.");
       } else {
-        Await.until(attempts.get(i)::isDone, () -> question + " They cannot.");
+        Await.until(attempt::isDone, () -> question + " They cannot.");
+        attempt.join();
       }
     }
-    return home;
   }
 
-  private Page awaitHome(
-      String committee, Instant since, String state, List<Map<String, String>> verdicts)
+  private void awaitHome(
+      String committee,
+      Instant since,
+      String state,
+      List<Map<String, String>> verdicts,
+      Consumer<Page> check)
       throws Exception {
-    Instant time = since.plus(VERDICT_DELAY);
+    Instant deadline = since.plus(VERDICT_DELAY);
     if (LongRun.IS_ON) {
-      prometheus.await("vector(time()) > " + (time.getEpochSecond() + 1));
+      prometheus.await("vector(time()) > " + (deadline.getEpochSecond() + 1));
     } else {
-      time = awaitSettled(committee, verdicts);
+      awaitCauses(committee, verdicts);
     }
-    Page home = renderer.firstScreen(HOME, committee, time, "home-" + state);
-    assertEquals(verdicts, QUESTIONS.stream().map(home::tiles).toList());
-    assertReadable(home);
-    assertFitsTheScreen(home);
-    return home;
+    eventually(
+        () -> {
+          Instant time = LongRun.IS_ON ? deadline : Instant.now();
+          Page home = renderer.firstScreen(HOME, committee, time, "home-" + state);
+          assertEquals(verdicts, QUESTIONS.stream().map(home::tiles).toList());
+          assertReadable(home);
+          assertFitsTheScreen(home);
+          check.accept(home);
+        });
+  }
+
+  private interface Check {
+    void run() throws Exception;
+  }
+
+  /**
+   * Repeats a check, because on a busy machine a scrape can time out, and the dashboard says so.
+   */
+  private void eventually(Check check) throws Exception {
+    var _ =
+        prometheus.await(
+            () -> {
+              try {
+                check.run();
+                return Optional.<AssertionError>empty();
+              } catch (AssertionError failure) {
+                return Optional.of(failure);
+              }
+            },
+            Optional::isEmpty);
   }
 
   private static void assertFitsTheScreen(Page page) {
@@ -354,19 +445,13 @@ final class DashboardsIT {
     }
   }
 
-  /** Returns a time at which the rules name the expected causes, and every target is up to date. */
-  private Instant awaitSettled(String committee, List<Map<String, String>> verdicts)
-      throws Exception {
+  /** Waits for the rules, which costs less than rendering until they are ready. */
+  private void awaitCauses(String committee, List<Map<String, String>> verdicts) throws Exception {
     Set<String> causes = new TreeSet<>();
     verdicts.forEach(each -> causes.addAll(each.keySet()));
-    String query = "committee:meshpay_verdict:code{committee='%s'}".formatted(committee);
-    Predicate<JsonNode> isExpected =
-        series -> causes.equals(Set.copyOf(series.findValuesAsString("cause")));
-    prometheus.await(query, isExpected);
-    // The servers notice a fault one after another, and a rate needs two samples.
-    prometheus.awaitEvaluation();
-    prometheus.await(query, isExpected);
-    return Instant.now();
+    prometheus.await(
+        "committee:meshpay_verdict:code{committee='%s'}".formatted(committee),
+        series -> causes.equals(Set.copyOf(series.findValuesAsString("cause"))));
   }
 
   /** Follows an alert's link on the dashboard, and its link in notifications, to a live server. */

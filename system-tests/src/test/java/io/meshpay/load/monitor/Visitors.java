@@ -27,14 +27,6 @@ final class Visitors implements AutoCloseable {
   private static final long UNITS = 100;
   private static final long PAYMENT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** One attempt at each action. A future completes if its action succeeds, and otherwise never. */
-  record Attempts(
-      CompletableFuture<?> payment, CompletableFuture<?> topUp, CompletableFuture<?> withdrawal) {
-    List<CompletableFuture<?>> all() {
-      return List.of(payment, topUp, withdrawal);
-    }
-  }
-
   private final TestSite site;
   private final String cashier;
   private final SigningKey stall;
@@ -55,21 +47,34 @@ final class Visitors implements AutoCloseable {
     }
   }
 
-  /** Ends the earlier attempts, and starts new ones. The payer keeps paying, ten times a second. */
-  Attempts attempt() {
+  /**
+   * Ends the earlier attempts, and starts a payment, a top-up and a withdrawal. Each is repeated
+   * until it succeeds. The payer then keeps paying, ten times a second.
+   */
+  List<CompletableFuture<?>> attempt() {
     close();
     threads = Executors.newCachedThreadPool();
     SigningKey payer = unused.remove();
     SigningKey withdrawer = unused.remove();
     CompletableFuture<Boolean> payment = new CompletableFuture<>();
-    var _ = start(() -> keepPaying(payer, payment));
-    return new Attempts(payment, start(this::topUp), start(() -> withdraw(withdrawer)));
+    CompletableFuture<?> paying = start(() -> keepPaying(payer, payment));
+    return List.of(
+        CompletableFuture.anyOf(payment, paying),
+        start(this::topUp),
+        start(() -> withdraw(withdrawer)));
   }
 
   private CompletableFuture<?> start(Callable<?> action) {
-    CompletableFuture<Object> success = new CompletableFuture<>();
-    var _ = threads.submit(() -> success.complete(action.call()));
-    return success;
+    CompletableFuture<Object> result = new CompletableFuture<>();
+    threads.execute(
+        () -> {
+          try {
+            result.complete(action.call());
+          } catch (Exception | AssertionError failure) {
+            result.completeExceptionally(failure);
+          }
+        });
+    return result;
   }
 
   private Void keepPaying(SigningKey payer, CompletableFuture<Boolean> first) throws Exception {
