@@ -47,9 +47,9 @@ function alertRows(): string {
   const active = ['alertstate="firing"', 'severity="critical"']
     .map((matcher) => `ALERTS{@, alertname=~"MeshPay.+", ${matcher}}`)
     .join(' or ');
-  // The rules hold the first of these until the second fires, but its runbook says that payments continue.
+  // The rules hold this alert until a worse one fires, but its runbook says that payments continue.
   const outdated =
-    'ALERTS{@, alertname="MeshPayQuorumAtRisk"} and on () ALERTS{@, alertname="MeshPayQuorumLost"}';
+    'ALERTS{@, alertname="MeshPayQuorumAtRisk"} and on () ALERTS{@, alertname=~"MeshPayQuorum(Lost|Unknown)"}';
   const levelled = `label_join((${active}) unless (${outdated}), "level", " ", "severity", "alertstate")`;
   const named = `label_join(${levelled}, "server", "", "authority", "gateway", "web", "member")`;
   const each = `group by (level, alertname, server) (${withLabel(named, 'server', '-', 'server')})`;
