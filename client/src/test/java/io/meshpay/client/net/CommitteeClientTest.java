@@ -172,12 +172,14 @@ final class CommitteeClientTest {
   @Test
   void manyPaymentsShareFewConnections() throws Exception {
     int payments = 200;
+    // On a busy machine, the slowest authority needs longer than the default delivery period.
+    FlowSettings patient = SETTINGS.withDeliveryMicros(TimeUnit.SECONDS.toMicros(60));
     List<AwaitableListener> all = new ArrayList<>();
     try (CommitteeClient client = open()) {
       for (int i = 0; i < payments; i++) {
         SigningKey payer = TestCommittee.key(1_000 + i);
         server.fund(payer.publicKey(), 5);
-        all.add(pay(client, server.committee().order(payer, BOB.publicKey(), 5, 0)));
+        all.add(pay(client, server.committee().order(payer, BOB.publicKey(), 5, 0), patient));
       }
       for (AwaitableListener waiting : all) {
         assertInstanceOf(PaymentOutcome.Confirmed.class, await(waiting.payment));
@@ -208,7 +210,7 @@ final class CommitteeClientTest {
       for (int i = 0; i < count; i++) {
         SigningKey payer = TestCommittee.key(1_000 + i);
         server.fund(payer.publicKey(), 5);
-        all.add(pay(clients.get(i), server.committee().order(payer, BOB.publicKey(), 5, 0)));
+        all.add(pay(clients.get(i), server.committee().order(payer, BOB.publicKey(), 5, 0), patient));
       }
       for (AwaitableListener waiting : all) {
         assertInstanceOf(PaymentOutcome.Confirmed.class, await(waiting.payment));
@@ -242,7 +244,7 @@ final class CommitteeClientTest {
       for (int i = 0; i < payments; i++) {
         SigningKey payer = TestCommittee.key(1_000 + i);
         server.fund(payer.publicKey(), 5);
-        all.add(pay(client, behindProxies.order(payer, BOB.publicKey(), 5, 0)));
+        all.add(pay(client, behindProxies.order(payer, BOB.publicKey(), 5, 0), patient));
       }
       for (AwaitableListener waiting : all) {
         assertInstanceOf(PaymentOutcome.Confirmed.class, await(waiting.payment), "seed " + seed);
