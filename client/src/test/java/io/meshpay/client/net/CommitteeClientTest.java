@@ -210,7 +210,8 @@ final class CommitteeClientTest {
       for (int i = 0; i < count; i++) {
         SigningKey payer = TestCommittee.key(1_000 + i);
         server.fund(payer.publicKey(), 5);
-        all.add(pay(clients.get(i), server.committee().order(payer, BOB.publicKey(), 5, 0), patient));
+        all.add(
+            pay(clients.get(i), server.committee().order(payer, BOB.publicKey(), 5, 0), patient));
       }
       for (AwaitableListener waiting : all) {
         assertInstanceOf(PaymentOutcome.Confirmed.class, await(waiting.payment));
