@@ -210,8 +210,7 @@ final class CommitteeClientTest {
       for (int i = 0; i < count; i++) {
         SigningKey payer = TestCommittee.key(1_000 + i);
         server.fund(payer.publicKey(), 5);
-        all.add(
-            pay(clients.get(i), server.committee().order(payer, BOB.publicKey(), 5, 0), patient));
+        all.add(pay(clients.get(i), server.committee().order(payer, BOB.publicKey(), 5, 0)));
       }
       for (AwaitableListener waiting : all) {
         assertInstanceOf(PaymentOutcome.Confirmed.class, await(waiting.payment));
@@ -245,7 +244,7 @@ final class CommitteeClientTest {
       for (int i = 0; i < payments; i++) {
         SigningKey payer = TestCommittee.key(1_000 + i);
         server.fund(payer.publicKey(), 5);
-        all.add(pay(client, behindProxies.order(payer, BOB.publicKey(), 5, 0), patient));
+        all.add(pay(client, behindProxies.order(payer, BOB.publicKey(), 5, 0)));
       }
       for (AwaitableListener waiting : all) {
         assertInstanceOf(PaymentOutcome.Confirmed.class, await(waiting.payment), "seed " + seed);
