@@ -106,12 +106,12 @@ groups:
       # markers for a target that is down, and returns its last samples for five minutes ("Staleness" in its manual), hence up == 0.
       - record: instance:meshpay_committee_power:current
         expr: >-
-          meshpay_committee_power unless on (job, instance) up == 0
+          meshpay_committee_power unless on (committee, job, instance) up == 0
           unless ignoring (state) (instance:meshpay_epoch:last < on (committee) group_left () committee:meshpay_epoch:newest)
       # What a member says of itself. Every machine of a cluster reports the member's voting power, which counts once.
       - record: authority:meshpay_voting_power:voting
         expr: >-
-          max by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"} unless on (job, instance) up == 0
+          max by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"} unless on (committee, job, instance) up == 0
           unless (instance:meshpay_epoch:last < on (committee) group_left () committee:meshpay_epoch:newest))
       # The voting power that is known to vote: the best view, or the sum of the members that have no view, or 0.
       - record: committee:meshpay_voting_power:voting
@@ -150,7 +150,7 @@ groups:
       # The web nodes and gateways that serve. A web node with a wrong clock does not notice that its certificate has expired.
       - record: instance:meshpay_serving:current
         expr: >-
-          (meshpay_web_state{state="serving"} == 1 or meshpay_gateway_state{state="serving"} == 1) unless on (job, instance) up == 0
+          (meshpay_web_state{state="serving"} == 1 or meshpay_gateway_state{state="serving"} == 1) unless on (committee, job, instance) up == 0
           unless on (job, instance) meshpay_web_certificate_expiry_timestamp_seconds < time()
       # A target that has never responded may only be listed wrongly, so its silence proves nothing.
       - record: instance:meshpay_scraped:ever
@@ -166,7 +166,7 @@ groups:
         expr: >-
           group by (committee) (committee:meshpay_voting_power:possible < committee:meshpay_voting_power:quorum)
           unless committee:meshpay_quorum:reached
-          unless on (committee) (meshpay_committee_can_pay == 1 unless on (job, instance) up == 0)
+          unless on (committee) (meshpay_committee_can_pay == 1 unless on (committee, job, instance) up == 0)
 
       # The findings behind "Can people pay?". The hundreds of a code are the answer: 0 yes, 1 at risk, 2 unknown and 3 no. Among the
       # findings with one answer, a root cause has a higher code than its effects. docs/reference/alerts.md explains each cause.
