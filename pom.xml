@@ -105,6 +105,7 @@
     <jfr-converter.version>4.5</jfr-converter.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.6.0</jline.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <iban4j.version>3.2.11-RELEASE</iban4j.version>
@@ -373,8 +374,18 @@
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel</artifactId>
+        <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>
@@ -975,8 +986,6 @@
                   <excludedMethods>toString,*Endpoint*,*endpoint*,*Machines*,*machines*</excludedMethods>
                   <!-- The modules on which the tested one depends have nothing in the scope. -->
                   <failWhenNoMutations>false</failWhenNoMutations>
-                  <!-- A timeout counts as a kill, so a busy machine must not cause one. -->
-                  <timeoutConstant>6000</timeoutConstant>
                   <outputFormats>CSV,HTML</outputFormats>
                   <parseSurefireConfig>false</parseSurefireConfig>
                   <parseSurefireArgLine>false</parseSurefireArgLine>

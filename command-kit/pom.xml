@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>command-kit</artifactId>
-  <description>What the commands of servers share, beyond io.meshpay.client.command: tables, findings and private files.</description>
+  <description>What the commands of servers share, beyond io.meshpay.client.command: tables, exports, findings and private files.</description>
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
@@ -25,6 +25,14 @@
     <dependency>
       <groupId>io.meshpay</groupId>
       <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

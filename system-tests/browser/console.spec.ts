@@ -250,6 +250,8 @@ test(
       ]);
       await inspect(page, 'products');
       await press(page, 'Back', 'Export');
+      expect(await saved(page, 'Every sale')).toContain('xl/worksheets/sheet1.xml');
+      await page.getByRole('radio', { name: 'CSV' }).check();
       expect(await saved(page, 'Sales by product')).toContain(`"product","'=Chai",5.00,2,10.00`);
       expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
       expect(await saved(page, 'Journal for hledger')).toContain('100.00');
@@ -317,6 +319,7 @@ test(
       await expect(line(page, 'To stalls by bank transfer')).toContainText('27.00');
       await expect(line(page, 'Fees')).toContainText('4.80');
       await expect(line(page, 'Cup deposits kept')).toContainText('2.00');
+      expect(await saved(page, 'Save as spreadsheet')).toContain('xl/worksheets/sheet1.xml');
       await inspect(page, 'final-report');
       await inspectPrintout(page);
 

@@ -90,6 +90,7 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await expect(figure(organiser, 'Takings')).toHaveText(takings);
   await button(organiser, 'Back').click();
   await button(organiser, 'Export').click();
+  await organiser.getByRole('radio', { name: 'CSV' }).check();
   const download = organiser.waitForEvent('download');
   await button(organiser, 'Sales by product').click();
   const csv = readFileSync(await (await download).path(), 'utf8');

@@ -14,6 +14,7 @@ import {
   openWallet,
 } from './wallet-page.js';
 
+const NEW_IBAN = 'DE89370400440532013000';
 const PHONE = { width: 360, height: 740 };
 
 test.use({
@@ -34,6 +35,25 @@ async function press(page: Page, ...labels: (string | RegExp)[]): Promise<void> 
 async function inspect(page: Page, name: string): Promise<void> {
   await expectAccessible(page);
   await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+}
+
+async function enterAccount(page: Page, iban: string): Promise<void> {
+  await page.getByLabel('IBAN').fill(iban);
+  await page.getByLabel('Account holder').fill('A Visitor');
+  await page.getByLabel('Town where you live').fill('Zürich');
+}
+
+/** A statement in which the bank has executed and returned every transfer of a bank file. */
+function returnAll(bankFile: string): string {
+  const transfers = bankFile.matchAll(/<EndToEndId>(.*?)<.*?<InstdAmt( Ccy=".*?">[\d.]+)</gs);
+  const entries = [...transfers].flatMap(([, id, amount]) =>
+    ['DBIT', 'CRDT'].map(
+      (side) => `<Ntry><Amt${amount}</Amt><CdtDbtInd>${side}</CdtDbtInd><Sts>BOOK</Sts>
+        <BookgDt><Dt>2027-07-20</Dt></BookgDt><NtryDtls><TxDtls><Refs><EndToEndId>${id}</EndToEndId></Refs>
+        ${side === 'CRDT' ? '<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>' : ''}</TxDtls></NtryDtls></Ntry>`,
+    ),
+  );
+  return `<Document><BkToCstmrStmt><Stmt>${entries.join('')}</Stmt></BkToCstmrStmt></Document>`;
 }
 
 test('balances are used up, cups come back, and a card is paid out from home @https', async ({
@@ -115,9 +135,11 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     });
   });
 
+  const home = await newPhone(small);
+  const bankFile = (digit: string): Promise<{ order: { order: string }; file: { text: string } }> =>
+    site.gatewayApi('/console/bank-file', { key: digit.repeat(32) });
   await test.step('at home, no page mentions the desk', async () => {
     await site.restartWeb({ refundsOnly: true }, '/health');
-    const home = await newPhone(small);
     await home.goto(site.url);
     await expectScreen(home, 'Get your money back');
     await inspect(home, 'welcome');
@@ -126,9 +148,7 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     await expect(home.getByRole('main')).not.toContainText('desk');
     await inspect(home, 'card');
     await press(home, 'Send the money to my bank account');
-    await home.getByLabel('IBAN').fill('CH93 0076 2011 6238 5295 7');
-    await home.getByLabel('Account holder').fill('A Visitor');
-    await home.getByLabel('Town where you live').fill('Zürich');
+    await enterAccount(home, 'CH93 0076 2011 6238 5295 7');
     await inspect(home, 'bank');
     await press(home, 'Continue');
     await home.getByLabel('Code on the stub').fill((await site.newCard()).stubCode);
@@ -139,12 +159,59 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     await home.getByLabel('Code on the stub').fill(card.stubCode);
     await press(home, 'Send the money');
     await expectScreen(home, 'Transfer ordered');
+    await press(home, 'Back to the card');
+    await expect(home.getByRole('listitem').first()).toContainText('Bank withdrawal Waiting');
+  });
+
+  await test.step('a card and a wallet enter another account after a return', async () => {
+    await site.fund(account.address, '3.00');
+    await phone.reload();
+    await expectBalance(phone, '3.00');
+    await press(phone, 'Withdraw');
+    await phone.getByLabel('Everything').check();
+    await enterAccount(phone, 'CH93 0076 2011 6238 5295 7');
+    await press(phone, 'Continue', /^Withdraw \S/);
+    await expect(phone.getByText('This can take a few days')).toBeVisible();
     await expect
       .poll(() => site.gatewayApi('/console/payouts', {}))
-      .toMatchObject({ forBank: { payments: 1, units: '200' } });
-    const { file } = await site.gatewayApi<{ file: { text: string } }>('/console/bank-file', {
-      key: 'a'.repeat(32),
-    });
+      .toMatchObject({ forBank: { payments: 2, units: '500' } });
+    const { file } = await bankFile('a');
     expect(file.text).toMatch(/<Nm>A Visitor<\/Nm><PstlAdr><TwnNm>Z\w+rich<\/TwnNm><Ctry>CH</);
+    await site.gatewayApi('/console/import-statement', { file: btoa(returnAll(file.text)) });
+    expect(await bankFile('b')).toEqual({});
+    const resume = (each: Page): Promise<boolean> =>
+      each.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+
+    await resume(home);
+    await expect(home.getByRole('listitem').first()).toContainText('Returned');
+    await inspect(home, 'card-returned');
+    await press(home, 'Enter another account');
+    await enterAccount(home, NEW_IBAN);
+    await press(home, 'Continue');
+    await home.getByLabel('Code on the stub').fill(card.stubCode);
+    await press(home, 'Send the money', 'Back to the card');
+    await expect(home.getByRole('listitem').first()).toContainText('Waiting');
+
+    await resume(phone);
+    await expectScreen(phone, 'Transfer returned');
+    await goHome(phone);
+    await inspect(phone, 'wallet-returned');
+    await phone.getByRole('region', { name: 'Returned' }).getByRole('button').click();
+    await press(phone, 'Enter another account');
+    await enterAccount(phone, NEW_IBAN);
+    await press(phone, 'Continue', 'Send the money');
+    await expect(phone.getByText('You have entered another account')).toBeVisible();
+    await expect(phone.getByRole('main')).not.toContainText('CH93');
+
+    const again = await bankFile('c');
+    expect(again.file.text.split(`<CdtrAcct><Id><IBAN>${NEW_IBAN}<`)).toHaveLength(3);
+    await site.gatewayApi('/console/bank-paid', { order: again.order.order });
+    await Promise.all([resume(home), resume(phone)]);
+    await expect(home.getByRole('listitem').first()).toContainText('Paid out');
+    await expectScreen(phone, 'Paid out');
+
+    await phone.context().setOffline(true);
+    await resume(phone);
+    await expect(phone.getByText('cannot tell right now')).toBeVisible();
   });
 });

@@ -140,6 +140,9 @@ test('refunds are paid once, and appear in the takings and the CSV file', async 
   );
   await expect(page.getByText(/Checking|May be incomplete/)).toBeHidden();
   await expectAccessible(page);
+  const workbook = page.waitForEvent('download');
+  await button(page, 'Export spreadsheet').click();
+  expect((await workbook).suggestedFilename()).toMatch(/^takings-[\d-]+\.xlsx$/);
   const { name, lines } = await exportCsv(page);
   expect(name).toMatch(/^takings-\d{4}-\d\d-\d\d\.csv$/);
   expect(lines.map((line) => line.split(',').slice(1, 6))).toEqual([

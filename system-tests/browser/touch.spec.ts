@@ -93,8 +93,6 @@ test('no tap, gesture or new tab hides or repeats a cash-out @https', async ({
   await expect(uncollected).toHaveCount(2);
   await expectFits(phone);
   await uncollected.filter({ hasText: '80.00' }).click();
-  await button(phone, 'I have received the cash').click();
-  await expect(uncollected).toHaveText([/5\.00 USD/]);
 
   await page.clock.install();
   await page.goto(link);
@@ -107,6 +105,18 @@ test('no tap, gesture or new tab hides or repeats a cash-out @https', async ({
   await page.goBack();
   await expectFits(page);
   await expectScreen(page, 'Hand out the cash');
+
+  await test.step('the wallet sees the payout, and asks its user only while it cannot', async () => {
+    await expectScreen(phone, 'Paid out');
+    await goHome(phone);
+    await expect(uncollected).toHaveText([/To collect.*5\.00 USD/]);
+    await phone.context().setOffline(true);
+    await uncollected.click();
+    await button(phone, 'I have received the cash').click();
+    await expectScreen(phone, 'Wallet');
+    await expect(uncollected).toHaveCount(0);
+    await phone.context().setOffline(false);
+  });
 
   const tab = await context.newPage();
   await tab.goto(small);

@@ -29,9 +29,24 @@ async function inspect(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`${name}.png`), fullPage: true });
 }
 
-const statement = (transfer: string): string =>
-  `<Document><BkToCstmrStmt><Stmt><Ntry><Amt Ccy="USD">5.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>BOOK</Sts>
-  <BookgDt><Dt>2027-07-20</Dt></BookgDt><NtryDtls><TxDtls><Refs>${transfer}</Refs></TxDtls></NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>`;
+const signed = (dollars: number): string =>
+  `<Amt Ccy="USD">${Math.abs(dollars)}</Amt><CdtDbtInd>${dollars < 0 ? 'DBIT' : 'CRDT'}</CdtDbtInd>`;
+const balance = (code: string, dollars: number): string =>
+  `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp>${signed(dollars)}<Dt><Dt>2020-07-20</Dt></Dt></Bal>`;
+const entry = (dollars: number, details: string): string =>
+  `<Ntry>${signed(dollars)}<Sts>BOOK</Sts><BookgDt><Dt>2020-07-20</Dt></BookgDt><NtryDtls><TxDtls>${details}</TxDtls></NtryDtls></Ntry>`;
+const from = (name: string, text: string): string =>
+  `<RltdPties><Dbtr><Nm>${name}</Nm></Dbtr></RltdPties><RmtInf><Ustrd>${text}</Ustrd></RmtInf>`;
+const statement = (opening: number, closing: number, ...entries: string[]): string =>
+  `<Document><BkToCstmrStmt><Stmt>${balance('OPBD', opening)}${balance('CLBD', closing)}${entries.join('')}</Stmt></BkToCstmrStmt></Document>`;
+
+async function upload(page: Page, name: string, text: string): Promise<void> {
+  await page
+    .getByLabel('Choose the file')
+    .setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
+  await expect(page.getByText(name)).toBeVisible();
+  await press(page, 'Import');
+}
 
 test(
   'a treasurer reconciles cash and bank in the console',
@@ -118,21 +133,19 @@ test(
       const order = readFileSync(await saved.path(), 'utf8');
       expect(order).toContain('Test Festival, MeshPay withdrawal');
       await press(page, 'Done', 'Import a statement');
-      const upload = async (name: string, text: string): Promise<void> => {
-        await page
-          .getByLabel('Choose the file')
-          .setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
-        await expect(page.getByText(name)).toBeVisible();
-        await inspect(page, 'import');
-        await press(page, 'Import');
-      };
-      await upload('statement.pdf', '%PDF-1.7');
+      await inspect(page, 'import');
+      await upload(page, 'statement.pdf', '%PDF-1.7');
       await expect(page.getByText(/download the statement from the bank/)).toBeVisible();
       await page.getByRole('button', { name: 'Back' }).last().click();
       // Close to the limit on a file's size.
       await upload(
+        page,
         'statement.xml',
-        statement(/<EndToEndId>.*<\/EndToEndId>/.exec(order)?.[0] ?? '') + ' '.repeat(4_000_000),
+        statement(
+          100,
+          95,
+          entry(-5, `<Refs>${/<EndToEndId>.*<\/EndToEndId>/.exec(order)?.[0] ?? ''}</Refs>`),
+        ) + ' '.repeat(4_000_000),
       );
       await expect(line(page, 'Transfers that the bank has paid')).toContainText('1');
       await inspect(page, 'imported');
@@ -159,6 +172,56 @@ test(
       ] as const)
         await expect(line(page, row)).toHaveText(amount);
       await inspect(page, 'report');
+    });
+
+    await test.step('a failed transfer, and entries that wait', async () => {
+      await expect(page.getByText('The bank statements differ from the ledger.')).toBeVisible();
+      await openTab('Payouts');
+      await press(page, 'All transfers', /^Mark as failed/, 'Confirm', 'Done');
+      await expect(page.getByText('Failed', { exact: true })).toBeVisible();
+      await inspect(page, 'transfers');
+      await openTab('Payouts');
+      await press(page, 'Bank reconciliation', 'Import a statement');
+      await upload(
+        page,
+        'later.xml',
+        statement(
+          95,
+          90,
+          entry(
+            4,
+            from('A Visitor', 'Account closed') + '<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>',
+          ),
+          entry(13, from('Main Street branch', 'Coins, less counting fee')),
+          entry(7, from('Ann Miller', account.address.slice(0, -1))),
+          entry(-29, from('Fair Club', 'Rent for the clubhouse')),
+        ),
+      );
+      await expect(page.getByText(/wait for your decision: 4/)).toBeVisible();
+      await press(page, 'Done', 'Book several');
+      await page.getByLabel('Bank charge').check();
+      await page.getByLabel('Rent for the clubhouse').check();
+      await press(page, 'Book', 'Done');
+      await expect(page.getByText('Your latest bookings')).toBeVisible();
+      await inspect(page, 'waiting');
+      await press(page, /^Undo/, 'Undo', 'Done', /^Book: .*29\.00/);
+      await page.getByLabel('Not the event’s money').check();
+      await press(page, 'Continue', 'Book', 'Done', /^Book: .*4\.00/);
+      await page.getByLabel('Payout that came back').check();
+      await page.getByLabel(/Charge: .*1\.00/).check();
+      await inspect(page, 'returned');
+      await press(page, 'Continue', 'Book', 'Done', /^Book: .*13\.00/);
+      await page.getByLabel('Cash from or for the safe').check();
+      await expect(button(page, 'Continue')).toBeDisabled();
+      await page.getByLabel(/^Charge/).fill('2');
+      await press(page, 'Continue', 'Book', 'Done', /^Book: .*7\.00/);
+      await page.getByLabel('Top-up').check();
+      await page.getByLabel('The wallet’s address').fill(account.address);
+      await press(page, 'Continue');
+      await inspect(page, 'top-up');
+      await press(page, 'Book', 'Done');
+      await expect(page.getByText('The bank statements agree with the ledger.')).toBeVisible();
+      await expect(line(page, 'According to the bank')).toContainText('19.00');
     });
 
     await test.step('old information is not green', async () => {

@@ -25,6 +25,8 @@ const GENESIS_DOMAINS = [
   'prices',
   'read key',
   'read',
+  'progress',
+  'redirect',
 ] as const;
 
 /** What a signature is for. Its tag is `MeshPay ` followed by this name. */

@@ -23,9 +23,11 @@ export interface ConsoleOperations {
   'add-stall': { request: StallRequest.AddStall; reply: StallRequest.NewTerminal; isQuery: false };
   'add-terminal': { request: StallRequest.AddTerminal; reply: StallRequest.NewTerminal; isQuery: false };
   'balance': { request: SalesRequest.Balance; reply: SalesRequest.AccountBalance; isQuery: true };
+  'bank-entries': { request: BankRequest.BankEntries; reply: BankRequest.EntryList; isQuery: true };
   'bank-file': { request: PayoutRequest.BankFile; reply: PayoutRequest.WrittenOrder; isQuery: false };
   'bank-paid': { request: PayoutRequest.BankPaid; reply: PayoutRequest.BankOrderSummary; isQuery: false };
   'bank-transfers': { request: PayoutRequest.BankTransfers; reply: PayoutRequest.OpenTransfers; isQuery: true };
+  'book-entries': { request: BankRequest.BookEntries; reply: Request.Done; isQuery: false };
   'cashiers': { request: DrawerRequest.Cashiers; reply: DrawerRequest.CashierList; isQuery: true };
   'confirm-payee': { request: StallRequest.ConfirmPayee; reply: StallRequest.Stall; isQuery: false };
   'confirm-restore': { request: StallRequest.ConfirmRestore; reply: StallRequest.RestoreState; isQuery: false };
@@ -43,6 +45,7 @@ export interface ConsoleOperations {
   'limit-cashier': { request: DrawerRequest.LimitCashier; reply: DrawerRequest.ChangedCashier; isQuery: false };
   'login': { request: LoginRequest.Login; reply: LoginRequest.OwnLogin; isQuery: true };
   'logins': { request: LoginRequest.Logins; reply: LoginRequest.LoginList; isQuery: true };
+  'mark-transfer': { request: BankRequest.MarkTransfer; reply: Request.Done; isQuery: false };
   'money': { request: SalesRequest.Money; reply: SalesRequest.MoneyReport; isQuery: true };
   'move-cash': { request: DrawerRequest.MoveCash; reply: CashierRequest.ShiftTotals; isQuery: false };
   'move-to-bank': { request: PayoutRequest.MoveToBank; reply: Request.Done; isQuery: false };
@@ -62,6 +65,8 @@ export interface ConsoleOperations {
   'settle': { request: PayoutRequest.Settle; reply: PayoutRequest.Settlements; isQuery: false };
   'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
   'statement': { request: PayoutRequest.Statement; reply: PayoutRequest.PrintedStatement; isQuery: true };
+  'transfers': { request: BankRequest.Transfers; reply: BankRequest.TransferList; isQuery: true };
+  'undo-booking': { request: BankRequest.UndoBooking; reply: Request.Done; isQuery: false };
 }
 
 export interface TillOperations {
@@ -72,6 +77,7 @@ export interface TillOperations {
   'card-move': { request: Holder.CardMove; reply: DeskCardRequest.MovedBalance; isQuery: false };
   'card-pay': { request: TillRequest.CardPay; reply: TillRequest.CardOutcome; isQuery: false };
   'card-payout': { request: Holder.CardPayout; reply: DeskCardRequest.MovedBalance; isQuery: false };
+  'card-redirect': { request: Holder.CardRedirect; reply: Request.Done; isQuery: false };
   'card-sale': { request: TillRequest.CardSale; reply: TillRequest.CardOutcome; isQuery: false };
   'confirm-payee': { request: PayeeRequest.ConfirmPayee; reply: PayeeRequest.StallPayee; isQuery: false };
   'login': { request: TillRequest.Login; reply: TillRequest.Session; isQuery: true };
@@ -79,6 +85,99 @@ export interface TillOperations {
   'refund': { request: TillRequest.Refund; reply: TillRequest.Refunded; isQuery: false };
   'return': { request: TillRequest.Return; reply: TillRequest.Returned; isQuery: false };
   'stall-names': { request: TillRequest.StallNames; reply: TillRequest.StallDirectory; isQuery: true };
+  'wallet-redirect': { request: WithdrawalRequest.WalletRedirect; reply: Request.Done; isQuery: false };
+  'wallet-withdrawals': { request: WithdrawalRequest.WalletWithdrawals; reply: WithdrawalRequest.Progresses; isQuery: true };
+}
+
+export declare namespace BankRequest {
+  interface Balance {
+    status: string;
+    text: string;
+    waiting: number;
+    ledgerUnits: Decimal;
+    statements?: BankRequest.StatementTotals;
+  }
+  interface BankEntries {
+    search?: string;
+  }
+  interface BookEntries {
+    key: string;
+    entries: string[];
+    as: string;
+    address?: string;
+    transfer?: string;
+    chargeUnits?: Decimal;
+    confirmed?: boolean;
+  }
+  interface Booking {
+    number: number;
+    as: string;
+    subject: string;
+    chargeUnits: Decimal;
+    caller: string;
+    atMillis: number;
+  }
+  interface Entry {
+    entry: string;
+    day?: string;
+    account: string;
+    otherAccount: boolean;
+    amount: string;
+    currency: string;
+    units?: Decimal;
+    party: string;
+    partyAccount: string;
+    text: string;
+    reference: string;
+    endToEndId: string;
+    address: string;
+    reason?: string;
+    risky: boolean;
+    booking?: BankRequest.Booking;
+  }
+  interface EntryList {
+    canBook: boolean;
+    waitingCount: number;
+    waiting: BankRequest.Entry[];
+    booked: BankRequest.Entry[];
+    deposits: BankRequest.RecordedDeposit[];
+    balance: BankRequest.Balance;
+  }
+  interface MarkTransfer {
+    key: string;
+    transfer: string;
+    failed: boolean;
+  }
+  interface RecordedDeposit {
+    source: PayoutRequest.BankSource;
+    units: Decimal;
+    atMillis: number;
+  }
+  interface StatementTotals {
+    lastDay: string;
+    openingUnits: Decimal;
+    closingUnits: Decimal;
+    otherUnits: Decimal;
+  }
+  interface Transfer {
+    transfer: string;
+    withdrawal: string;
+    to: string;
+    units: Decimal;
+    state: string;
+  }
+  interface TransferList {
+    transfers: BankRequest.Transfer[];
+  }
+  interface Transfers {
+    search?: string;
+    nearUnits?: Decimal;
+  }
+  interface UndoBooking {
+    key: string;
+    entry: string;
+    number: number;
+  }
 }
 
 export declare namespace CashierRequest {
@@ -260,7 +359,7 @@ export declare namespace ClockRequest {
 export declare namespace DeskCardRequest {
   interface DeskCard {
     serial: string;
-    state: DeskCardRequest.DeskCardState;
+    state: TillRequest.CardState;
     hasPin: boolean;
     address: string;
     token: string;
@@ -269,7 +368,6 @@ export declare namespace DeskCardRequest {
     balanceUnits?: Decimal;
     sequenceNumber?: Decimal;
   }
-  type DeskCardState = 'active' | 'blocked' | 'replaced';
   interface MovedBalance {
     units: Decimal;
     repeated: boolean;
@@ -365,6 +463,12 @@ export declare namespace Holder {
     recipient: string;
     attempt: string;
   }
+  interface CardRedirect {
+    card: string;
+    stubCode: string;
+    pin?: string;
+    to: WithdrawalRequest.NewAccount;
+  }
 }
 
 export declare namespace LoginRequest {
@@ -451,6 +555,7 @@ export declare namespace PayoutRequest {
     sections: PayoutRequest.ReportSection[];
     stalls: PayoutRequest.StallFigures[];
     closing: PayoutRequest.ReportSection[];
+    bank: BankRequest.Balance;
     problems: string[];
     notes: string[];
     file: PayoutRequest.TextFile;
@@ -492,6 +597,9 @@ export declare namespace PayoutRequest {
     returned: PayoutRequest.ReturnedTransfer[];
     problems: string[];
     notes: string[];
+    waiting: number;
+    otherAccounts: string[];
+    warnings: string[];
   }
   interface ManualPayment {
     withdrawal: string;
@@ -658,13 +766,20 @@ export declare namespace SalesRequest {
     kind: SalesRequest.ExportKind;
     day?: string;
     language?: string;
+    cells?: boolean;
     after?: Decimal;
+  }
+  interface ExportCells {
+    titles: string[];
+    types: string[];
+    rows: string[][];
   }
   type ExportKind = 'sales' | 'totals' | 'products' | 'top-ups' | 'withdrawals' | 'drawers' | 'journal' | 'hledger';
   interface ExportPart {
     fileName: string;
     mediaType: string;
     text: string;
+    cells?: SalesRequest.ExportCells;
     next: Decimal | null;
   }
   interface Flow {
@@ -957,6 +1072,8 @@ export declare namespace TillRequest {
     atMillis: number;
     kind: TillRequest.CardEntryKind;
     stall?: string;
+    byBank?: boolean;
+    withdrawal?: WithdrawalRequest.Progress;
   }
   type CardEntryKind = 'top-up' | 'cash-out' | 'payment' | 'refund' | 'sent' | 'received';
   interface CardHistory {
@@ -1085,5 +1202,34 @@ export declare namespace TillRequest {
   interface Terminal {
     id: string;
     name: string;
+  }
+}
+
+export declare namespace WithdrawalRequest {
+  interface NewAccount {
+    number: number;
+    failedAttempt: string;
+    commitment: string;
+    sealed: string;
+  }
+  interface Progress {
+    number: number;
+    stage: WithdrawalRequest.Stage;
+    redirected: boolean;
+    failedAttempt?: string;
+  }
+  interface Progresses {
+    withdrawals: WithdrawalRequest.Progress[];
+  }
+  type Stage = 'waiting' | 'paid' | 'returned' | 'voided' | 'unknown';
+  interface WalletRedirect {
+    account: string;
+    to: WithdrawalRequest.NewAccount;
+    signature: string;
+  }
+  interface WalletWithdrawals {
+    account: string;
+    numbers: number[];
+    signature: string;
   }
 }

@@ -10,6 +10,7 @@ import type { Action, StallSettings } from './responses.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useText as useCashierText } from './text/cashiers.js';
 import { useActionName, useText } from './text/frame.js';
+import { useBookingName } from './text/reconcile.js';
 import { useText as useStallText } from './text/stalls.js';
 import { useText as useTreasuryText } from './text/treasury.js';
 import { Opens, Table } from './ui.js';
@@ -24,6 +25,7 @@ function useDetails(): (entry: Action) => string {
   const t = useText();
   const { float, toSafe, fromSafe } = useCashierText();
   const { safe, terminal, cash, bank } = useTreasuryText();
+  const bookings = useBookingName();
   const labels = useStallText();
   const { money, percent } = useFigures();
   const { dateTime } = useFormat();
@@ -57,6 +59,9 @@ function useDetails(): (entry: Action) => string {
       case 'move-to-bank':
       case 'move-from-bank':
         return lookUp({ safe, terminal }, details) ?? details;
+      case 'book-entries':
+      case 'undo-booking':
+        return lookUp(bookings, details) ?? details;
       case 'pay-withdrawal':
         return lookUp({ cash, bank }, details) ?? details;
       case 'set-bank-account':

@@ -4,14 +4,18 @@ import { useState } from 'preact/hooks';
 import { Button, Facts, Notice, useFormat } from '../common/index.js';
 import { CommandForm } from './command.js';
 import { Loaded, useLive } from './live.js';
+import { ReconcileScreen } from './reconcile.js';
 import type { BankOrder, Payouts } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/payouts.js';
+import { useText as useReconcileText } from './text/reconcile.js';
 import { useText as useTreasuryText } from './text/treasury.js';
+import { TransfersScreen } from './transfers.js';
 import { BankAccountForm, ImportStatement } from './treasury.js';
-import { Badge, Changes, OpensForm, Panel, Table } from './ui.js';
+import { Badge, Changes, Opens, OpensForm, Panel, Table } from './ui.js';
 
 const POLL_MILLIS = 10_000;
+const ENTRIES_POLL_MILLIS = 60_000;
 /** So many withdrawal numbers fit into a request. */
 const CHOSEN_MAX = 300;
 
@@ -25,7 +29,10 @@ export function BankPanel({
   const { money } = useFigures();
   const { dateTime } = useFormat();
   const treasury = useTreasuryText();
-  const { open } = useSession();
+  const reconcile = useReconcileText();
+  const { api, open } = useSession();
+  const waiting = useLive(api, 'bank-entries', ENTRIES_POLL_MILLIS).value?.waitingCount ?? 0;
+  const reminder = waiting > 0 && <Notice kind="warning">{reconcile.waitingCount(waiting)}</Notice>;
   const create = (
     <CommandForm
       title={t.createFile}
@@ -34,6 +41,7 @@ export function BankPanel({
     >
       <p>{t.forBank(forBank.payments, money(forBank.units))}</p>
       <Notice>{t.createFileHelp}</Notice>
+      {reminder}
     </CommandForm>
   );
   return (
@@ -42,6 +50,7 @@ export function BankPanel({
       <p class="muted">
         {account.iban ? treasury.paidFrom(formatIban(account.iban)) : treasury.noAccount}
       </p>
+      {reminder}
       <div class="inline">
         <Changes>
           <Button disabled={forBank.payments === 0} onClick={() => open(create)}>
@@ -49,6 +58,8 @@ export function BankPanel({
           </Button>
         </Changes>
         <OpensForm label={treasury.importStatement} screen={<ImportStatement />} />
+        <Opens label={reconcile.reconcile} screen={<ReconcileScreen />} />
+        <Opens label={reconcile.transfers} screen={<TransfersScreen />} />
         <OpensForm label={treasury.bankAccount} screen={<BankAccountForm account={account} />} />
       </div>
       {bankOrders.length > 0 && (

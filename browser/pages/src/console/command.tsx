@@ -150,6 +150,7 @@ export function CommandScreen(props: {
         closeButton(t.back),
         <Outcome kind="error">
           <p>{lookUp(reasons, reply.code) ?? <span lang="en">{reply.message}</span>}</p>
+          {reply.code === 'BOOKING_MISMATCH' && <p lang="en">{reply.message}</p>}
           <p>{isRepeat ? t.earlierAttempt : t.nothingChanged}</p>
         </Outcome>,
       );

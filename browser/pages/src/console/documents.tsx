@@ -1,8 +1,11 @@
 // The printable statement of a stall, and the final report.
+import { formatAmount } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
 import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
+import { Workbook } from '../common/workbook.js';
 import { Loaded, useLive } from './live.js';
 import { StatementExtras } from './product-sales.js';
+import { BankComparison } from './reconcile.js';
 import type { FinalReport, Period, Statement, Takings } from './responses.js';
 import { save } from './results.js';
 import { lookUp, sum, useFigures, useSession } from './session.js';
@@ -144,12 +147,48 @@ export function FinalReportScreen(): VNode {
       total={[t.total, amount(units)]}
     />
   );
+  /** The rows of the CSV file, in the console's language. */
+  function saveXlsx(report: FinalReport): Promise<void> {
+    const row = (group: string, item: string, units: bigint): string[] => [
+      group,
+      item,
+      formatAmount(units, { ...token, id: 0 }),
+      token.symbol,
+    ];
+    const rowsOf = ({ id, label, units, rows }: FinalReport['sections'][number]): string[][] => {
+      const group = lookUp(labels, id) ?? label;
+      return [
+        ...rows.map((each) =>
+          row(group, lookUp(labels, `${id}.${each.id}`) ?? each.label, each.units),
+        ),
+        row(group, t.total, units),
+      ];
+    };
+    const rows = [
+      ...report.sections.flatMap(rowsOf),
+      ...report.stalls.flatMap((each) =>
+        ([...TAKINGS, 'balance'] as const).map((name) =>
+          row(`${t.stall} ${each.name}`, t[name], each[`${name}Units`]),
+        ),
+      ),
+      ...report.closing.flatMap(rowsOf),
+      ...report.problems.map((text) => ['Problem', text]),
+      ...report.notes.map((text) => ['Note', text]),
+    ];
+    const titles = ['section', 'item', 'amount', 'currency'];
+    return new Workbook()
+      .add({ titles, types: ['text', 'text', 'number', 'text'], rows })
+      .save('final-report');
+  }
   return (
     <Screen title={t.finalReport} onBack={back}>
       <Loaded live={live}>
         {(report) => (
           <>
             <div class="toolbar">
+              <Button kind="secondary" icon="download" onClick={() => saveXlsx(report)}>
+                {t.saveXlsx}
+              </Button>
               <Button kind="secondary" icon="download" onClick={() => save(report.file)}>
                 {t.saveCsv}
               </Button>
@@ -162,7 +201,8 @@ export function FinalReportScreen(): VNode {
               >
                 {report.problems.length === 0 ? t.addsUp : t.doesNotAddUp}
               </Notice>
-              <Problems messages={report.problems} />
+              <Problems messages={report.problems.filter((each) => each !== report.bank.text)} />
+              <BankComparison balance={report.bank} />
               {report.sections.map(section)}
               <Table
                 columns={[t.stall, ...takings.names, t.balance]}

@@ -1,5 +1,6 @@
 // The console API's requests and responses, with the amounts and times as the page has them.
 import type {
+  BankRequest,
   ConsoleOperations,
   DrawerRequest,
   LoginRequest,
@@ -31,6 +32,9 @@ export type BankOrder = Read<PayoutRequest.BankOrderSummary>;
 export type HeldWithdrawal = Read<PayoutRequest.HeldWithdrawal>;
 export type ManualPayment = Read<PayoutRequest.ManualPayment>;
 export type Payouts = Read<PayoutRequest.PayoutOverview>;
+export type BankEntry = Read<BankRequest.Entry>;
+export type BankBalance = Read<BankRequest.Balance>;
+export type Transfer = Read<BankRequest.Transfer>;
 export type TextFile = Read<PayoutRequest.TextFile>;
 export type FinalReport = Read<PayoutRequest.EventReport>;
 

@@ -1,5 +1,5 @@
 // What the organiser must see, print or save after a command.
-import { formatLink } from '@meshpay/client';
+import { formatIban, formatLink } from '@meshpay/client';
 import type { ComponentChildren, FunctionComponent, VNode } from 'preact';
 import {
   Button,
@@ -15,6 +15,7 @@ import type { Command } from './outbox.js';
 import type { CommandName, Results, TextFile } from './responses.js';
 import { useFigures } from './session.js';
 import { useText as useFrameText } from './text/frame.js';
+import { useText as useReconcileText } from './text/reconcile.js';
 import { useText } from './text/results.js';
 import { useText as useStallText } from './text/stalls.js';
 import { useText as useTreasuryText } from './text/treasury.js';
@@ -208,6 +209,7 @@ function WithdrawalPaid({ value }: Props<Results['pay-withdrawal']>): VNode {
 }
 
 function Imported({ value }: Props<Results['import-statement']>): VNode {
+  const reconcile = useReconcileText();
   const t = useTreasuryText();
   const { money } = useFigures();
   return (
@@ -220,12 +222,20 @@ function Imported({ value }: Props<Results['import-statement']>): VNode {
       />
       {value.returned.map(({ withdrawal, units, to }) => (
         <Notice key={withdrawal} kind="warning">
-          {t.returned(money(units), to)}
+          {t.returned(money(units), to)} {reconcile.afterFailure}
         </Notice>
       ))}
-      <Problems messages={value.notes} />
-      {value.problems.length > 0 && <p>{t.skipped}</p>}
-      <Problems messages={value.problems} />
+      {value.otherAccounts.map((iban) => (
+        <Notice key={iban} kind="warning">
+          {reconcile.importedOther(formatIban(iban))}
+        </Notice>
+      ))}
+      {value.waiting > 0 && (
+        <Notice kind="warning">
+          {reconcile.waitingCount(value.waiting)} {reconcile.whereToBook}
+        </Notice>
+      )}
+      <Problems messages={[...value.warnings, ...value.notes]} />
     </>
   );
 }

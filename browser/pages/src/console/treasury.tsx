@@ -77,12 +77,15 @@ export function MoveToBank(): VNode {
     (each) => hasTerminal || MOVES[each].source === 'safe',
   );
   const body = move && units ? { ...MOVES[move], units } : undefined;
-  // Two organisers may both record the same deposit slip.
+  // Two organisers may both record the same deposit slip, or one may have booked it from a statement.
   const twin = useLive(api, 'actions', LOG_POLL_MILLIS, { limit: LOG_ENTRIES }).value?.actions.find(
     (each) =>
-      each.details === body?.source &&
-      each.action === (body.reversed ? 'move-from-bank' : 'move-to-bank') &&
-      each.units === body.units,
+      body !== undefined &&
+      each.units === body.units &&
+      (each.action === 'book-entries'
+        ? each.details === `${body.source}-deposit`
+        : each.details === body.source &&
+          each.action === (body.reversed ? 'move-from-bank' : 'move-to-bank')),
   );
   return (
     <CommandForm

@@ -15,11 +15,12 @@ import {
   useLocale,
   useSite,
 } from '../common/index.js';
+import { Workbook } from '../common/workbook.js';
 import { SearchField } from './SearchField.js';
 import { dayOf } from './booking.js';
 import { type Search, searchPayments } from './search.js';
 import type { TillSession } from './session.js';
-import { linesByDay, reconcile, toCsv, totals } from './takings.js';
+import { linesByDay, reconcile, toCells, toCsv, totals } from './takings.js';
 import { useText } from './text.js';
 import type { Completeness, TillModel } from './till-model.js';
 
@@ -63,10 +64,9 @@ export function TakingsScreen(props: {
   const [earlier, later] = [-1, 1].map((step) => days[days.indexOf(day) + step]);
   const date = new Date(`${day}T12:00`).toLocaleDateString(locale, { dateStyle: 'medium' });
 
-  function exportCsv(): void {
-    const suffix = completeness === 'complete' ? '' : '-incomplete';
-    download(`takings-${day}${suffix}.csv`, toCsv(lines), 'text/csv;charset=utf-8');
-  }
+  const fileName = `takings-${day}${completeness === 'complete' ? '' : '-incomplete'}`;
+  const exportXlsx = (): Promise<void> => new Workbook().add(toCells(lines)).save(fileName);
+  const exportCsv = (): void => download(`${fileName}.csv`, toCsv(lines), 'text/csv;charset=utf-8');
 
   const dayButton = (label: string, target: string | undefined): VNode => (
     <Button kind="quiet" disabled={!target} onClick={() => target && props.onDay(target)}>
@@ -78,9 +78,19 @@ export function TakingsScreen(props: {
       title={day === today ? t.takingsToday : t.takingsOn(date)}
       onBack={props.onBack}
       actions={
-        <Button kind="secondary" icon="download" disabled={lines.length === 0} onClick={exportCsv}>
-          {t.exportCsv}
-        </Button>
+        <>
+          <Button
+            kind="secondary"
+            icon="download"
+            disabled={lines.length === 0}
+            onClick={exportXlsx}
+          >
+            {t.exportXlsx}
+          </Button>
+          <Button kind="quiet" disabled={lines.length === 0} onClick={exportCsv}>
+            {t.exportCsv}
+          </Button>
+        </>
       }
     >
       {completeness === 'checking' && <Spinner label={t.checking} />}

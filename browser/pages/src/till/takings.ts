@@ -1,6 +1,7 @@
-// A day's totals and their CSV export. Pure functions without I/O.
+// A day's totals and their export. Pure functions without I/O.
 import { type HistoryEntry, type Token, equalBytes, formatAmount } from '@meshpay/client';
 import { isDepositReturn } from '../common/price-list.js';
+import type { Cells } from '../common/workbook.js';
 import { type Booking, dayOf, localTime } from './booking.js';
 import { type Ledger, type Payment, groupBy } from './ledger.js';
 
@@ -31,7 +32,8 @@ export interface Reconciliation {
   readonly balance: bigint;
 }
 
-const CSV_HEADER = 'time,type,amount,token,description,customer,order_id,order_digest,refund_of';
+const TITLES = 'time,type,amount,token,description,customer,order_id,order_digest,refund_of';
+const TYPES: Record<string, string> = { time: 'date', amount: 'number' };
 
 /**
  * The start of a formula (OWASP, "CSV Injection"), including the full-width forms. In a locale that
@@ -97,24 +99,32 @@ export function reconcile(
   return { otherDays, topUps, deposits, spent, balance: takings + topUps - deposits - spent };
 }
 
-/** Returns RFC 4180 text, oldest line first. The byte-order mark makes Excel read it as UTF-8. */
-export function toCsv(lines: readonly Line[]): string {
+/** Returns the table of an export, oldest line first. */
+export function toCells(lines: readonly Line[]): Cells {
+  const titles = TITLES.split(',');
   const rows = [...lines]
     .reverse()
-    .map(({ kind, millis, amount, entry, payment }) =>
-      [
-        localTime(millis),
-        kind,
-        formatAmount(amount, entry.token),
-        textCell(entry.token.symbol),
-        textCell(payment.sale?.request.reference ?? ''),
-        entry.counterparty,
-        entry.id,
-        entry.key,
-        kind === 'refund' ? payment.entry.key : '',
-      ].join(','),
-    );
-  return `\ufeff${[CSV_HEADER, ...rows].join('\r\n')}\r\n`;
+    .map(({ kind, millis, amount, entry, payment }) => [
+      localTime(millis),
+      kind,
+      formatAmount(amount, entry.token),
+      entry.token.symbol,
+      payment.sale?.request.reference ?? '',
+      entry.counterparty,
+      entry.id,
+      entry.key,
+      kind === 'refund' ? payment.entry.key : '',
+    ]);
+  return { titles, types: titles.map((title) => TYPES[title] ?? 'text'), rows };
+}
+
+/** Returns RFC 4180 text. The byte-order mark makes Excel read it as UTF-8. */
+export function toCsv(lines: readonly Line[]): string {
+  const { types, rows } = toCells(lines);
+  const texts = rows.map((row) =>
+    row.map((cell, i) => (types[i] === 'text' ? textCell(cell) : cell)).join(','),
+  );
+  return `\ufeff${[TITLES, ...texts].join('\r\n')}\r\n`;
 }
 
 /** Quotes untrusted text, with an apostrophe wherever a spreadsheet could start a formula. */

@@ -73,7 +73,8 @@ function Screens(props: {
   const { signingKey, backup, link, clearLink } = props;
   const { committee } = useSite();
   const { route, visit, navigate } = useNavigation();
-  const view = useWalletView(signingKey, route.screen === 'receive');
+  const shownOrderKey = route.screen === 'order' ? route.orderKey : undefined;
+  const view = useWalletView(signingKey, route.screen === 'receive', shownOrderKey);
 
   useEffect(() => {
     if (link === undefined) return;

@@ -4,16 +4,18 @@ import { randomBytes, toHex, type Token } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { toAsciiDigits } from '../common/amounts.js';
-import { Button, Card, Money, Notice, Outcome, Screen, TextField } from '../common/index.js';
-import { useBankFields } from './bank-fields.js';
+import { Button, Money, Notice, Outcome, Screen, TextField, useSite } from '../common/index.js';
+import { useCardText, useProblem } from './card-text.js';
+import { AccountScreen, Amount, Recipient, sealAccount } from './redirect.js';
 import {
   type CardHistory,
   type CardMove,
+  type CardPayment,
   type Reply,
+  requestCardRedirect,
   requestMove,
   requestPayout,
-} from './card-api.js';
-import { useCardText, useProblem } from './card-text.js';
+} from './visitor-api.js';
 
 const KEY_BYTES = 16;
 const STUB_CODE = /^\d{10}$/;
@@ -34,6 +36,7 @@ export function MoveScreen(props: CardProps & { address: string; onDone: () => v
   return (
     <ProofScreen
       {...props}
+      amount={BigInt(props.card.balanceUnits)}
       texts={{
         title: t.moveTitle,
         send: t.moveButton,
@@ -49,62 +52,55 @@ export function MoveScreen(props: CardProps & { address: string; onDone: () => v
   );
 }
 
-/** The gateway signs the withdrawal, so the holder needs no wallet. */
-export function PayoutScreen(props: CardProps): VNode {
+/**
+ * Withdraws the balance, or redirects a returned withdrawal. The gateway signs the withdrawal, so
+ * the holder needs no wallet.
+ */
+export function PayoutScreen(props: CardProps & { returned?: CardPayment }): VNode {
   const t = useCardText();
-  const bank = useBankFields();
-  const [recipient, setRecipient] = useState<string>();
-  if (recipient === undefined) {
-    return (
-      <Screen
-        title={t.bankTitle}
-        onBack={props.onBack}
-        actions={<Button onClick={() => setRecipient(bank.check())}>{t.next}</Button>}
-      >
-        <Balance {...props} />
-        {bank.fields}
-      </Screen>
-    );
-  }
+  const { committee } = useSite();
+  const returned = props.returned?.withdrawal;
+  const amount = BigInt(props.returned?.units ?? props.card.balanceUnits);
   return (
-    <ProofScreen
-      {...props}
-      texts={{
-        title: t.bankTitle,
-        send: t.bankButton,
-        unknown: t.bankUnknown,
-        sent: t.bankOrdered,
-        sentHint: t.bankOrderedHint,
-        done: t.backToCard,
-      }}
-      send={(proof) => requestPayout({ ...proof, recipient })}
-      onBack={() => setRecipient(undefined)}
-      onDone={props.onBack}
-    >
-      <Card>
-        <p class="center user-text">
-          <strong>{recipient.replace(' @ ', ', ')}</strong>
-        </p>
-      </Card>
-      <p>{t.bankHint}</p>
-    </ProofScreen>
-  );
-}
-
-function Balance({ card, token }: CardProps): VNode {
-  return (
-    <p class="center">
-      <Money amount={BigInt(card.balanceUnits)} token={token} size="large" />
-    </p>
+    <AccountScreen {...props} amount={amount}>
+      {(recipient, edit) => (
+        <ProofScreen
+          {...props}
+          amount={amount}
+          texts={{
+            title: t.bankTitle,
+            send: t.bankButton,
+            unknown: t.bankUnknown,
+            sent: t.bankOrdered,
+            sentHint: t.bankOrderedHint,
+            done: t.backToCard,
+          }}
+          send={({ key, attempt, ...proof }) =>
+            returned
+              ? requestCardRedirect({
+                  ...proof,
+                  to: sealAccount(committee, returned, recipient).to,
+                })
+              : requestPayout({ ...proof, key, attempt, recipient })
+          }
+          onBack={edit}
+          onDone={props.onBack}
+        >
+          <Recipient text={recipient} />
+          <p>{returned ? t.redirectHint : t.bankHint}</p>
+        </ProofScreen>
+      )}
+    </AccountScreen>
   );
 }
 
 function ProofScreen(
   props: CardProps & {
+    amount: bigint;
     texts: Record<'title' | 'send' | 'unknown' | 'sent' | 'sentHint' | 'done', string>;
     send: (
       proof: Omit<CardMove, 'address'> & { attempt: string },
-    ) => Promise<Reply<{ units: string }>>;
+    ) => Promise<Reply<{ units?: string }>>;
     onDone: () => void;
     children: ComponentChildren;
   },
@@ -115,14 +111,14 @@ function ProofScreen(
   const [key, setKey] = useState(newKey);
   const [stubCode, setStubCode] = useState('');
   const [pin, setPin] = useState('');
-  const [reply, setReply] = useState<Reply<{ units: string }>>();
+  const [reply, setReply] = useState<Reply<{ units?: string }>>();
   const problem = useProblem(reply);
 
   if (reply?.kind === 'ok') {
     return (
       <Screen title={texts.sent} actions={<Button onClick={props.onDone}>{texts.done}</Button>}>
         <Outcome kind="success">
-          <Money amount={BigInt(reply.value.units)} token={token} size="large" />
+          <Money amount={BigInt(reply.value.units ?? props.amount)} token={token} size="large" />
           <p>{texts.sentHint}</p>
         </Outcome>
       </Screen>
@@ -156,7 +152,7 @@ function ProofScreen(
   );
   return (
     <Screen title={texts.title} onBack={props.onBack} actions={actions}>
-      <Balance {...props} />
+      <Amount {...props} />
       {props.children}
       <TextField
         label={t.stubCode}

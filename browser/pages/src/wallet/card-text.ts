@@ -1,5 +1,5 @@
 import { defineText } from '../common/index.js';
-import type { Reply } from './card-api.js';
+import type { Reply } from './visitor-api.js';
 
 export const useCardText = defineText(
   'card',
@@ -13,7 +13,8 @@ export const useCardText = defineText(
     to: (name: string) => `To ${name}`,
     refund: (name: string) => `Refund from ${name}`,
     topUp: 'Top-up',
-    cashOut: 'Paid out',
+    cashOut: 'Withdrawal',
+    bankOut: 'Bank withdrawal',
     sent: 'Moved from this card',
     received: 'Received',
     notKept: 'This page forgets the card when you close it.',
@@ -39,11 +40,12 @@ export const useCardText = defineText(
     bankTitle: 'To your bank account',
     next: 'Continue',
     bankHint: 'Check the IBAN. All the money leaves the card, and you cannot cancel this.',
+    redirectHint: 'Check the IBAN. You can change it again only if this transfer comes back too.',
     bankButton: 'Send the money',
     bankUnknown: 'There was no answer. Try again; the money is sent only once.',
     bankOrdered: 'Transfer ordered',
     bankOrderedHint:
-      'The organiser will transfer the money. This can take a few days. Keep the card until then.',
+      'The organiser will transfer the money. This can take a few days. Keep the card and its stub until then.',
     openWallet: 'Open my wallet',
   },
   {
@@ -56,7 +58,8 @@ export const useCardText = defineText(
     to: (name) => `An ${name}`,
     refund: (name) => `Erstattung von ${name}`,
     topUp: 'Aufladung',
-    cashOut: 'Ausgezahlt',
+    cashOut: 'Auszahlung',
+    bankOut: 'Überweisung',
     sent: 'Von dieser Karte übertragen',
     received: 'Erhalten',
     notKept: 'Diese Seite vergisst die Karte, wenn Sie sie schließen.',
@@ -83,12 +86,14 @@ export const useCardText = defineText(
     next: 'Weiter',
     bankHint:
       'Prüfen Sie die IBAN. Das ganze Geld verlässt die Karte, und Sie können das nicht stornieren.',
+    redirectHint:
+      'Prüfen Sie die IBAN. Sie können sie nur dann noch einmal ändern, wenn auch diese Überweisung zurückkommt.',
     bankButton: 'Geld überweisen',
     bankUnknown:
       'Es kam keine Antwort. Versuchen Sie es erneut; das Geld wird nur einmal überwiesen.',
     bankOrdered: 'Überweisung beauftragt',
     bankOrderedHint:
-      'Der Veranstalter überweist das Geld. Das kann einige Tage dauern. Behalten Sie die Karte so lange.',
+      'Der Veranstalter überweist das Geld. Das kann einige Tage dauern. Behalten Sie Karte und Abschnitt so lange.',
     openWallet: 'Mein Wallet öffnen',
   },
 );
@@ -107,6 +112,7 @@ const useProblemText = defineText(
     BAD_RECIPIENT:
       'The organiser’s bank cannot pay this account. Write the name in Latin letters, or use another account.',
     PAYOUT_VOIDED: 'That did not work, and the money is still on the card. Try again.',
+    NOT_RETURNED: 'The account cannot be changed now. Go back to see where your money is.',
     WRONG_PIN: 'The PIN is wrong.',
     PIN_LOCKED: 'Too many wrong PINs. Try again later, or ask the organiser.',
   },
@@ -124,6 +130,8 @@ const useProblemText = defineText(
       'An dieses Konto kann die Bank des Veranstalters nicht zahlen. Schreiben Sie den Namen in lateinischen Buchstaben oder nehmen Sie ein anderes Konto.',
     PAYOUT_VOIDED:
       'Das hat nicht geklappt, und das Geld ist noch auf der Karte. Versuchen Sie es erneut.',
+    NOT_RETURNED:
+      'Das Konto lässt sich jetzt nicht ändern. Gehen Sie zurück, um zu sehen, wo Ihr Geld ist.',
     WRONG_PIN: 'Die PIN ist falsch.',
     PIN_LOCKED: 'Zu viele falsche PINs. Versuchen Sie es später oder fragen Sie den Veranstalter.',
   },

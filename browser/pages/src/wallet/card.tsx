@@ -18,19 +18,25 @@ import {
   useResume,
   useSite,
 } from '../common/index.js';
-import { type CardHistory, type CardPayment, type Reply, requestHistory } from './card-api.js';
+import { type CardHistory, type CardPayment, type Reply, requestHistory } from './visitor-api.js';
 import { MoveScreen, PayoutScreen } from './card-move.js';
 import { useCardText, useProblem } from './card-text.js';
+import { useStageText } from './payout-progress.js';
 import { RefundTerms } from './refund-terms.js';
 
 const INCOMING: readonly CardPayment['kind'][] = ['refund', 'top-up', 'received'];
 
 export function CardPage({ code, onClose }: { code: string; onClose: () => void }): VNode {
   const t = useCardText();
+  const stages = useStageText();
   const { committee, desk, salesEnded, refundsOnly, cashOnly } = useSite();
   const [reply, setReply] = useState<Reply<CardHistory>>();
   // The card as it was when the holder chose to move its money; later replies must not end that.
-  const [moving, setMoving] = useState<{ card: CardHistory; to: 'phone' | 'bank' }>();
+  const [moving, setMoving] = useState<{
+    card: CardHistory;
+    to: 'phone' | 'bank';
+    returned?: CardPayment;
+  }>();
   const problem = useProblem(reply);
   const load = (): Promise<void> => requestHistory(code).then(setReply);
   useResume(load);
@@ -62,7 +68,15 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
       void load();
     };
     if (moving.to === 'bank')
-      return <PayoutScreen code={code} card={card} token={token} onBack={back} />;
+      return (
+        <PayoutScreen
+          code={code}
+          card={card}
+          token={token}
+          returned={moving.returned}
+          onBack={back}
+        />
+      );
     const leave = (
       <Button kind="quiet" onClick={back}>
         {t.backToCard}
@@ -86,8 +100,16 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
 
   const balance = BigInt(card.balanceUnits);
   const hasMoney = card.state === 'active' && balance > 0n;
+  const returned = card.payments.find(
+    ({ withdrawal }) => withdrawal?.stage === 'returned' && card.state === 'active',
+  );
   const actions = (
     <>
+      {returned && (
+        <Button icon="bank" onClick={() => setMoving({ card, to: 'bank', returned })}>
+          {stages.redirect}
+        </Button>
+      )}
       {hasMoney && (salesEnded || refundsOnly) && !cashOnly && (
         <Button icon="bank" onClick={() => setMoving({ card, to: 'bank' })}>
           {t.toBank}
@@ -105,6 +127,7 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
   return (
     <Screen title={t.title} onBack={onClose} actions={actions}>
       {card.state !== 'active' && <Notice kind="error">{t[card.state]}</Notice>}
+      {returned && <Notice kind="warning">{stages.returnedHint}</Notice>}
       <Card>
         <div class="stack">
           <p class="center">
@@ -132,21 +155,31 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
 
 function PaymentRow({ payment, token }: { payment: CardPayment; token: Token }): VNode {
   const t = useCardText();
-  const { kind, units, atMillis, stall = '' } = payment;
+  const stages = useStageText();
+  const format = useFormat();
+  const { kind, units, atMillis, stall = '', byBank, withdrawal } = payment;
+  // The gateway of an earlier version does not say what has become of a withdrawal.
+  const stage = kind === 'cash-out' && (withdrawal?.stage ?? 'unknown');
   const titles = {
     payment: t.to(stall),
     refund: t.refund(stall),
     'top-up': t.topUp,
-    'cash-out': t.cashOut,
+    'cash-out': byBank ? t.bankOut : t.cashOut,
     sent: t.sent,
     received: t.received,
   };
   const amount = INCOMING.includes(kind) ? BigInt(units) : -BigInt(units);
+  const money = <Money amount={amount} token={token} signed />;
   return (
     <Row
       title={titles[kind]}
-      detail={useFormat().dateTime(atMillis)}
-      end={<Money amount={amount} token={token} signed />}
+      detail={
+        <>
+          {stage && <strong>{stages[stage]} · </strong>}
+          {format.dateTime(atMillis)}
+        </>
+      }
+      end={stage === 'voided' ? <s>{money}</s> : money}
     />
   );
 }

@@ -15,6 +15,7 @@ import {
   useStallName,
 } from '../common/index.js';
 import { HOME, type ScreenProps } from './navigation.js';
+import { type Payouts, useStageText } from './payout-progress.js';
 import { Reference } from './reference.js';
 
 const ENTRIES_PER_PAGE = 50;
@@ -66,7 +67,7 @@ export function HistoryScreen({ view, navigate }: ScreenProps): VNode {
       {view.storage === 'ready' && view.entries.length === 0 && <p class="muted">{t.empty}</p>}
       <OrderList
         orders={view.entries.slice(0, count)}
-        uncollected={view.uncollected}
+        payouts={view.payouts}
         onOpen={(orderKey) => navigate({ screen: 'order', orderKey, origin: 'history' })}
       />
       {view.entries.length > count && (
@@ -80,13 +81,16 @@ export function HistoryScreen({ view, navigate }: ScreenProps): VNode {
 
 export function OrderList(props: {
   orders: readonly ListedOrder[];
-  uncollected?: readonly ListedOrder[];
+  payouts?: Payouts['payouts'];
+  /** Whether the money of these withdrawals is still to be had, so that it has no sign. */
+  isOwed?: boolean;
   /** Whether the orders were shown as codes. */
   isShown?: boolean;
   onOpen: (orderKey: string) => void;
 }): VNode | null {
   const t = useText();
   const format = useFormat();
+  const stages = useStageText();
   const titleOf = useOrderTitle();
   if (props.orders.length === 0) return null;
   const waiting = props.isShown ? t.shown : t.pending;
@@ -95,7 +99,8 @@ export function OrderList(props: {
       {props.orders.map((order) => {
         const isPending = order.certificate === undefined || order.withdrawal === 'open';
         const isVoided = order.withdrawal === 'voided';
-        const isUncollected = props.uncollected?.some(({ key }) => key === order.key);
+        const stage = props.payouts?.get(order.key)?.stage;
+        const isUncollected = stage === 'waiting' && isCashRecipient(order.counterparty);
         const millis = orderMillis(order);
         const isToday = new Date(millis).toDateString() === new Date().toDateString();
         const detail = (
@@ -106,12 +111,12 @@ export function OrderList(props: {
               </span>
             )}{' '}
             {(isPending || isVoided) && <strong>{isPending ? waiting : t.voided} · </strong>}
-            {isUncollected && <strong>{t.uncollected} · </strong>}
+            {stage && <strong>{isUncollected ? t.uncollected : stages[stage]} · </strong>}
             {isToday ? format.time(millis) : format.dateTime(millis)}
           </>
         );
-        const amount = order.kind === 'received' || isUncollected ? order.amount : -order.amount;
-        const money = <Money amount={amount} token={order.token} signed={!isUncollected} />;
+        const amount = order.kind === 'received' || props.isOwed ? order.amount : -order.amount;
+        const money = <Money amount={amount} token={order.token} signed={!props.isOwed} />;
         return (
           <Row
             key={order.key}

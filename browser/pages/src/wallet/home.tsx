@@ -16,6 +16,7 @@ import { type AccountView, holdings } from './account-view.js';
 import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
+import { useStageText } from './payout-progress.js';
 import { PrivacyNote } from './privacy.js';
 import { TopUpCode } from './receive.js';
 import { RefundTerms } from './refund-terms.js';
@@ -90,14 +91,18 @@ const useText = defineText(
 export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
   const { committee, refundsOnly, refunds } = useSite();
+  const stages = useStageText();
   const ending = useEnding();
   const hasGateway = committee.gateways.some(({ retired }) => !retired);
   const { withdrawal, sweeps } = view.pending;
   const isShown = view.offline.shown.some(({ key }) => key === view.pending.order?.key);
   const order = isShown ? undefined : view.pending.order;
   const unfinished = [order ?? [], withdrawal ?? [], sweeps].flat();
+  const returned = view.entries.filter(({ key }) => view.payouts.get(key)?.stage === 'returned');
+  const [firstReturned] = returned;
+  const listed = [...unfinished, ...returned, ...view.uncollected];
   const recent = view.entries
-    .filter(({ key }) => ![...unfinished, ...view.uncollected].some((each) => each.key === key))
+    .filter(({ key }) => !listed.some((each) => each.key === key))
     .slice(0, RECENT_ENTRIES);
   const open = (orderKey: string): void => navigate({ screen: 'order', orderKey, origin: 'home' });
   const isEmpty = view.state !== undefined && holdings(view).length === 0;
@@ -108,7 +113,11 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
     <Screen
       title={t.title}
       actions={
-        ending ? (
+        ending && firstReturned ? (
+          <Button icon="bank" onClick={() => open(firstReturned.key)}>
+            {stages.redirect}
+          </Button>
+        ) : ending ? (
           <Button icon="bank" onClick={() => navigate({ screen: 'withdraw' })}>
             {t.withdraw}
           </Button>
@@ -131,6 +140,12 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
         </div>
       )}
       {view.storage === 'failed' && <Notice kind="error">{t.storage}</Notice>}
+      {returned.length > 0 && (
+        <section class="stack" aria-label={stages.returned}>
+          <Notice kind="warning">{stages.returnedHint}</Notice>
+          <OrderList orders={returned} payouts={view.payouts} isOwed onOpen={open} />
+        </section>
+      )}
       {ending && (
         <Notice kind="warning">
           <strong>{ending.title}.</strong> {ending.help}
@@ -148,7 +163,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       {view.uncollected.length > 0 && (
         <section class="stack" aria-label={t.uncollected}>
           <h2 class="section-title">{t.uncollected}</h2>
-          <OrderList orders={view.uncollected} uncollected={view.uncollected} onOpen={open} />
+          <OrderList orders={view.uncollected} payouts={view.payouts} isOwed onOpen={open} />
           <p class="muted small">{refundsOnly ? t.uncollectedAfterHint : t.uncollectedHint}</p>
         </section>
       )}
@@ -172,13 +187,13 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       {recent.length > 0 && (
         <section class="stack" aria-label={t.recent}>
           <h2 class="section-title">{t.recent}</h2>
-          <OrderList orders={recent} onOpen={open} />
+          <OrderList orders={recent} payouts={view.payouts} onOpen={open} />
         </section>
       )}
       <List>
         <Row icon="history" title={t.history} onClick={() => navigate({ screen: 'history' })} />
         {ending && <Row icon="scan" title={t.scan} onClick={() => navigate({ screen: 'scan' })} />}
-        {hasGateway && !ending && (
+        {hasGateway && (!ending || firstReturned) && (
           <Row icon="bank" title={t.withdraw} onClick={() => navigate({ screen: 'withdraw' })} />
         )}
         <Row icon="key" title={t.backup} onClick={() => navigate({ screen: 'backup' })} />

@@ -23,10 +23,13 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
+import { useText as useCommonText } from '../common/text.js';
 import { type Failure, FailureNotice } from './failure.js';
 import { FrozenNotice } from './frozen.js';
 import { type ListedOrder, orderMillis, useOrderTitle } from './history.js';
+import { Lazy } from './lazy.js';
 import { HOME, type OrderOrigin, type ScreenProps } from './navigation.js';
+import { type Progress, useStageText } from './payout-progress.js';
 import { Reference } from './reference.js';
 import { CodeScreen } from './shown.js';
 
@@ -50,8 +53,7 @@ const useText = defineText(
     cancellingHint:
       'The money returns to your balance when the network answers, unless the withdrawal was accepted first.',
     cash: 'Collect your cash',
-    cashHint:
-      'Show this code only to the cashier. It pays out once, to anyone who has it. It stays here after you have collected the cash.',
+    cashHint: 'Show this code only to the cashier. It pays out once, to anyone who has it.',
     cashAfterHint:
       'Send a screenshot of this code only to the organiser. It pays out once, to anyone who has it.',
     pickupCode: 'Pickup code',
@@ -61,6 +63,11 @@ const useText = defineText(
       'The amount has gone back to the cash desk. Stay until the cashier sees that too.',
     bank: 'Withdrawal accepted',
     bankHint: 'The organiser will transfer the money to your account. This can take a few days.',
+    paidOut: 'Paid out',
+    paidOutHint: 'The organiser has paid this money. If it does not reach you, ask the organiser.',
+    returned: 'Transfer returned',
+    redirected: 'You have entered another account for this money.',
+    payoutUnknown: 'The wallet cannot tell right now whether this has been paid out.',
     voided: 'Withdrawal cancelled',
     voidedHint: 'The money is back in your balance.',
     tooLate: 'It was too late to cancel: the withdrawal had already been accepted.',
@@ -99,8 +106,7 @@ const useText = defineText(
     cancellingHint:
       'Das Geld kommt zurück, sobald das Netz antwortet, sofern die Auszahlung nicht vorher angenommen wurde.',
     cash: 'Bargeld abholen',
-    cashHint:
-      'Zeigen Sie den Code nur am Schalter. Wer ihn hat, kann das Geld einmal abholen. Er bleibt auch danach hier sichtbar.',
+    cashHint: 'Zeigen Sie den Code nur am Schalter. Wer ihn hat, kann das Geld einmal abholen.',
     cashAfterHint:
       'Schicken Sie ein Bildschirmfoto dieses Codes nur dem Veranstalter. Wer ihn hat, kann das Geld einmal erhalten.',
     pickupCode: 'Abholcode',
@@ -110,6 +116,11 @@ const useText = defineText(
       'Der Betrag ist an den Schalter zurückgegangen. Bleiben Sie, bis man das dort auch sieht.',
     bank: 'Auszahlung angenommen',
     bankHint: 'Der Veranstalter überweist das Geld auf Ihr Konto. Das kann einige Tage dauern.',
+    paidOut: 'Ausgezahlt',
+    paidOutHint: 'Der Veranstalter hat dieses Geld ausgezahlt. Kommt es nicht an, fragen Sie ihn.',
+    returned: 'Überweisung kam zurück',
+    redirected: 'Sie haben für dieses Geld ein anderes Konto angegeben.',
+    payoutUnknown: 'Das Wallet weiß gerade nicht, ob dieses Geld schon ausgezahlt wurde.',
     voided: 'Auszahlung storniert',
     voidedHint: 'Das Geld ist wieder in Ihrem Guthaben.',
     tooLate: 'Zum Stornieren war es zu spät: Die Auszahlung war schon angenommen.',
@@ -142,7 +153,9 @@ const ICONS = {
   cancelling: 'pending',
   cash: undefined,
   corrected: 'success',
-  bank: 'success',
+  bank: undefined,
+  paidOut: undefined,
+  returned: undefined,
   voided: undefined,
   dropped: undefined,
   unknown: 'unknown',
@@ -155,11 +168,15 @@ function statusOf(
   order: ListedOrder | undefined,
   origin: OrderOrigin,
   cancelling: boolean,
+  payout: Progress | undefined,
 ): Status {
   if (order === undefined) return 'unknown';
   if (order.kind === 'withdrawal') {
     if (order.withdrawal === 'settled') {
       if (isCorrectionRecipient(order.counterparty)) return 'corrected';
+      if (payout?.stage === 'paid') return 'paidOut';
+      if (payout?.stage === 'returned') return 'returned';
+      if (payout?.stage === 'voided') return 'voided';
       return isCashRecipient(order.counterparty) ? 'cash' : 'bank';
     }
     if (order.withdrawal === 'voided') return 'voided';
@@ -186,12 +203,21 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
   const [failure, setFailure] = useState<Failure>();
   const [isDropped, setDropped] = useState<boolean>();
   const [codeRequest, setCodeRequest] = useState<'granted' | 'refused'>();
-  const status = isDropped ? 'dropped' : statusOf(order, origin, pending.cancelling || wantsCancel);
+  // The payout as it was when the user chose to redirect it; later replies must not end that.
+  const [redirecting, setRedirecting] = useState<Progress>();
+  const stages = useStageText();
+  const { failed } = useCommonText();
+  const payout = view.payouts.get(orderKey);
+  const isPayoutUnknown = payout?.stage === 'unknown';
+  const status = isDropped
+    ? 'dropped'
+    : statusOf(order, origin, pending.cancelling || wantsCancel, payout);
   const icon = ICONS[status];
   const hints: Partial<Record<`${Status}Hint`, string>> = t;
   const isFrozen = view.state?.frozen === true && orderKey === pending.order?.key;
   const isDeskGone = useSite().refundsOnly && status === 'cash';
-  const hint = isFrozen ? undefined : isDeskGone ? t.cashAfterHint : hints[`${status}Hint`];
+  const hasNoHint = isFrozen || (status === 'bank' && isPayoutUnknown);
+  const hint = hasNoHint ? undefined : isDeskGone ? t.cashAfterHint : hints[`${status}Hint`];
 
   const cancel = async (): Promise<void> => {
     setWantsCancel(true);
@@ -224,6 +250,22 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
       : isUndelivered && codeRequest === 'granted';
   if (order && isShown && !isFrozen)
     return <CodeScreen view={view} order={order} onClose={close} />;
+  if (order && redirecting) {
+    const back = (): void => setRedirecting(undefined);
+    return (
+      <Lazy load={() => import('./redirect.js')} title={t.returned} failure={failed} onBack={back}>
+        {({ RedirectScreen }) => (
+          <RedirectScreen
+            view={view}
+            returned={redirecting}
+            amount={order.amount}
+            token={order.token}
+            onBack={back}
+          />
+        )}
+      </Lazy>
+    );
+  }
   const isUnsent = status === 'pending' && order?.kind === 'sent' && !isFrozen;
   return (
     <Screen
@@ -231,7 +273,14 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
       tone={status === 'paid' ? 'success' : undefined}
       actions={
         <>
-          <Button onClick={close}>{t.done}</Button>
+          {status === 'returned' && (
+            <Button icon="bank" onClick={() => setRedirecting(payout)}>
+              {stages.redirect}
+            </Button>
+          )}
+          <Button kind={status === 'returned' ? 'quiet' : 'primary'} onClick={close}>
+            {t.done}
+          </Button>
           {status === 'open' && (
             <Button kind="secondary" onClick={cancel}>
               {t.cancel}
@@ -261,6 +310,8 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
       )}
       {isFrozen && <FrozenNotice view={view} navigate={navigate} />}
       {hint && <Notice kind={icon === 'pending' ? 'warning' : 'info'}>{hint}</Notice>}
+      {status === 'returned' && <Notice kind="warning">{stages.returnedHint}</Notice>}
+      {isPayoutUnknown && <Notice kind="info">{t.payoutUnknown}</Notice>}
       {isUndelivered && <Notice kind="warning">{t.undeliveredHint}</Notice>}
       {codeRequest === 'refused' && isUnsent && <Notice kind="warning">{t.notShown}</Notice>}
       {/* No till waits for a sticker payment, whose id is not a request's. */}
@@ -272,17 +323,22 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
             {t.showCode}
           </Button>
         )}
-      {view.uncollected.some(({ key }) => key === orderKey) && (
+      {isPayoutUnknown && view.uncollected.some(({ key }) => key === orderKey) && (
         <Button kind="secondary" onClick={() => view.markCollected(orderKey).then(close)}>
           {t.collected}
         </Button>
       )}
-      {order && <OrderFacts order={order} signingKey={view.signingKey} />}
+      {order && <OrderFacts order={order} signingKey={view.signingKey} payout={payout} />}
     </Screen>
   );
 }
 
-function OrderFacts({ order, signingKey }: { order: ListedOrder; signingKey: SigningKey }): VNode {
+function OrderFacts(props: {
+  order: ListedOrder;
+  signingKey: SigningKey;
+  payout?: Progress;
+}): VNode {
+  const { order, signingKey, payout } = props;
   const t = useText();
   const format = useFormat();
   const title = useOrderTitle()(order);
@@ -303,7 +359,9 @@ function OrderFacts({ order, signingKey }: { order: ListedOrder; signingKey: Sig
       ) : (
         <strong>{title}</strong>
       )}
+      {payout?.redirected && <p>{t.redirected}</p>}
       {order.kind === 'withdrawal' &&
+        !payout?.redirected &&
         !isCashRecipient(order.counterparty) &&
         !isCorrectionRecipient(order.counterparty) &&
         !isPayoutCommitment(order.counterparty) && <p class="user-text">{order.counterparty}</p>}

@@ -61,6 +61,7 @@ it.each([
     pending: { order, sweeps: [] },
     offline: { shown: [] },
     uncollected: [],
+    payouts: new Map(),
   };
   const props = { view: view as unknown as WalletView, navigate: vi.fn() };
   const payment = { payee, token, amount: 10n, orderId: id, reference: '', isLocalId: !hasSale };

@@ -13,7 +13,7 @@ import {
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { useAccount, useResume, useVisible, walletStore } from '../common/index.js';
 import { type AccountView, useAccountView } from './account-view.js';
-import { type CashPickups, useCashPickups } from './collected-cash.js';
+import { type Payouts, usePayouts } from './payout-progress.js';
 
 /** The pause between attempts to finish a payment or withdrawal. */
 const RESUME_INTERVAL_MILLIS = 3_000;
@@ -30,7 +30,7 @@ interface Stored {
 }
 
 /** A wallet with everything that the screens show about it. */
-export interface WalletView extends AccountView, Stored, CashPickups {
+export interface WalletView extends AccountView, Stored, Payouts {
   readonly wallet: Wallet;
   readonly signingKey: SigningKey;
   /** Whether `entries` has been complete since the page opened, so that additions are news. */
@@ -46,7 +46,11 @@ export interface WalletView extends AccountView, Stored, CashPickups {
 }
 
 /** Follows a wallet while the page is visible, and finishes whatever was interrupted. */
-export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): WalletView {
+export function useWalletView(
+  signingKey: SigningKey,
+  expectsPayment: boolean,
+  shownOrderKey?: string,
+): WalletView {
   const wallet = useAccount(
     (committee, relay) => new Wallet(committee, relay, walletStore, signingKey),
     signingKey,
@@ -54,7 +58,7 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
   const isVisible = useVisible();
   const [stored, reload] = useStored(wallet);
   const [account, onState] = useAccountView(wallet);
-  const pickups = useCashPickups(stored.entries);
+  const payouts = usePayouts(signingKey, stored.entries, shownOrderKey);
   const [isInSync, setInSync] = useState(false);
   const [unconfirmedKey, setUnconfirmedKey] = useState<string>();
   const [resumptions, setResumptions] = useState(0);
@@ -115,7 +119,7 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
 
   const state = withoutUndelivered(account.state, stored.offline);
   const progress = { isInSync, isNew, undelivered };
-  return { wallet, signingKey, ...account, state, ...stored, ...pickups, ...progress, reload, run };
+  return { wallet, signingKey, ...account, state, ...stored, ...payouts, ...progress, reload, run };
 }
 
 /** Takes the orders that no quorum has reported yet off what can be spent. */

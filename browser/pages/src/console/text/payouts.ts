@@ -78,6 +78,7 @@ export const useText = defineText(
     notYet: 'Preview',
     disclaimer: 'MeshPay is not a certified cash register. This is not a tax invoice.',
     finalReport: 'Final report',
+    saveXlsx: 'Save as spreadsheet',
     saveCsv: 'Save as CSV',
     provisional: 'Sales have not ended, so this report is provisional.',
     holdingsHelp:
@@ -164,6 +165,7 @@ export const useText = defineText(
     disclaimer:
       'MeshPay ist kein zertifiziertes Kassensystem. Dies ist keine Rechnung im steuerlichen Sinn.',
     finalReport: 'Abschlussbericht',
+    saveXlsx: 'Als Tabelle speichern',
     saveCsv: 'Als CSV speichern',
     provisional: 'Der Verkauf ist nicht beendet. Dieser Bericht ist vorläufig.',
     holdingsHelp:
@@ -195,6 +197,8 @@ export const useReportLabel = defineText(
     differences: 'Counted, less expected',
     'differences.drawers': 'Cash in the drawers',
     'differences.terminal': 'Card terminal',
+    'differences.bankCharges': 'Bank charges',
+    'differences.terminalCharges': 'Card terminal charges',
     holdings: 'You should hold',
     'holdings.other': 'For vouchers, aid and other top-ups',
     'holdings.overpaid': 'Overpayments to reclaim',
@@ -228,6 +232,8 @@ export const useReportLabel = defineText(
     differences: 'Gezählt minus Soll',
     'differences.drawers': 'Bargeld in den Laden',
     'differences.terminal': 'Kartenterminal',
+    'differences.bankCharges': 'Bankgebühren',
+    'differences.terminalCharges': 'Gebühren des Kartenterminals',
     holdings: 'Sie sollten haben',
     'holdings.other': 'Für Gutscheine, Hilfe und andere Aufladungen',
     'holdings.overpaid': 'Zurückzufordernde Zahlungen',

@@ -13,18 +13,16 @@ export const useText = defineText(
     paidTransfers: 'Transfers that the bank has paid',
     newTopUps: (count: number) => `New top-ups (${count})`,
     returned: (amount: string, to: string) =>
-      `The bank has returned ${amount} for ${to}. It goes into the next bank file. First correct a stall’s IBAN, or pay a visitor by hand under Payouts.`,
-    skipped:
-      'The following entries were not booked. Record your own cash deposit and the card terminal’s takings under Money. Only a top-up among them needs the command “meshpay gateway credit”.',
+      `The bank has returned ${amount} for ${to}. You owe it again.`,
     moveToBank: 'Record a bank deposit',
     safeToBank: 'Cash from the safe to the bank',
     bankToSafe: 'Cash from the bank to the safe',
     terminalToBank: 'Card takings to the bank',
     bankToTerminal: 'Undo card takings to the bank',
     moveHelp:
-      'Enter only the event’s money, and not your own float. Undo a mistake with the opposite movement.',
+      'Enter only the event’s money, and pay your own float in separately. Undo a mistake with the opposite movement.',
     terminalHelp:
-      'Enter the takings before the provider’s charges, which belong in your own accounts.',
+      'Enter the takings before the provider’s charges, which you book with the statement’s entry.',
     exceedsCash: (amount: string) =>
       `The event’s cash is only ${amount}. Leave out your own float.`,
     safe: 'Safe',
@@ -77,18 +75,16 @@ export const useText = defineText(
     paidTransfers: 'Ausgeführte Überweisungen',
     newTopUps: (count) => `Neue Aufladungen (${count})`,
     returned: (amount, to) =>
-      `Die Bank hat ${amount} für ${to} zurückgebucht. Der Betrag kommt in die nächste Bankdatei; korrigieren Sie zuerst die IBAN eines Stands, oder zahlen Sie einen Gast unter Auszahlung von Hand aus.`,
-    skipped:
-      'Die folgenden Umsätze wurden nicht gebucht. Buchen Sie Ihre Bareinzahlung und die Umsätze des Kartenterminals unter Geld. Nur eine Aufladung darunter braucht den Befehl „meshpay gateway credit“.',
+      `Die Bank hat ${amount} für ${to} zurückgebucht. Sie schulden den Betrag erneut.`,
     moveToBank: 'Einzahlung bei der Bank buchen',
     safeToBank: 'Bargeld aus dem Tresor zur Bank',
     bankToSafe: 'Bargeld von der Bank in den Tresor',
     terminalToBank: 'Kartenumsätze auf das Bankkonto',
     bankToTerminal: 'Kartenumsätze zurückbuchen',
     moveHelp:
-      'Geben Sie nur Geld der Veranstaltung ein, nicht Ihr eigenes Wechselgeld. Einen Fehler heben Sie mit der Gegenbuchung auf.',
+      'Geben Sie nur Geld der Veranstaltung ein, und zahlen Sie Ihr eigenes Wechselgeld getrennt ein. Einen Fehler heben Sie mit der Gegenbuchung auf.',
     terminalHelp:
-      'Geben Sie die Umsätze vor Abzug der Gebühren des Anbieters ein; diese gehören in Ihre eigene Buchhaltung.',
+      'Geben Sie die Umsätze vor Abzug der Gebühren des Anbieters ein; diese buchen Sie mit dem Umsatz im Kontoauszug.',
     exceedsCash: (amount) =>
       `Die Veranstaltung hat nur ${amount} Bargeld. Lassen Sie Ihr eigenes Wechselgeld weg.`,
     safe: 'Tresor',

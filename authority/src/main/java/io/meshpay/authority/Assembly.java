@@ -136,6 +136,7 @@ public abstract class Assembly {
             context.changeProgress(),
             facts,
             context.formats()::level,
+            config.data(),
             endpoint,
             uptimeSeconds);
     steps.add("metrics", _ -> telemetry.close());

@@ -8,6 +8,8 @@ import io.meshpay.authority.AuditFixture.Outcome;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.TransferOrder;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -124,6 +126,19 @@ final class AuditExportTest {
     assertEquals(1, outcome.exitCode());
     assertTrue(outcome.err().contains(audit.segment().getFileName() + " at byte "), outcome.err());
     assertFalse(Files.exists(file));
+  }
+
+  @Test
+  void writesAWorkbookOnlyToAFile() throws Exception {
+    assertEquals(2, audit.run("export", "--format", "xlsx").exitCode());
+    Path file = temporary.resolve("payments.xlsx");
+    assertEquals(
+        new Outcome(0, "", ""),
+        audit.run("export", "--format", "xlsx", "--output", file.toString()));
+    try (FileSystem zip = FileSystems.newFileSystem(file)) {
+      String sheet = Files.readString(zip.getPath("xl/worksheets/sheet1.xml"));
+      assertTrue(sheet.contains("<v>9.99</v>") && sheet.contains(first.orderId() + "</t>"), sheet);
+    }
   }
 
   @Test

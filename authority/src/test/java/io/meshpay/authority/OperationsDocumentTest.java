@@ -40,6 +40,7 @@ final class OperationsDocumentTest {
       fields.addAll(
           List.of("contactReason", "unreachable", "rolledBack", "historyGap", "deletionHeldBy"));
       fields.add("newestEquivocators"); // Present if an equivocation is known.
+      fields.add("hasLedgerLog"); // Present at a site.
       fields.add("verifierTrials"); // Present if the verifier was selected by benchmark.
       assertEquals(fields, documentedFields());
     } finally {

@@ -39,7 +39,8 @@ final class OutputGuard {
           "--png",
           "--report",
           "--sticker",
-          "--svg");
+          "--svg",
+          "--xlsx");
 
   private static final int SNIFF_BYTES = 4096;
 

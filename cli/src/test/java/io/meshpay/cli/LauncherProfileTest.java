@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +23,7 @@ final class LauncherProfileTest {
 
   @TempDir private Path folder;
   private Path launcher;
+  private Map<String, String> locale = Map.of("LANG", "C");
 
   @BeforeEach
   void install() throws IOException {
@@ -34,6 +37,8 @@ final class LauncherProfileTest {
   private List<String> launch(String profile, String command, int exitCode) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(launcher.toString(), command);
     builder.environment().remove("MESHPAY_OPTS");
+    builder.environment().keySet().removeIf(name -> name.startsWith("LC_"));
+    builder.environment().putAll(locale);
     builder.environment().put("MESHPAY_PROFILE", profile);
     builder.environment().put("MESHPAY_JAVA_HOME", folder.resolve("jdk").toString());
     Path output = folder.resolve("output");
@@ -72,6 +77,27 @@ final class LauncherProfileTest {
         String.join(" ", launch("small", "authority", 0))
             .contains(passed.substring(property.length())));
     assertFalse(bench.contains(NO_OPTIMISING_COMPILER));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aLocaleThatIsNotInstalledIsReplaced() throws Exception {
+    Files.writeString(folder.resolve("jdk/bin/java"), "#!/bin/sh\nlocale charmap 2>&1\n");
+    for (String variable : List.of("LANG", "LC_ALL", "LC_CTYPE", "LC_PAPER")) {
+      locale =
+          Map.of(
+              "LC_CTYPE".equals(variable) ? "LANG" : "LC_CTYPE",
+              "C.UTF-8",
+              variable,
+              "xx_XX.UTF-8");
+      // Bash itself warns before it runs the launcher.
+      assertEquals(
+          List.of("UTF-8"),
+          launch("small", "wallet", 0).stream()
+              .filter(line -> !line.contains("warning: setlocale"))
+              .toList(),
+          variable);
+    }
   }
 
   @Test

@@ -20,6 +20,12 @@ import java.util.regex.Pattern;
 record LogRetention(long bytesMin, long bytesMax) {
   static final LogRetention DEFAULT = new LogRetention(64L << 20, 4L << 30);
 
+  /**
+   * Keeps little before the checkpoint, because each entry has a record on the heap
+   * (LogSegment.records).
+   */
+  static final LogRetention COMPACT = new LogRetention(1L << 20, 1L << 20);
+
   /** The name of a closed segment, as in LogSegmentStartEnd. */
   private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d+)");
 

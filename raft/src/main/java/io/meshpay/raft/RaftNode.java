@@ -137,7 +137,8 @@ public final class RaftNode implements AutoCloseable {
    * @param electionTimeoutMillis the minimum time without a heartbeat after which a follower starts
    *     an election
    * @param requestEntriesMax the most entries in one request to a follower
-   *     (LogAppenderBase.buffer); with 0, only their size is limited
+   *     (LogAppenderBase.buffer); with 0, only their size is limited. Any other value is for a
+   *     process with a small heap, whose log is then {@linkplain LogRetention#COMPACT compact}
    */
   public static RaftNode start(
       Path directory,
@@ -151,13 +152,17 @@ public final class RaftNode implements AutoCloseable {
       throws IOException {
     RaftProperties properties = RatisProperties.of(bind, electionTimeoutMillis);
     RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, requestEntriesMax);
+    boolean isCompact = requestEntriesMax > 0;
+    if (isCompact) {
+      RaftServerConfigKeys.Log.setSegmentSizeMax(properties, RatisProperties.COMPACT_SEGMENT_SIZE);
+    }
     return start(
         directory,
         peerId,
         properties,
         tls,
         GroupFiles.prefix(clusterId, epoch),
-        LogRetention.DEFAULT,
+        isCompact ? LogRetention.COMPACT : LogRetention.DEFAULT,
         MAINTENANCE_MILLIS);
   }
 

@@ -22,6 +22,9 @@ final class RatisProperties {
 
   static final long PENDING_BYTES_MAX = 64L << 20;
 
+  /** A cached segment of short entries takes several times its size (LogSegment.entryCache). */
+  static final SizeInBytes COMPACT_SEGMENT_SIZE = SizeInBytes.valueOf(1L << 20);
+
   private static final long SEGMENT_BYTES = 8L << 20;
   private static final int CACHED_SEGMENTS_MAX = 1;
   private static final long FLOW_CONTROL_BYTES = 4L << 20;

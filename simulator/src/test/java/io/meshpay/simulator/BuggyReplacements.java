@@ -16,9 +16,9 @@ import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Payouts;
-import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.replication.LogPresence;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.pipeline.request.RequestKind;
@@ -37,6 +37,7 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.transport.Link;
+import io.meshpay.site.accounts.sales.index.RefundQueue;
 import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
@@ -53,8 +54,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -81,11 +84,19 @@ public final class BuggyReplacements {
 
   public static void nothing(Object callee, boolean first, long second, long third) {}
 
+  public static boolean no(Object callee) {
+    return false;
+  }
+
   public static boolean no(Object callee, Object argument) {
     return false;
   }
 
   public static void nothing(Object callee, long argument) {}
+
+  public static Supplier<LogPresence> alwaysAbsent(Object access) {
+    return () -> LogPresence.ABSENT;
+  }
 
   public static boolean hasStarted(Lifecycle lifecycle) {
     return lifecycle.phase() == Lifecycle.Phase.RUNNING
@@ -400,6 +411,20 @@ public final class BuggyReplacements {
         withdrawal,
         new BankEntry(
             entry.isReturn(), number, entry.key(), entry.references(), entry.bookingDay()));
+  }
+
+  public static boolean linkOnlyDebits(Payouts payouts, Payout transfer, BankEntry entry)
+      throws LedgerException {
+    return entry.isReturn() || payouts.link(transfer, entry);
+  }
+
+  public static @Nullable String noAttempt(Object redirects, Object withdrawal) {
+    return null;
+  }
+
+  public static boolean removeAll(Set<?> signers, Object serial) {
+    signers.clear();
+    return true;
   }
 
   public static boolean recordUnlessOrdered(Payouts payouts, long withdrawal, Payout.Payer payer)

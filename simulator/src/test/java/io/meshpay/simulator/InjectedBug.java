@@ -21,14 +21,14 @@ import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.core.lifecycle.LedgerHost;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.gateway.bank.ManualPayouts;
-import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.gateway.credit.CreditIssuer;
 import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.Payouts;
-import io.meshpay.gateway.ledger.RefundQueue;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.replication.LogAccess;
 import io.meshpay.gateway.replication.LogState;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -42,6 +42,7 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.merkle.MerkleTree;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.transport.Link;
+import io.meshpay.site.accounts.sales.index.RefundQueue;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.write.DurableMark;
@@ -139,7 +140,7 @@ enum InjectedBug {
       new Patch("", MeshReceipts.class, "deliver", "deliverUnchecked")),
   A_RESTARTED_GATEWAY_FORGETS_THE_NUMBER_OF_A_CREDIT(
       "repeated-credits,gateway-kill",
-      new Patch(DepositProcessor.class.getName(), OwedCredit.class, "number", "noNumber")),
+      new Patch(CreditIssuer.class.getName(), OwedCredit.class, "number", "noNumber")),
   A_RESTORE_DOES_NOT_RECOGNIZE_PAID_CREDITS(
       "repeated-credits,ledger-restore",
       new Patch("", MeshPayment.class, "orderId", "otherCreditId")),
@@ -280,7 +281,7 @@ enum InjectedBug {
       new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes")),
   A_SALE_IS_COUNTED_TWICE(
       "repeated-credits,gateway-kill",
-      new Patch("", "io.meshpay.gateway.ledger.StallPayment", "id", "randomId")),
+      new Patch("", "io.meshpay.site.accounts.sales.index.StallPayment", "id", "randomId")),
   AN_OFFLINE_ORDER_IS_SHOWN_BUT_NOT_STORED(
       InjectedBugSearch.OFFLINE,
       new Patch("", "io.meshpay.simulator.world.OfflinePayer", "store", "nothing")),
@@ -308,6 +309,31 @@ enum InjectedBug {
   RESERVING_A_PAYOUT_IGNORES_ITS_HOLD(
       InjectedBugSearch.EVENT,
       new Patch(ManualPayouts.class.getName(), Payouts.class, "reserve", "recordUnlessOrdered")),
+  A_PAYOUTS_REFERENCE_PROVES_A_RETURN(
+      InjectedBugSearch.EVENT,
+      new Patch("", "io.meshpay.gateway.bank.BankEntryParser", "isProvenReturn", "yes")),
+  A_REJECTED_TRANSFER_STAYS_PAID(
+      InjectedBugSearch.EVENT, new Patch("", Payouts.class, "markFailed", "yes")),
+  A_DOUBTFUL_RETURN_STAYS_PAID(
+      InjectedBugSearch.EVENT, new Patch("", Payouts.class, "link", "linkOnlyDebits")),
+  THE_FINAL_REPORT_IGNORES_THE_BANK(
+      InjectedBugSearch.EVENT,
+      new Patch("", "io.meshpay.gateway.bank.BankBalance", "isProblem", "no")),
+  A_VISITOR_IS_NOT_TOLD_OF_A_RETURN(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          "io.meshpay.site.accounts.withdrawal.VisitorWithdrawals",
+          "io.meshpay.gateway.bank.PayoutRedirects",
+          "failedAttempt",
+          "noAttempt")),
+  A_SUSPENDED_PAYEE_IS_PAID(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          Payouts.class.getName(), "io.meshpay.gateway.ledger.Payees$Payee", "isSuspended", "no")),
+  A_SECOND_CARD_PAYS_A_PAID_SALE(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          "io.meshpay.site.accounts.card.CardPayments", "java.util.Set", "remove", "removeAll")),
   LIMITS_FOLLOW_THE_WALL_CLOCK(
       InjectedBugSearch.EVENT, new Patch("", LedgerClock.class, "steadyMillis", "wallMillis")),
   A_CANCELLED_SALE_IS_COLLECTED(
@@ -322,6 +348,8 @@ enum InjectedBug {
       InjectedBugSearch.EVENT, new Patch("", CommitBarrier.class, "await", "nothing")),
   AN_APPEND_IGNORES_ITS_GENERATION(
       InjectedBugSearch.EVENT, new Patch("", LogState.class, "isCurrent", "yes")),
+  A_SPARE_TAKES_SILENCE_FOR_NO_LOG(
+      InjectedBugSearch.EVENT, new Patch("", LogAccess.class, "presence", "alwaysAbsent")),
   A_LEADER_SIGNS_BEFORE_THE_COMMIT(
       InjectedBugSearch.CLUSTER,
       new Patch("", "io.meshpay.cluster.log.Leadership", "isSettled", "yes"),

@@ -14,8 +14,12 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -32,7 +36,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code meshpay audit export}: writes every executed payment as CSV or JSON Lines. */
+/** {@code meshpay audit export}: writes every executed payment as CSV, JSON Lines or XLSX. */
 @Command(
     name = "export",
     description = {
@@ -73,6 +77,9 @@ public final class AuditExportCommand extends AuditSubcommand {
               + " standard output");
     }
 
+    if (format == ExportFormat.xlsx && outputFile == null) {
+      throw usageError("--format xlsx requires --output, because a workbook is not text");
+    }
     Committee newest = source.readCommittee();
     List<AuditedEpoch> epochs = source.epochs(newest);
     for (AuditedEpoch epoch : epochs) {
@@ -86,10 +93,10 @@ public final class AuditExportCommand extends AuditSubcommand {
     Path file = outputFile;
     if (file == null) {
       Writer out = out();
-      write(newest, out);
+      write(newest, out, OutputStream.nullOutputStream());
       out.flush();
     } else {
-      writeFile(file, out -> write(newest, out));
+      writeFile(file, newest);
       output.result(summary.put("payments", Long.toString(payments)).put("file", file.toString()));
     }
     return ExitCode.DONE;
@@ -130,16 +137,13 @@ public final class AuditExportCommand extends AuditSubcommand {
     }
   }
 
-  private interface WriteAction {
-    void to(Writer out) throws OperatorException, IOException;
-  }
-
   /** Creates the file, and deletes it again if writing fails. */
-  private static void writeFile(Path file, WriteAction action)
-      throws OperatorException, IOException {
+  private void writeFile(Path file, Committee newest) throws OperatorException, IOException {
     Path target = DurableFiles.target(file);
-    try (Writer out = Files.newBufferedWriter(target, StandardOpenOption.CREATE_NEW)) {
-      action.to(out);
+    try (OutputStream bytes =
+            new BufferedOutputStream(Files.newOutputStream(target, StandardOpenOption.CREATE_NEW));
+        Writer text = new OutputStreamWriter(bytes, StandardCharsets.UTF_8)) {
+      write(newest, text, bytes);
     } catch (FileAlreadyExistsException e) {
       throw OperatorException.configuration(
           file + " already exists: specify a new file with --output");
@@ -152,14 +156,15 @@ public final class AuditExportCommand extends AuditSubcommand {
     }
   }
 
-  private void write(Committee newest, Writer out) throws OperatorException, IOException {
+  private void write(Committee newest, Writer text, OutputStream bytes)
+      throws OperatorException, IOException {
     List<String> names =
         ExportedExecution.names(
             newest, copies.keySet().stream().anyMatch(each -> each.shards() > 1));
-    boolean isFirst = true;
+    ExportFormat.Sink out = null;
     for (Map.Entry<AuditedEpoch, List<JournalCopy>> each : copies.entrySet()) {
       AuditedEpoch epoch = each.getKey();
-      warnOfGaps(epoch, isFirst);
+      warnOfGaps(epoch, out == null);
       for (JournalCopy copy : each.getValue()) {
         try (OfflineDataDirectory data = epoch.open(copy);
             JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
@@ -170,10 +175,9 @@ public final class AuditExportCommand extends AuditSubcommand {
                 "%s ends before its epoch did; add --data for another machine"
                     .formatted(copy.folder()));
           }
-          if (isFirst) {
-            out.write(format.header(names));
+          if (out == null) {
+            out = format.open(names, text, bytes);
           }
-          isFirst = false;
           writeJournal(epoch, copy.shard(), reader, end, names, out);
           summary
               .put("authority", data.name())
@@ -182,6 +186,9 @@ public final class AuditExportCommand extends AuditSubcommand {
         }
       }
     }
+    if (out != null) {
+      out.finish();
+    }
   }
 
   private void warn(String gap) {
@@ -189,7 +196,12 @@ public final class AuditExportCommand extends AuditSubcommand {
   }
 
   private void writeJournal(
-      AuditedEpoch epoch, int shard, JournalReader reader, long end, List<String> names, Writer out)
+      AuditedEpoch epoch,
+      int shard,
+      JournalReader reader,
+      long end,
+      List<String> names,
+      ExportFormat.Sink out)
       throws IOException {
     PaymentSelection selection = new PaymentSelection(epoch, reader, end);
     reader.forEach(
@@ -200,11 +212,11 @@ public final class AuditExportCommand extends AuditSubcommand {
             Certificate certificate = decode(record);
             for (Order order : selection.paidBy(certificate.order())) {
               payments++;
-              out.write(
-                  format.line(
-                      names,
-                      new ExportedExecution(
-                          epoch.committee(), shard, record.position(), certificate, order)));
+              out.row(
+                  new ExportedExecution(
+                          epoch.committee(), shard, record.position(), certificate, order)
+                      .values()
+                      .subList(0, names.size()));
             }
           }
         });

@@ -1,6 +1,11 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.command.export.ExportTable;
+import io.meshpay.command.export.XlsxWriter;
 import io.meshpay.node.http.JsonTrees;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.Writer;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
@@ -10,50 +15,66 @@ enum ExportFormat {
   /** RFC 4180 with a header row. No value needs quoting. */
   csv {
     @Override
-    String header(List<String> names) {
-      return String.join(",", names) + "\n";
-    }
-
-    @Override
-    String line(List<String> names, ExportedExecution execution) {
-      return execution.values().stream()
-              .limit(names.size())
-              .map(ExportFormat::cell)
-              .collect(Collectors.joining(","))
-          + "\n";
+    Sink open(List<String> names, Writer text, OutputStream bytes) throws IOException {
+      text.write(String.join(",", names) + "\n");
+      return values ->
+          text.write(
+              values.stream()
+                  .map(ExportFormat::cell)
+                  .map(ExportTable::text)
+                  .collect(Collectors.joining(",", "", "\n")));
     }
   },
   /** JSON Lines: one object per line. */
   jsonl {
     @Override
-    String header(List<String> names) {
-      return "";
-    }
-
-    @Override
-    String line(List<String> names, ExportedExecution execution) {
-      ObjectNode json = JsonTrees.object();
-      List<Object> values = execution.values();
-      for (int i = 0; i < names.size(); i++) {
-        Object value = values.get(i);
-        if (value instanceof List<?> list) {
-          json.set(names.get(i), JsonTrees.strings(list.stream().map(String::valueOf).toList()));
-        } else {
-          json.put(names.get(i), value.toString());
+    Sink open(List<String> names, Writer text, OutputStream bytes) {
+      return values -> {
+        ObjectNode json = JsonTrees.object();
+        for (int i = 0; i < names.size(); i++) {
+          Object value = values.get(i);
+          if (value instanceof List<?> list) {
+            json.set(names.get(i), JsonTrees.strings(list.stream().map(String::valueOf).toList()));
+          } else {
+            json.put(names.get(i), ExportTable.text(value));
+          }
         }
-      }
-      return json + "\n";
+        text.write(json + "\n");
+      };
+    }
+  },
+  /** A workbook for spreadsheets. */
+  xlsx {
+    @Override
+    Sink open(List<String> names, Writer text, OutputStream bytes) {
+      XlsxWriter book = new XlsxWriter(bytes, names);
+      return new Sink() {
+        @Override
+        public void row(List<Object> values) throws IOException {
+          book.row(values.stream().map(ExportFormat::cell).toList());
+        }
+
+        @Override
+        public void finish() throws IOException {
+          book.finish();
+        }
+      };
     }
   };
 
-  /** Returns the text that precedes the first row. */
-  abstract String header(List<String> names);
+  /** Receives the rows of an export. */
+  interface Sink {
+    void row(List<Object> values) throws IOException;
 
-  abstract String line(List<String> names, ExportedExecution execution);
+    default void finish() throws IOException {}
+  }
 
-  private static String cell(Object value) {
+  /** Starts an export. A format writes either to {@code text} or to {@code bytes}. */
+  abstract Sink open(List<String> names, Writer text, OutputStream bytes) throws IOException;
+
+  private static Object cell(Object value) {
     return value instanceof List<?> list
         ? list.stream().map(String::valueOf).collect(Collectors.joining(" "))
-        : value.toString();
+        : value;
   }
 }

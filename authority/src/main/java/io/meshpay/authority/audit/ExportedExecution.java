@@ -5,6 +5,7 @@ import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
@@ -38,26 +39,26 @@ record ExportedExecution(
   }
 
   /**
-   * Returns the values for {@link #names}: strings, except for the voters, which are a list of
-   * strings.
+   * Returns the values for {@link #names}: numbers and strings, except for the voters, which are a
+   * list of strings.
    */
   List<Object> values() {
 
     OrderFormatter text = new OrderFormatter(committee, order);
     return List.of(
-        Long.toString(position),
+        position,
         certificate.order().kind().name().toLowerCase(Locale.ROOT),
         text.payer(),
         text.recipient(),
         text.token(),
-        text.amount(),
-        Long.toString(order.sequenceNumber()),
+        new BigDecimal(text.amount()),
+        order.sequenceNumber(),
         text.time(),
         order.orderId().toString(),
         order.digest().toHex(),
         certificate.votes().stream().map(this::voter).toList(),
-        Long.toString(committee.epoch()),
-        Integer.toString(shard));
+        committee.epoch(),
+        shard);
   }
 
   private String voter(SignedLeaf vote) {

@@ -81,6 +81,9 @@ record ShardedReport(
           "  NOT VERIFIED: there is no copy of shards %s; add --data for a machine that has them\n"
               .formatted(epoch.missingShards()));
     }
+    if (shards.stream().anyMatch(shard -> shard.start().firstPosition() > 1)) {
+      text.append("  NOT VERIFIED: the missing positions that the shards' reports name above\n");
+    }
     if (credits.unmatched.credits() > 0) {
       text.append(
           ("  NOT VERIFIED: %d credits, whose debits are not in these copies; add --data for a"

@@ -59,7 +59,7 @@ public final class PruneGuard implements RemovalGuard {
     @Override
     public void requestConfirmation(
         long firstPosition, long lastPosition, List<Requirement> required) {
-      tracker.requestConfirmation(lastPosition, required);
+      tracker.requestConfirmation(firstPosition, lastPosition, required);
     }
   }
 

@@ -33,6 +33,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -54,6 +56,7 @@ public final class Telemetry implements AutoCloseable {
   private final AuthorityInfo info;
   private final Supplier<FormatLevel> formatLevel;
   private final LongSupplier uptimeSeconds;
+  private final Path machineDirectory;
   private final SegmentStats segments = new SegmentStats();
   private volatile @Nullable Parts parts;
   private volatile @Nullable JournalScrubber journalCheck;
@@ -90,6 +93,7 @@ public final class Telemetry implements AutoCloseable {
   }
 
   /**
+   * @param data the authority's data directory
    * @param endpoint the configured address and port
    */
   public Telemetry(
@@ -99,6 +103,7 @@ public final class Telemetry implements AutoCloseable {
       ChangeProgress change,
       AuthorityInfo info,
       Supplier<FormatLevel> formatLevel,
+      Path data,
       String endpoint,
       LongSupplier uptimeSeconds) {
     this.vertx = vertx;
@@ -109,6 +114,7 @@ public final class Telemetry implements AutoCloseable {
     this.formatLevel = formatLevel;
     this.endpoint = endpoint;
     this.uptimeSeconds = uptimeSeconds;
+    machineDirectory = data.toAbsolutePath().resolve("../..").normalize();
     metrics = new AuthorityMetrics(registry);
     histograms = HistogramMetrics.on(registry.getPrometheusRegistry());
     metrics.addState(serviceState);
@@ -322,6 +328,10 @@ public final class Telemetry implements AutoCloseable {
     if (members != null) {
       MemberViews views = views(members);
       body.put("canPay", views.canPay()).set("members", views.toJson());
+    }
+    // A site's gateway asks for this while the witnesses are silent; see docs/spec/ledger-log.md.
+    if (Files.exists(machineDirectory.resolve("machine.json"))) {
+      body.put("hasLedgerLog", !Files.notExists(machineDirectory.resolve("ledger-log")));
     }
     return formatLevel.get().addTo(body);
   }

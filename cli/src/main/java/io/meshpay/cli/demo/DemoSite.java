@@ -11,7 +11,7 @@ import io.meshpay.committee.setup.AuthorityPorts;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.console.Progress;
-import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.accounts.plan.SitePlan.Product;
 import io.meshpay.site.setup.build.SiteBuild;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;

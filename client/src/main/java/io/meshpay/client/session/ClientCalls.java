@@ -14,12 +14,17 @@ import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking facade for {@link CommitteeFlows}. The deadline in the settings applies to each call
@@ -119,9 +124,46 @@ public final class ClientCalls {
     return begin().conflicts(account, sequenceNumber);
   }
 
+  /**
+   * Returns the certificates that authorities supply for a range of an account's sequence numbers,
+   * in ascending order. Some may be missing; of a range beyond one page, all but the newest are.
+   *
+   * @param end exclusive
+   */
+  public List<Certificate> findSent(PublicKey account, long first, long end) throws IOException {
+    return new SentCertificateFetcher(begin(), account).fetch(first, end);
+  }
+
+  /**
+   * Has a transfer, withdrawal or thaw certified and executed, without a wallet. The caller must
+   * have made the order durable, because signing another with its sequence number can freeze the
+   * account.
+   */
+  public PaymentOutcome submit(Order order, Evidence evidence) throws IOException {
+    return begin().pay(order, evidence, SharedDeadlineCalls.PaymentRecorder.NOTHING);
+  }
+
+  /**
+   * Asks a gateway to end an executed withdrawal, and delivers its receipt to the committee.
+   *
+   * @param details what the order's hash commits to; null if it names its recipient
+   */
+  public SettlementOutcome settle(WithdrawalCertificate withdrawal, @Nullable PayoutDetails details)
+      throws IOException {
+    return begin()
+        .settle(withdrawal, details, null, SharedDeadlineCalls.SettlementRecorder.NOTHING);
+  }
+
   /** Delivers a valid certificate to the committee. */
   public PaymentOutcome deliver(Certificate certificate) throws IOException {
-    return begin().deliver(certificate, Evidence.NONE, SharedDeadlineCalls.PaymentRecorder.NOTHING);
+    return deliver(certificate, Evidence.NONE);
+  }
+
+  /**
+   * Like {@link #deliver(Certificate)}, with the certificates that lagging authorities may need.
+   */
+  public PaymentOutcome deliver(Certificate certificate, Evidence evidence) throws IOException {
+    return begin().deliver(certificate, evidence, SharedDeadlineCalls.PaymentRecorder.NOTHING);
   }
 
   /**

@@ -154,7 +154,9 @@ final class ThawRunner {
       // One payment was executed alone, and authorities cannot match it with the list, or the
       // account has moved on.
       if (next == order.sequenceNumber()
-          && (code == ErrorCode.THAW_INCOMPLETE || code == ErrorCode.CONFLICTING_ORDER)) {
+          && (code == ErrorCode.THAW_INCOMPLETE
+              || code == ErrorCode.CONFLICTING_ORDER
+              || code == ErrorCode.SEVERAL_CARRIED)) {
         return abandon();
       }
     }

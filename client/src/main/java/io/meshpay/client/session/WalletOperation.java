@@ -161,16 +161,12 @@ final class WalletOperation {
     }
     OpenWithdrawal begun = wallet.openWithdrawal();
     boolean isNew = begun == null || !draft.isSame(begun.certificate().order());
-    String iban =
+    String mistyped =
         isNew && draft instanceof Draft.Withdrawal withdrawal
-            ? IbanCheck.findInvalid(withdrawal.recipient())
+            ? Wording.invalidIban(withdrawal.recipient())
             : null;
-    if (iban != null) {
-      return refused(
-          "INVALID_IBAN",
-          iban
-              + " is not a valid IBAN: its check digits or its length are wrong. Nothing was"
-              + " signed; correct it and try again");
+    if (mistyped != null) {
+      return refused("INVALID_IBAN", mistyped);
     }
     confirmEarlier();
     if (draft instanceof Draft.Withdrawal && begun != null) {

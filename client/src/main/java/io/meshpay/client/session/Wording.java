@@ -243,6 +243,19 @@ public final class Wording {
     return Instant.EPOCH.plus(epochMicros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
   }
 
+  /**
+   * Returns why a withdrawal must not be signed if its recipient has a mistyped IBAN, and otherwise
+   * null.
+   */
+  public static @Nullable String invalidIban(String recipient) {
+    String iban = IbanCheck.findInvalid(recipient);
+    return iban == null
+        ? null
+        : iban
+            + " is not a valid IBAN: its check digits or its length are wrong. Nothing was"
+            + " signed; correct it and try again";
+  }
+
   /** Returns why a payee must not be paid if it is a revoked gateway, and otherwise null. */
   public static @Nullable String revokedPayee(Committee committee, PublicKey payee) {
     int gateway = committee.issuers().indexOf(payee);

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests planning, persisting and resuming an unfreeze. */
 final class UnfreezeSessionTest extends ScriptedSessionFixture {
@@ -158,8 +160,9 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
     assertInstanceOf(UnfreezeResult.NotFrozen.class, session().planUnfreeze());
   }
 
-  @Test
-  void dropsAThawThatIsNoLongerNeeded() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"THAW_INCOMPLETE", "SEVERAL_CARRIED"})
+  void dropsAThawThatIsNoLongerNeeded(ErrorCode code) throws Exception {
     var _ = freeze();
     flows.onOrder = _ -> ScriptedFlows.NO_QUORUM;
     var _ = session().unfreeze(ALICE, plan());
@@ -168,7 +171,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
     flows.conflicting.clear();
     flows.isFrozen = false;
     flows.next = 1;
-    flows.onOrder = _ -> ScriptedFlows.refused(ErrorCode.THAW_INCOMPLETE);
+    flows.onOrder = _ -> ScriptedFlows.refused(code);
     assertRefused("NUMBER_SPENT", session().resume());
     assertNull(wallet.view().thaw());
     assertEquals(List.of(other), sent());

@@ -35,7 +35,9 @@ final class ShardConfirmations {
   }
 
   synchronized void start(int shard, PruneRound round) {
-    trackers.get(shard).requestConfirmation(round.lastPosition(), round.required());
+    trackers
+        .get(shard)
+        .requestConfirmation(round.firstPosition(), round.lastPosition(), round.required());
     rounds[shard] = new LedgerCall.Range(round.firstPosition(), round.lastPosition());
   }
 
@@ -43,9 +45,11 @@ final class ShardConfirmations {
   Confirmations of(int shard) throws IOException {
     List<Long> positions = new ArrayList<>();
     for (int member = 0; member < members; member++) {
-      long byDigest =
-          cuts == null ? 0 : cuts.positionsAt(whole.confirmedPosition(member)).get(shard);
-      positions.add(Math.max(byDigest, trackers.get(shard).confirmedPosition(member)));
+      long ofWhole = whole.confirmedPosition(member);
+      positions.add(
+          cuts == null
+              ? ofWhole
+              : trackers.get(shard).extendByRounds(member, cuts.positionsAt(ofWhole).get(shard)));
     }
     synchronized (this) {
       return new Confirmations(positions, rounds[shard].first(), rounds[shard].last());

@@ -18,7 +18,6 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.recovery.StateRebuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,13 +26,10 @@ import org.slf4j.LoggerFactory;
 final class ReplicaRetention {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaRetention.class);
 
-  /** A copier sends its requests back to back, so after this pause it has finished or failed. */
-  private static final long COPY_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
   private final MachineContext context;
   private final int shard;
   private final @Nullable ReplicaArchive archive;
-  private volatile long keptUntilNanos = System.nanoTime();
+  private final CopyPause copyPause = new CopyPause(System::nanoTime);
 
   /** The replica's directory must be locked. */
   ReplicaRetention(MachineContext context, ReplicaDirectory replica) throws IOException {
@@ -96,12 +92,12 @@ final class ReplicaRetention {
    * under way fails that copy, which is then repeated. Thread-safe.
    */
   void keepForCopy() {
-    keptUntilNanos = System.nanoTime() + COPY_PAUSE_NANOS;
+    copyPause.restart();
   }
 
   private boolean allowsRemoval() throws IOException {
     createArchive();
-    return isFinalized() && System.nanoTime() - keptUntilNanos >= 0;
+    return isFinalized() && copyPause.isOver();
   }
 
   /**

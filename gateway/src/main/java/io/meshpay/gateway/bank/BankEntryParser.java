@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the booked entries of one camt report into bank lines, and classifies each line as a
- * top-up, payout, reversal, batch or unassigned payment.
+ * top-up, payout, reversal, batch, unassigned credit or other debit.
  */
 final class BankEntryParser {
   /** Placeholders that banks put in a mandatory reference field when there is no reference. */
@@ -47,6 +47,7 @@ final class BankEntryParser {
   private final Format format;
   private final String account;
   private int lines;
+  private int debits;
 
   BankEntryParser(Committee committee, String report, Format format, String account) {
     this.committee = committee;
@@ -56,7 +57,7 @@ final class BankEntryParser {
   }
 
   /**
-   * The lines of an entry, without debits that do not concern a gateway.
+   * The lines of an entry.
    *
    * @throws IllegalArgumentException if the entry is malformed
    */
@@ -70,10 +71,9 @@ final class BankEntryParser {
     try {
       amounts = EntryAmounts.split(entry, payments);
     } catch (IllegalArgumentException incomplete) {
-      Classification batch = new Classification(Kind.BATCH, "", FailureText.describe(incomplete));
-      return isRelevantBatch(entry, payments)
-          ? List.of(movement(location, entry, entry, booked, batch, ""))
-          : List.of();
+      Kind kind = isRelevantBatch(entry, payments) ? Kind.BATCH : Kind.DEBIT;
+      Classification batch = new Classification(kind, "", FailureText.describe(incomplete));
+      return List.of(movement(location, entry, entry, booked, batch, ""));
     }
     boolean isOneOfMany = amounts.size() > 1;
     List<ImportedBankLine> movements = new ArrayList<>();
@@ -83,9 +83,8 @@ final class BankEntryParser {
       String legacyId = legacyId(entry, details, amount, isOneOfMany);
       // The text of a batch entry does not belong to any one of its transactions.
       String text = text(entry, details, !isOneOfMany);
-      Classification classification =
-          amount.signum() == 0 ? null : classification(entry, details, amount, text);
-      if (classification != null) {
+      if (amount.signum() != 0) {
+        Classification classification = classification(entry, details, amount, text);
         String own = isOneOfMany ? location + "." + (i + 1) : location;
         movements.add(movement(own, entry, details, amount, classification, legacyId));
       }
@@ -112,7 +111,16 @@ final class BankEntryParser {
             .anyMatch(each -> REVERSAL_CODES.contains(each.text("BkTxCd/Domn/Fmly/SubFmlyCd")));
   }
 
-  private @Nullable Classification classification(
+  /**
+   * A payout's EndToEndId proves nothing: its recipient can quote it, and the statement of the
+   * receiving account shows it on a credit. Only the bank sets RvslInd, RtrInf and the transaction
+   * code.
+   */
+  boolean isProvenReturn(XmlElement entry, XmlElement details) {
+    return isReversal(entry, details);
+  }
+
+  private Classification classification(
       XmlElement entry, XmlElement details, BigDecimal amount, String text) {
     boolean isCredit = EntryAmounts.isCredit(entry, details);
     boolean isReversal = isReversal(entry, details);
@@ -122,16 +130,19 @@ final class BankEntryParser {
       withdrawal = PayoutEndToEndId.find(text);
     }
     if (!withdrawal.isEmpty()) {
-      return new Classification(Kind.PAYOUT, withdrawal, "");
+      return isCredit && !isProvenReturn(entry, details)
+          ? new Classification(Kind.UNASSIGNED, "", "")
+          : new Classification(Kind.PAYOUT, withdrawal, "");
     }
     if (!isCredit) {
       Set<String> addresses = RemittanceText.addresses(text);
       String address = addresses.size() == 1 ? addresses.iterator().next() : "";
-      return isReversal ? new Classification(Kind.REVERSAL, address, "") : null;
+      return isReversal
+          ? new Classification(Kind.REVERSAL, address, "")
+          : new Classification(Kind.DEBIT, "", "");
     }
     if (isReversal) {
-      return new Classification(
-          Kind.UNASSIGNED, "", "it returns or reverses a debit and names no withdrawal");
+      return new Classification(Kind.UNASSIGNED, "", "");
     }
     try {
       Token token = committee.tokenBySymbol(EntryAmounts.currency(entry));
@@ -161,7 +172,9 @@ final class BankEntryParser {
     boolean isCredit = EntryAmounts.isCredit(entry, details);
     // A reversal keeps the roles of the original payment, in which the other party was the debtor.
     String role = isCredit || classification.kind() == Kind.REVERSAL ? "Dbtr" : "Cdtr";
-    String name = name(details, role);
+    // So may the return of a transfer, whose debtor is then the owner of this account.
+    boolean isOwner = BankLineComparison.agree(account, details.text("RltdPties/DbtrAcct/Id/IBAN"));
+    String name = name(details, isOwner && isReversal(entry, details) ? "Cdtr" : role);
     boolean isPayout = classification.kind() == Kind.PAYOUT;
     String partyAccount =
         Stream.of("DbtrAcct", "CdtrAcct")
@@ -169,15 +182,16 @@ final class BankEntryParser {
             .filter(each -> !each.isEmpty() && !each.equalsIgnoreCase(account))
             .findFirst()
             .orElse("");
+    String text = text(entry, details, true);
     BankLine line =
         new BankLine(
             report,
-            ++lines,
+            classification.kind() == Kind.DEBIT ? --debits : ++lines,
             format,
             classification.kind(),
             isCredit,
             account.toUpperCase(Locale.ROOT),
-            day(entry),
+            day(entry.text("BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm")),
             EntryAmounts.currency(entry),
             amount.stripTrailingZeros(),
             EntryAmounts.parse(entry.text("Amt")).stripTrailingZeros(),
@@ -190,7 +204,10 @@ final class BankEntryParser {
                 isPayout ? classification.subject() : reference(details.text("Refs/EndToEndId")),
                 reference(details.text("Refs/TxId")),
                 details.text("Refs/UETR")),
-            legacyId);
+            legacyId,
+            new BankLine.Details(
+                text.substring(0, Math.min(text.length(), Credit.TEXT_MAX)),
+                isCredit ? isProvenReturn(entry, details) : isReversal(entry, details)));
     return new ImportedBankLine(location, line, classification.remark());
   }
 
@@ -210,8 +227,8 @@ final class BankEntryParser {
   }
 
   /** The day as the bank writes it, in its own time zone. The booking date is optional. */
-  private static @Nullable LocalDate day(XmlElement entry) {
-    String date = date(entry.text("BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"));
+  static @Nullable LocalDate day(String dateTime) {
+    String date = date(dateTime);
     try {
       return date.isEmpty() ? null : LocalDate.parse(date);
     } catch (DateTimeParseException e) {

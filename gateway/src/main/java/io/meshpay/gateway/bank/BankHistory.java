@@ -1,13 +1,19 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,15 +22,29 @@ import java.util.stream.Stream;
  * which lines are in the files of the current import.
  */
 final class BankHistory {
+  /** What makes two lines one payment if nothing tells them apart, the best evidence first. */
+  private static final List<BiPredicate<BankLine, BankLine>> SAME_PAYMENT =
+      List.of(
+          (a, b) -> a.kind() == b.kind() && BankLineComparison.agree(a.legacyId(), b.legacyId()),
+          (a, b) -> a.kind() == b.kind() && BankLineComparison.shareReference(a, b),
+          BankLineComparison::shareReference,
+          (a, b) ->
+              a.kind() == b.kind() && !BankLineComparison.differ(a.partyName(), b.partyName()));
+
+  private final Map<String, StatementEntry> byLine = new LinkedHashMap<>();
+  private final Map<String, List<StatementEntry>> byAmount = new HashMap<>();
+  private final Set<String> accounts = new HashSet<>();
+  private final boolean hasBookings;
   private final List<PaymentGroup> groups;
-  private final Map<String, List<ImportedBankLine>> current = new HashMap<>();
-  private final Map<String, List<PaymentGroup>> series = new HashMap<>();
-  private final Map<String, List<BankLine>> entries = new HashMap<>();
+  private final Map<String, List<ImportedBankLine>> current;
+  private final Map<String, List<PaymentGroup>> series;
+  private final Map<String, List<BankLine>> entries;
 
   /**
    * @param lines all lines, the current ones included, in the order in which they were first read
    */
-  BankHistory(Collection<BankLine> lines, List<ImportedBankLine> movements) {
+  BankHistory(
+      Collection<BankLine> lines, List<ImportedBankLine> movements, List<BankBooking> bookings) {
     groups =
         lines.stream()
             .collect(
@@ -33,13 +53,119 @@ final class BankHistory {
             .stream()
             .map(PaymentGroup::new)
             .toList();
-    movements.forEach(
-        each -> current.computeIfAbsent(each.line().key(), _ -> new ArrayList<>()).add(each));
-    groups.forEach(
-        each -> series.computeIfAbsent(seriesOf(each.first()), _ -> new ArrayList<>()).add(each));
-    lines.forEach(
-        each ->
-            entries.computeIfAbsent(entryOf(each, each.kind()), _ -> new ArrayList<>()).add(each));
+    current = movements.stream().collect(Collectors.groupingBy(each -> each.line().key()));
+    series = groups.stream().collect(Collectors.groupingBy(each -> seriesOf(each.first())));
+    entries = lines.stream().collect(Collectors.groupingBy(each -> entryOf(each, each.kind())));
+    Set<BankLine> undecided = new HashSet<>();
+    groups(Kind.TOP_UP)
+        .forEach(
+            group -> group.lines().stream().filter(group::isUndecided).forEach(undecided::add));
+    Map<String, List<BankLine>> equalInReport = new LinkedHashMap<>();
+    for (BankLine each : lines) {
+      accounts.add(each.account());
+      // A report's ordinary debits may have been stored long after its other lines.
+      String key = each.report() + each.day() + (each.kind() == Kind.DEBIT) + amountOf(each);
+      equalInReport.computeIfAbsent(key, _ -> new ArrayList<>()).add(each);
+    }
+    equalInReport.values().forEach(each -> join(each, undecided));
+    assignCreditKeys(lines);
+    bookings.forEach(each -> Objects.requireNonNull(byLine.get(each.line())).bookings.add(each));
+    hasBookings = !bookings.isEmpty();
+  }
+
+  /**
+   * Adds the equal lines of one report to the entries of earlier reports, or begins new entries.
+   */
+  private void join(List<BankLine> lines, Set<BankLine> undecided) {
+    BankLine first = lines.getFirst();
+    List<StatementEntry> equal = byAmount.computeIfAbsent(amountOf(first), _ -> new ArrayList<>());
+    Set<StatementEntry> free =
+        equal.stream()
+            .filter(each -> Objects.equals(each.line().day(), first.day()))
+            .filter(
+                each ->
+                    each.line().account().equals(first.account())
+                        && !undecided.contains(each.line()))
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    for (BiPredicate<BankLine, BankLine> isSame : SAME_PAYMENT) {
+      for (BankLine line : lines) {
+        if (!byLine.containsKey(line.key()) && !undecided.contains(line)) {
+          free.stream()
+              .filter(each -> each.lines.stream().anyMatch(other -> isSame.test(other, line)))
+              .filter(
+                  each ->
+                      each.lines.stream()
+                          .noneMatch(other -> BankLineComparison.areDistinct(line, other)))
+              .findFirst()
+              .ifPresent(each -> byLine.put(line.key(), each));
+          free.remove(byLine.get(line.key()));
+        }
+      }
+    }
+    for (BankLine line : lines) {
+      if (byLine.putIfAbsent(line.key(), new StatementEntry()) == null) {
+        equal.add(entry(line));
+      }
+      entry(line).lines.add(line);
+    }
+  }
+
+  /**
+   * The keys are those that release 1.1.0 advised for {@code --id}, but no two entries share one.
+   */
+  private void assignCreditKeys(Collection<BankLine> lines) {
+    Map<String, Integer> occurrences = new HashMap<>();
+    Map<String, StatementEntry> owners = new HashMap<>();
+    for (BankLine line : lines.stream().filter(BankLine::isCredit).toList()) {
+      String prefix = CreditIndex.manualKeyPrefix(line);
+      int number = occurrences.merge(line.report() + prefix, 1, Integer::sum);
+      while (!owners.computeIfAbsent(prefix + number, _ -> entry(line)).equals(entry(line))) {
+        number++;
+      }
+      entry(line).creditKeys.add(prefix + number);
+    }
+  }
+
+  private static String amountOf(BankLine line) {
+    return line.signedAmount() + " " + line.currency();
+  }
+
+  StatementEntry entry(BankLine line) {
+    return Objects.requireNonNull(byLine.get(line.key()));
+  }
+
+  /** Returns all entries, in the order in which they were first read. */
+  List<StatementEntry> entries() {
+    return byLine.values().stream().distinct().toList();
+  }
+
+  /** Returns the entries that may be the same money: copies of it, its batch, or its parts. */
+  Stream<StatementEntry> twins(StatementEntry entry) {
+    BankLine line = entry.line();
+    return Stream.concat(
+        byAmount.getOrDefault(amountOf(line), List.of()).stream().filter(entry::mayRepeat),
+        sameEntry(line, Kind.values())
+            .filter(each -> each.isInBatch() != line.isInBatch())
+            .map(this::entry));
+  }
+
+  /** Returns the bookings of a line's {@link #twins}. */
+  Stream<BankBooking> twinBookings(BankLine line) {
+    return hasBookings
+        ? twins(entry(line)).flatMap(each -> each.bookings.stream())
+        : Stream.empty();
+  }
+
+  /** Whether the other party is an account whose statement has been imported too. */
+  boolean isOwnTransfer(BankLine line) {
+    return !line.partyAccount().isEmpty() && accounts.contains(line.partyAccount());
+  }
+
+  /** Whether a top-up has been passed on to another account, with the same address. */
+  boolean isForwarded(PaymentGroup group) {
+    return series(group).stream()
+        .flatMap(each -> each.lines().stream())
+        .anyMatch(each -> BankLineComparison.agree(each.partyAccount(), group.first().account()));
   }
 
   private static String seriesOf(BankLine line) {

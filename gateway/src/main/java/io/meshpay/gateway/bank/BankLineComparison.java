@@ -99,7 +99,7 @@ final class BankLineComparison {
         || isIban(one.account()) != isIban(other.account());
   }
 
-  private static boolean isIban(String account) {
+  static boolean isIban(String account) {
     return account.length() > 2 && Character.isLetter(account.charAt(0));
   }
 

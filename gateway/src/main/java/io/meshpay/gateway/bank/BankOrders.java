@@ -44,6 +44,9 @@ public record BankOrders(
 
   private static final int UNPAID_MAX = 100_000;
 
+  private static final String RETURNED =
+      "its transfer came back; it waits until the visitor enters another account, or you pay it by hand";
+
   /**
    * An unpaid or contradicted withdrawal.
    *
@@ -75,9 +78,11 @@ public record BankOrders(
   /** Returns the withdrawals that are not paid, oldest first. */
   public List<Due> due() throws LedgerException {
     Map<String, Payee> payees = new Payees(ledger.transactions()).all();
-    return ledger.withdrawals().unpaid(UNPAID_MAX).stream()
-        .map(each -> due(each, payees.get(each.withdrawal().account())))
-        .toList();
+    List<Due> due = new ArrayList<>();
+    for (BookedWithdrawal each : ledger.withdrawals().unpaid(UNPAID_MAX)) {
+      due.add(due(each, payees.get(each.withdrawal().account())));
+    }
+    return due;
   }
 
   /** Like {@link #due()}, for one withdrawal. */
@@ -85,12 +90,12 @@ public record BankOrders(
     return due(withdrawal, new Payees(ledger.transactions()).of(withdrawal.withdrawal().account()));
   }
 
-  /** A stall's payout follows its payee until it is paid or in a bank order. */
+  /** A payout follows its stall's payee, or its redirects, until it is paid or in a bank order. */
   private static boolean isRedirected(BookedWithdrawal booked) {
     return booked.isUnpaid() && booked.reference().isEmpty();
   }
 
-  private Due due(BookedWithdrawal booked, @Nullable Payee payee) {
+  private Due due(BookedWithdrawal booked, @Nullable Payee payee) throws LedgerException {
     boolean isRedirected = isRedirected(booked);
     if (payee != null && isRedirected && payee.isSuspended()) {
       return new Due(
@@ -98,8 +103,13 @@ public record BankOrders(
           payee,
           "its payee awaits confirmation in the console, or the gateway's first start");
     }
+    PayoutRedirects redirects = new PayoutRedirects(ledger);
+    String recipient = payee == null ? redirects.recipient(booked) : payee.recipient();
     BookedWithdrawal current =
-        payee != null && isRedirected ? booked.withRecipient(payee.recipient()) : booked;
+        recipient != null && isRedirected ? booked.withRecipient(recipient) : booked;
+    if (payee == null && redirects.failedAttempt(booked) != null && redirects.areOffered()) {
+      return new Due(current, null, RETURNED);
+    }
     return new Due(
         current, payee, Payment.obstacle(current, tokens.apply(current.withdrawal().token())));
   }
@@ -108,11 +118,8 @@ public record BankOrders(
   public List<Payment> next(List<Due> due) {
     return due.stream()
         .filter(Due::isOrderable)
-        .map(
-            each ->
-                Objects.requireNonNull(
-                    Payment.of(
-                        each.withdrawal(), tokens.apply(each.withdrawal().withdrawal().token()))))
+        .map(Due::withdrawal)
+        .map(each -> Payment.of(each, tokens.apply(each.withdrawal().token())))
         .limit(PAYMENTS_MAX)
         .toList();
   }
@@ -131,20 +138,14 @@ public record BankOrders(
    * @return null if there is nothing to pay
    */
   public @Nullable Written create(String key, String caller, Debtor debtor) throws LedgerException {
-    return ledger
-        .transactions()
-        .atomically(
-            () -> {
-              List<Payment> payments = next(due());
-              return payments.isEmpty()
-                  ? Optional.<Written>empty()
-                  : Optional.of(store(key, caller, debtor, payments));
-            })
-        .orElse(null);
+    return ledger.transactions().atomically(() -> store(key, caller, debtor)).orElse(null);
   }
 
-  private Written store(String key, String caller, Debtor debtor, List<Payment> payments)
-      throws LedgerException {
+  private Optional<Written> store(String key, String caller, Debtor debtor) throws LedgerException {
+    List<Payment> payments = next(due());
+    if (payments.isEmpty()) {
+      return Optional.empty();
+    }
     BankOrderRepository orders = new BankOrderRepository(ledger);
     long nowMillis = clockMillis.getAsLong();
     LocalDateTime time = LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMillis), zone);
@@ -161,7 +162,7 @@ public record BankOrders(
     BankOrder order = new BankOrder(id, nowMillis, caller, payments.size(), units(payments));
     orders.add(key, order, new String(transfer.write(), StandardCharsets.UTF_8));
     log("bank-file:" + key, caller, "bank-file", order.units(), id);
-    return new Written(order, transfer);
+    return Optional.of(new Written(order, transfer));
   }
 
   /**
@@ -172,51 +173,37 @@ public record BankOrders(
    * @return how many have failed; those that are paid or on hold stay as they are
    */
   public int reject(String order, LongPredicate isChosen, String caller) throws LedgerException {
-    return ledger
-        .transactions()
-        .atomically(
-            () -> {
-              int failed = 0;
-              for (Payout each : ledger.payouts().openIn(order)) {
-                if (isChosen.test(each.withdrawalId())
-                    && ledger.payouts().fail(each)
-                    && failed++ == 0) {
-                  log(
-                      "bank-rejected:" + order + ":" + each.withdrawalId(),
-                      caller,
-                      "bank-rejected",
-                      0,
-                      order);
-                }
-              }
-              return failed;
-            });
+    return ledger.transactions().atomically(() -> failOpen(order, isChosen, caller));
+  }
+
+  private int failOpen(String order, LongPredicate isChosen, String caller) throws LedgerException {
+    int failed = 0;
+    for (Payout each : ledger.payouts().openIn(order)) {
+      if (isChosen.test(each.withdrawalId()) && ledger.payouts().fail(each) && failed++ == 0) {
+        log(
+            "bank-rejected:" + order + ":" + each.withdrawalId(),
+            caller,
+            "bank-rejected",
+            0,
+            order);
+      }
+    }
+    return failed;
   }
 
   /** Records that the bank has executed the open transfers of an order. */
   public void confirm(BankOrder order, String caller) throws LedgerException {
-    var _ =
-        ledger
-            .transactions()
-            .atomically(
-                () -> {
-                  for (Payout each : ledger.payouts().openIn(order.id())) {
-                    WithdrawalRecord withdrawal =
-                        Objects.requireNonNull(ledger.withdrawals().find(each.withdrawalId()))
-                            .withdrawal();
-                    if (ledger
-                        .payouts()
-                        .confirm(each, PayoutEndToEndId.of(withdrawal, each.number()))) {
-                      log(
-                          "bank-paid:" + order.id(),
-                          caller,
-                          "bank-paid",
-                          order.units(),
-                          order.id());
-                    }
-                  }
-                  return order;
-                });
+    ledger.transactions().run(() -> confirmOpen(order, caller));
+  }
+
+  private void confirmOpen(BankOrder order, String caller) throws LedgerException {
+    for (Payout each : ledger.payouts().openIn(order.id())) {
+      WithdrawalRecord withdrawal =
+          Objects.requireNonNull(ledger.withdrawals().find(each.withdrawalId())).withdrawal();
+      if (ledger.payouts().confirm(each, PayoutEndToEndId.of(withdrawal, each.number()))) {
+        log("bank-paid:" + order.id(), caller, "bank-paid", order.units(), order.id());
+      }
+    }
   }
 
   /** Returns whether sending an order to the bank now would pay nobody twice. */

@@ -56,10 +56,6 @@ public record BankRecipient(String iban, String name, String town) {
 
   private static final Pattern SEPARATORS = Pattern.compile("^[\\s,;:/)\\]-]+|[\\s,;:/(\\[-]+$");
 
-  public BankRecipient(String iban, String name) {
-    this(iban, name, "");
-  }
-
   /**
    * Normalizes a town that a user has typed.
    *
@@ -143,7 +139,7 @@ public record BankRecipient(String iban, String name, String town) {
           "the recipient must be exactly one valid IBAN with a name of at most 70"
               + " characters, all of them visible");
     }
-    if (currency.equals("EUR") && !found.isInSepa()) {
+    if (currency.equals("EUR") && !isInSepa(found.iban)) {
       throw new IllegalArgumentException("the IBAN is outside SEPA");
     }
     if (QR_IBAN.matcher(found.iban).matches()) {
@@ -157,7 +153,7 @@ public record BankRecipient(String iban, String name, String town) {
   }
 
   /** Whether a SEPA credit transfer can reach the account. */
-  boolean isInSepa() {
+  static boolean isInSepa(String iban) {
     return SEPA_COUNTRIES.contains(iban.substring(0, 2));
   }
 

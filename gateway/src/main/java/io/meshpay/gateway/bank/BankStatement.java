@@ -1,16 +1,17 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.protocol.committee.Committee;
 import java.nio.charset.Charset;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BankStatement {
   private final CamtParser contents;
-  private final Committee committee;
 
-  private BankStatement(CamtParser contents, Committee committee) {
+  private BankStatement(CamtParser contents) {
     this.contents = contents;
-    this.committee = committee;
   }
 
   /**
@@ -38,27 +37,7 @@ public final class BankStatement {
     for (byte[] file : files) {
       reader.read(file, encoding);
     }
-    return new BankStatement(reader, committee);
-  }
-
-  /**
-   * Returns the statements in an unpacked archive.
-   *
-   * @throws IllegalArgumentException if it has other files too
-   */
-  public static List<byte[]> filesIn(Map<String, byte[]> files) {
-    // Banks zip the statements of several days. Skip directory entries and macOS metadata.
-    List<byte[]> statements =
-        files.entrySet().stream()
-            .filter(each -> !each.getKey().startsWith("__MACOSX/") && each.getValue().length > 0)
-            .map(Map.Entry::getValue)
-            .toList();
-    if (statements.stream().anyMatch(each -> FileKind.of(each) != FileKind.XML)) {
-      throw new IllegalArgumentException(
-          "it is an archive with files other than bank statements; import the files one"
-              + " at a time");
-    }
-    return statements;
+    return new BankStatement(reader);
   }
 
   /**
@@ -68,28 +47,69 @@ public final class BankStatement {
    * @param isDryRun whether to leave the ledger unchanged
    */
   public Reconciliation reconcile(PrimaryLedger ledger, boolean isDryRun) throws LedgerException {
-    BankLineRepository repository = new BankLineRepository(ledger);
-    List<BankLine> lines = contents.movements().stream().map(ImportedBankLine::line).toList();
-    if (!isDryRun) {
-      // Stored before the history is loaded, so the later of two concurrent readers sees both
-      // files.
-      repository.add(lines);
-    }
-    Map<String, BankLine> known = new LinkedHashMap<>();
-    repository.all().forEach(each -> known.put(each.key(), each));
-    lines.forEach(each -> known.put(each.key(), each));
-    BankHistory history = new BankHistory(known.values(), contents.movements());
+    // One transaction, so that no bank order or booking is made from a part of the files.
+    TransactionRunner transactions = ledger.transactions();
+    return isDryRun
+        ? transactions.preview(() -> match(ledger))
+        : transactions.atomically(() -> match(ledger));
+  }
 
+  /** Returns the bank accounts that the files are about. */
+  public Set<String> accounts() {
+    return contents.accounts;
+  }
+
+  private Reconciliation match(PrimaryLedger ledger) throws LedgerException {
+    List<BankLine> lines = contents.movements.stream().map(ImportedBankLine::line).toList();
+    new BankLineRepository(ledger).add(lines, contents.balances);
     Reconciliation result = new Reconciliation();
-    contents.problems().forEach(result::problem);
-    if (contents.pending() > 0) {
-      result.note("Entries that the bank has not booked yet: %,d.".formatted(contents.pending()));
+    contents.problems.forEach(result::problem);
+    if (contents.pending > 0) {
+      result.note("Entries that the bank has not booked yet: %,d.".formatted(contents.pending));
     }
-    CreditIndex credits = new CreditIndex(ledger, committee);
-    ReversalMatcher reversals = new ReversalMatcher(history);
-    new TopUpMatcher(history, reversals, credits, result).match(ledger);
-    new UnassignedPaymentReporter(history, reversals, credits, result).match();
-    new PayoutMatcher(ledger, committee, isDryRun, result).match(history);
+    WaitingList list = new WaitingList(ledger, contents.committee, "", contents.movements, result);
+    Set<StatementEntry> seen = new HashSet<>();
+    for (ImportedBankLine each : contents.movements) {
+      if (each.line().kind() != Kind.DEBIT && seen.add(list.history.entry(each.line()))) {
+        report(each, list.history.entry(each.line()), result);
+      }
+    }
+    long waiting =
+        list.waiting().stream().filter(each -> each.reason() != WaitReason.INTERRUPTED).count();
+    if (waiting > 0) {
+      result.advise(
+          "Entries that wait for your decision: %,d. See \"meshpay gateway bank\"."
+              .formatted(waiting));
+    }
+    accounts().stream()
+        .filter(list::isOtherAccount)
+        .forEach(
+            each ->
+                result.advise(
+                    "Warning: " + each + " is not the account that your bank orders debit."));
     return result;
+  }
+
+  /** As in all releases, only entries that concern a top-up or a known payout fail the command. */
+  private static void report(ImportedBankLine read, StatementEntry entry, Reconciliation result) {
+    WaitReason reason = entry.reason();
+    Kind kind = read.line().kind();
+    if (reason == null
+        || reason == WaitReason.INTERRUPTED
+        || reason == WaitReason.UNKNOWN_PAYOUT
+        || (reason == WaitReason.POSSIBLE_REPEAT
+            && (kind == Kind.PAYOUT || (kind == Kind.REVERSAL && entry.remark.isEmpty())))) {
+      return;
+    }
+    String why = entry.remark.isEmpty() ? read.remark() : entry.remark;
+    if (why.isEmpty() || (entry.remark.isEmpty() && reason != WaitReason.UNKNOWN_CREDIT)) {
+      why += (why.isEmpty() ? "" : "; ") + reason.text;
+    }
+    if ((kind == Kind.TOP_UP || kind == Kind.UNASSIGNED) && !entry.wasBooked()) {
+      why +=
+          ". If it is a top-up, credit it with --to, --amount and --id "
+              + entry.creditKeys.getFirst().substring(CreditIndex.MANUAL.length());
+    }
+    result.waiting(read.describe() + ": " + why);
   }
 }

@@ -1,15 +1,23 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.document.SafeXml;
+import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
+import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.list.CreditList;
 import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.text.SavedText;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
@@ -29,29 +37,25 @@ final class CamtParser {
 
   private static final int HASH_DIGITS = 32;
 
-  private final Committee committee;
-  private final List<ImportedBankLine> movements = new ArrayList<>();
-  private final List<String> problems = new ArrayList<>();
+  final Committee committee;
+
+  /** The booked transactions, in the order of the files. */
+  final List<ImportedBankLine> movements = new ArrayList<>();
+
+  /** The entries that could not be parsed, each with its position and the reason. */
+  final List<String> problems = new ArrayList<>();
+
+  final List<BankLineRepository.Balances> balances = new ArrayList<>();
+  final Set<String> accounts = new TreeSet<>();
+
+  /** The number of entries that are pending or only for information. */
+  int pending;
+
+  private int payments;
   private int entries;
-  private int pending;
 
   CamtParser(Committee committee) {
     this.committee = committee;
-  }
-
-  /** The booked transactions that concern a gateway, in the order of the files. */
-  List<ImportedBankLine> movements() {
-    return movements;
-  }
-
-  /** Returns the entries that could not be parsed, each with its position and the reason. */
-  List<String> problems() {
-    return problems;
-  }
-
-  /** The number of entries that are pending or only for information. */
-  int pending() {
-    return pending;
   }
 
   /**
@@ -90,14 +94,15 @@ final class CamtParser {
     // Banks reuse the ids of messages and reports, so the contents are part of the identity.
     StringBuilder contents = new StringBuilder(messageId);
     report.appendContents(contents);
-    BankEntryParser reader =
-        new BankEntryParser(
-            committee,
-            ShortHash.of(contents.toString(), HASH_DIGITS),
-            format,
-            SavedText.withoutGaps(
-                report.text(
-                    "Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id")));
+    String id = ShortHash.of(contents.toString(), HASH_DIGITS);
+    String account =
+        SavedText.withoutGaps(
+            report.text("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id"));
+    accounts.add(account.toUpperCase(Locale.ROOT));
+    if (format == Format.STATEMENT) {
+      readBalances(id, account.toUpperCase(Locale.ROOT), report);
+    }
+    BankEntryParser reader = new BankEntryParser(committee, id, format, account);
     for (XmlElement entry : report.all("Ntry")) {
       String location = "entry " + ++entries;
       // Up to version 6 the status element is the code itself; from version 7 it contains a code
@@ -105,7 +110,12 @@ final class CamtParser {
       String status = entry.text("Sts/Cd", "Sts/Prtry", "Sts");
       try {
         switch (status) {
-          case "BOOK" -> movements.addAll(reader.read(entry, location));
+          case "BOOK" -> {
+            for (ImportedBankLine each : reader.read(entry, location)) {
+              movements.add(each);
+              payments += each.line().kind() == BankLine.Kind.DEBIT ? 0 : 1;
+            }
+          }
           case "PDNG", "INFO", "FUTR" -> pending++;
           default ->
               throw new IllegalArgumentException(
@@ -114,10 +124,46 @@ final class CamtParser {
       } catch (IllegalArgumentException e) {
         problems.add(location + ": " + e.getMessage());
       }
-      if (movements.size() + problems.size() > CreditList.LINES_MAX) {
+      if (payments + problems.size() > CreditList.LINES_MAX) {
         throw new IllegalArgumentException(
             "it has more than " + CreditList.LINES_MAX + " payments");
       }
     }
+  }
+
+  /**
+   * The closing booked balance (CLBD) is the opening one (OPBD, or PRCD for the previous day's
+   * close) plus all booked entries; see ExternalBalanceType1Code of ISO 20022. The pages of a long
+   * statement have interim ones (ITBD) between them.
+   */
+  private void readBalances(String id, String account, XmlElement report) {
+    List<XmlElement> booked =
+        Stream.of("OPBD", "PRCD", "ITBD", "CLBD")
+            .flatMap(
+                code ->
+                    report.all("Bal").stream()
+                        .filter(each -> each.text("Tp/CdOrPrtry/Cd", "Tp/Cd").equals(code)))
+            .toList();
+    if (booked.size() < 2) {
+      return;
+    }
+    try {
+      BigDecimal opening = signedAmount(booked.getFirst());
+      BigDecimal closing = signedAmount(booked.getLast());
+      LocalDate from = BankEntryParser.day(booked.getFirst().text("Dt/Dt", "Dt/DtTm"));
+      LocalDate to = BankEntryParser.day(booked.getLast().text("Dt/Dt", "Dt/DtTm"));
+      String currency = EntryAmounts.currency(booked.getLast());
+      if (from != null && to != null) {
+        balances.add(
+            new BankLineRepository.Balances(id, account, currency, from, opening, to, closing));
+      }
+    } catch (IllegalArgumentException _) {
+      // The entries count all the same, and the balance is reported as unknown.
+    }
+  }
+
+  private static BigDecimal signedAmount(XmlElement balance) {
+    BigDecimal amount = EntryAmounts.parse(balance.text("Amt"));
+    return balance.text("CdtDbtInd").equals("DBIT") ? amount.negate() : amount;
   }
 }

@@ -4,6 +4,7 @@ import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * An index of the ledger's credits that may correspond to bank payments, used to avoid crediting a
@@ -33,8 +36,8 @@ import java.util.Set;
  * reproduces them.
  */
 final class CreditIndex {
-  private static final String BANK = Reconciliation.BATCH + ": ";
-  private static final String MANUAL = "desk: ";
+  static final String BANK = Reconciliation.BATCH + ": ";
+  static final String MANUAL = "desk: ";
   private static final int HASH_DIGITS = 8;
 
   /** A bank may date a booking on the next business day. */
@@ -47,9 +50,10 @@ final class CreditIndex {
   private final Map<String, List<CreditBooking>> byKey = new HashMap<>();
   private final Map<String, List<CreditBooking>> legacyByAddress = new HashMap<>();
   private final Map<String, List<CreditBooking>> recoveredByAddress = new HashMap<>();
+  private final Set<UUID> recoveredOrders;
 
-  CreditIndex(PrimaryLedger ledger, Committee committee) throws LedgerException {
-    BankLineRepository repository = new BankLineRepository(ledger);
+  CreditIndex(PrimaryLedger ledger, BankLineRepository repository, Committee committee)
+      throws LedgerException {
     this.committee = committee;
     for (CreditBooking each : repository.credits(MANUAL)) {
       keys.add(each.credit().requestId());
@@ -63,7 +67,9 @@ final class CreditIndex {
         add(legacyByAddress, each.credit().account(), each);
       }
     }
-    for (RecoveryRepository.Unmatched each : new RecoveryRepository(ledger).unmatched()) {
+    RecoveryRepository recovery = new RecoveryRepository(ledger);
+    recoveredOrders = recovery.unmatchedByOrderId().keySet();
+    for (RecoveryRepository.Unmatched each : recovery.unmatched()) {
       CreditBooking booking = new CreditBooking(each.credit(), each.paidMillis(), false);
       add(recoveredByAddress, each.credit().account(), booking);
     }
@@ -88,13 +94,31 @@ final class CreditIndex {
 
   /** Whether a payment's id was credited from a file or with {@code --id}. */
   boolean has(String id) {
-    return keys.contains(BANK + id) || keys.contains(MANUAL + id);
+    return hasKey(BANK + id) || hasKey(MANUAL + id);
   }
 
-  /** The {@code --id} for a line without an address, whose payments are not interchangeable. */
-  static String manualId(BankLine line, long occurrence) {
-    return "%s-%s/%d"
-        .formatted(PaymentGroup.idOf(line), ShortHash.of(line.legacyId(), HASH_DIGITS), occurrence);
+  /** Whether an entry was credited under one of its own keys. */
+  boolean has(StatementEntry entry) {
+    return entry.creditKeys.stream().anyMatch(this::hasKey);
+  }
+
+  private boolean hasKey(String key) {
+    claimed.addAll(byKey.getOrDefault(key, List.of()));
+    return keys.contains(key);
+  }
+
+  /** Returns the manual credits, and those of earlier versions, that belong to bank payments. */
+  Stream<Credit> claimed() {
+    return claimed.stream().map(CreditBooking::credit);
+  }
+
+  /** Begins the key for a line without an address, whose payments are not interchangeable. */
+  static String manualKeyPrefix(BankLine line) {
+    return MANUAL
+        + PaymentGroup.idOf(line)
+        + "-"
+        + ShortHash.of(line.legacyId(), HASH_DIGITS)
+        + "/";
   }
 
   /** Claims a credit that is keyed by one of the line's references; false if there is none. */
@@ -132,6 +156,15 @@ final class CreditIndex {
     return recoveredByAddress.getOrDefault(topUp.subject(), List.of()).stream()
         .filter(each -> fits(each, topUp) && !isBefore(each, topUp, POSTDATED_DAYS_MAX))
         .count();
+  }
+
+  boolean hasRecovered() {
+    return !recoveredOrders.isEmpty();
+  }
+
+  /** Whether the mesh has paid this key, and a restore has lost its request. */
+  boolean isRecovered(String key) {
+    return hasRecovered() && recoveredOrders.contains(CreditOrderId.of(key));
   }
 
   private boolean fits(CreditBooking booking, BankLine line) {

@@ -94,31 +94,22 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
       long number) {
     private static final BigDecimal AMOUNT_MAX = new BigDecimal("999999999.99");
 
-    /**
-     * Creates the bank payment for a withdrawal.
-     *
-     * @param token null if the committee does not have the withdrawal's token
-     * @return null if the withdrawal must be paid manually; {@link #obstacle} gives the reason
-     */
-    public static @Nullable Payment of(BookedWithdrawal withdrawal, @Nullable Token token) {
-      try {
-        return validated(withdrawal, token);
-      } catch (IllegalArgumentException manual) {
-        return null;
-      }
-    }
-
     /** Why a withdrawal must be paid manually; null if an order can contain it. */
     public static @Nullable String obstacle(BookedWithdrawal withdrawal, @Nullable Token token) {
       try {
-        var _ = validated(withdrawal, token);
+        var _ = of(withdrawal, token);
         return null;
       } catch (IllegalArgumentException manual) {
         return manual.getMessage();
       }
     }
 
-    private static Payment validated(BookedWithdrawal withdrawal, @Nullable Token token) {
+    /**
+     * Creates the bank payment for a withdrawal that has no {@link #obstacle}.
+     *
+     * @param token null if the committee does not have the withdrawal's token
+     */
+    static Payment of(BookedWithdrawal withdrawal, @Nullable Token token) {
       BankRecipient to =
           BankRecipient.payable(
               withdrawal.withdrawal().recipient(), withdrawal.withdrawal().token());
@@ -223,7 +214,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
 
   private void writeGroup(XMLStreamWriter out, String currency, List<Payment> group)
       throws XMLStreamException {
-    boolean isSepa = currency.equals(EURO) && new BankRecipient(debtor.iban(), "").isInSepa();
+    boolean isSepa = currency.equals(EURO) && BankRecipient.isInSepa(debtor.iban());
     out.writeStartElement("PmtInf");
     write(out, "PmtInfId", id + "-" + currency);
     write(out, "PmtMtd", "TRF");

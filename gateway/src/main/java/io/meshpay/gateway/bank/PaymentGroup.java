@@ -35,7 +35,7 @@ final class PaymentGroup {
   private static final int HASH_DIGITS = 24;
 
   /** How far weekends and holidays can move a booking day between two formats. */
-  private static final int SHIFT_DAYS_MAX = 5;
+  static final int SHIFT_DAYS_MAX = 5;
 
   private final String id;
   private final List<BankLine> lines;
@@ -99,6 +99,11 @@ final class PaymentGroup {
     return id + "/" + number;
   }
 
+  /** Whether an idempotency key has the id of one of its payments. */
+  boolean isIn(String key) {
+    return key.contains(id + "/");
+  }
+
   List<BankLine> lines() {
     return lines;
   }
@@ -106,6 +111,12 @@ final class PaymentGroup {
   /** How many of the payments differ from another only in the bank's reference in another file. */
   int unprovenCount() {
     return payments.size() - distinct(lines, BankLineComparison::areCertainlyDistinct).size();
+  }
+
+  /** Whether only the bank's reference in another file tells a payment from an earlier one. */
+  boolean isUnproven(BankLine payment) {
+    return payments.subList(0, payments.indexOf(payment)).stream()
+        .anyMatch(each -> !BankLineComparison.areCertainlyDistinct(each, payment));
   }
 
   /** One line for each payment. */

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankEntry;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
@@ -9,8 +10,6 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.TransactionRunner;
-import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.math.BigDecimal;
@@ -22,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Matches the payouts and returned payouts in imported bank statements to their withdrawals, and
@@ -34,30 +35,31 @@ final class PayoutMatcher {
 
   private final PrimaryLedger ledger;
   private final Committee committee;
-  private final boolean isDryRun;
+  private final BankHistory history;
+  private final Map<String, String> debtors;
   private final Reconciliation result;
 
   /** The description of the last debit of each withdrawal that the files concern. */
   private final Map<Long, String> debits = new LinkedHashMap<>();
 
+  /**
+   * @param debtors the account that each bank order debits
+   */
   PayoutMatcher(
-      PrimaryLedger ledger, Committee committee, boolean isDryRun, Reconciliation result) {
+      PrimaryLedger ledger,
+      Committee committee,
+      BankHistory history,
+      Map<String, String> debtors,
+      Reconciliation result) {
     this.ledger = ledger;
     this.committee = committee;
-    this.isDryRun = isDryRun;
+    this.history = history;
+    this.debtors = debtors;
     this.result = result;
   }
 
-  /** Books all entries in one transaction, so that no bank order is made from a part of them. */
-  void match(BankHistory history) throws LedgerException {
-    TransactionRunner transactions = ledger.transactions();
-    var _ =
-        isDryRun
-            ? transactions.preview(() -> book(history))
-            : transactions.atomically(() -> book(history));
-  }
-
-  private Reconciliation book(BankHistory history) throws LedgerException {
+  /** Books what is certain about the withdrawals in the current files, and lets the rest wait. */
+  void match() throws LedgerException {
     // A withdrawal's earlier lines are included, because a new file can settle a doubt about them.
     Set<String> hashes =
         history.groups(Kind.PAYOUT).stream()
@@ -66,25 +68,37 @@ final class PayoutMatcher {
             .collect(Collectors.toSet());
     List<PaymentGroup> groups =
         history.groups(Kind.PAYOUT).stream()
-            .filter(each -> hashes.contains(each.first().subject()))
             .sorted(
                 Comparator.comparing(PaymentGroup::day)
                     .thenComparing(each -> each.first().isCredit()))
             .toList();
     Map<String, List<BookedWithdrawal>> byHash = groups.isEmpty() ? Map.of() : byHash();
+    Predicate<BankEntry> isBooked = ledger.payouts().bookedEntries();
     for (PaymentGroup group : groups) {
       List<BookedWithdrawal> found = byHash.getOrDefault(group.first().subject(), List.of());
-      boolean isPossibleDuplicate = history.hasEarlierDuplicate(group);
-      if (found.size() == 1 && !isPossibleDuplicate && hasAmount(found.getFirst(), group.first())) {
-        book(found.getFirst(), group, history);
-      } else if (!history.current(group).isEmpty()) {
-        reportUnbooked(history.current(group).getFirst(), found, isPossibleDuplicate);
+      Map<Long, Integer> counts = new HashMap<>();
+      for (BankLine line : group.payments()) {
+        long number = numberOf(line, group);
+        String key = group.id(counts.merge(number, 1, Integer::sum));
+        BankEntry entry =
+            new BankEntry(line.isCredit(), number, key, references(line, group), group.day());
+        WaitReason doubt =
+            found.size() != 1
+                ? WaitReason.UNKNOWN_PAYOUT
+                : isBooked.test(entry) ? null : doubt(found.getFirst(), group, line);
+        if (doubt == null && hashes.contains(line.subject())) {
+          book(found.getFirst(), line, entry);
+        } else if (!isBooked.test(entry)) {
+          history.entry(line).waitFor(doubt == null ? WaitReason.INTERRUPTED : doubt, "");
+          if (doubt == WaitReason.UNDONE || doubt == WaitReason.OTHER_AMOUNT) {
+            reportContradiction(line);
+          }
+        }
       }
     }
     for (Map.Entry<Long, String> each : debits.entrySet()) {
       reportOverpayment(each.getKey(), each.getValue());
     }
-    return result;
   }
 
   private Map<String, List<BookedWithdrawal>> byHash() throws LedgerException {
@@ -111,69 +125,85 @@ final class PayoutMatcher {
             == 0;
   }
 
-  private void reportUnbooked(
-      ImportedBankLine movement, List<BookedWithdrawal> found, boolean isPossibleDuplicate) {
-    if (found.isEmpty()) {
-      result.note(movement.describe() + ": its withdrawal is not in this ledger.");
-    } else if (found.size() > 1) {
+  /**
+   * Returns why a line is not certainly the withdrawal's debit or return; null if it is. Chrgs and
+   * AmtDtls are optional, and a charge may be deducted or booked apart, so a person confirms every
+   * other amount.
+   */
+  private @Nullable WaitReason doubt(BookedWithdrawal withdrawal, PaymentGroup group, BankLine line)
+      throws LedgerException {
+    StatementEntry entry = history.entry(line);
+    if (!mayPayFrom(line.account(), withdrawal)) {
+      return WaitReason.OTHER_ACCOUNT;
+    }
+    if (history.hasEarlierDuplicate(group)
+        || group.isUnproven(line)
+        || history
+            .twinBookings(line)
+            .anyMatch(each -> !each.isUndone() && each.decision().choice().namesTransfer())) {
+      return WaitReason.POSSIBLE_REPEAT;
+    }
+    if (!hasAmount(withdrawal, line)) {
+      return WaitReason.OTHER_AMOUNT;
+    }
+    // Release 1.1.0 stored every credit with a payout's EndToEndId as its return.
+    if (line.isCredit() && entry.lines.stream().noneMatch(BankLine::isReversal)) {
+      return WaitReason.UNPROVEN_RETURN;
+    }
+    return entry.wasBooked() ? WaitReason.UNDONE : null;
+  }
+
+  /** A later file can supply the reference that the treasurer lacked, and prove a booking wrong. */
+  private void reportContradiction(BankLine line) {
+    StatementEntry entry = history.entry(line);
+    BankBooking booking = entry.booking();
+    String named = line.references().endToEndId();
+    if (booking != null
+        && history.isCurrent(line)
+        && entry.line().kind() != Kind.PAYOUT
+        && !booking.decision().subject().equals(named)) {
       result.problem(
-          movement.describe()
-              + ": its EndToEndId matches several withdrawals; record it with --paid");
-    } else if (isPossibleDuplicate) {
-      result.note(
-          movement.describe()
-              + ": treated as a duplicate of an entry that another format reported with a"
-              + " different date.");
-    } else {
-      WithdrawalRecord withdrawal = found.getFirst().withdrawal();
-      Token token = committee.tokenBySymbol(withdrawal.token());
-      result.problem(
-          "%s: withdrawal %d is for %s %s, so %s"
-              .formatted(
-                  movement.describe(),
-                  found.getFirst().id(),
-                  token == null ? "?" : token.format(withdrawal.amount()),
-                  withdrawal.token(),
-                  movement.line().isCredit()
-                      ? "it is not booked as a return; if the bank deducted a fee, pay the recipient manually"
-                      : "it is not marked as paid"));
+          "%s: the bank says that it belongs to transfer %s, but it was booked otherwise; undo that booking"
+              .formatted(history.describe(line), named));
     }
   }
 
-  private void book(BookedWithdrawal withdrawal, PaymentGroup group, BankHistory history)
+  /** The recipient's statement has the same EndToEndId, with debits and credits swapped. */
+  private boolean mayPayFrom(String account, BookedWithdrawal withdrawal) throws LedgerException {
+    List<String> ordered =
+        ledger.payouts().of(withdrawal.id()).stream()
+            .map(each -> debtors.get(each.bankOrder()))
+            .filter(Objects::nonNull)
+            .toList();
+    BankRecipient recipient = BankRecipient.find(withdrawal.withdrawal().recipient());
+    return ordered.isEmpty()
+        ? recipient == null || !recipient.iban().equals(account)
+        : ordered.contains(account) || !BankLineComparison.isIban(account);
+  }
+
+  private void book(BookedWithdrawal withdrawal, BankLine line, BankEntry entry)
       throws LedgerException {
-    Map<Long, Integer> counts = new HashMap<>();
-    for (BankLine line : group.payments()) {
-      long number = numberOf(line, group);
-      BankEntry entry =
-          new BankEntry(
-              line.isCredit(),
-              number,
-              group.id(counts.merge(number, 1, Integer::sum)),
-              references(line, group),
-              group.day());
-      String description = history.describe(line);
-      switch (ledger.payouts().book(withdrawal.id(), entry)) {
-        case PAID -> result.markPaid(withdrawal);
-        case OWED_AGAIN -> reportReturn(withdrawal, description);
-        case ASSUMED ->
-            result.problem(
-                "%s: the bank has paid withdrawal %d, which was already marked as paid %s; if that was another payment, it was paid twice, so recall one"
-                    .formatted(description, withdrawal.id(), describe(withdrawal.reference())));
-        case NOT_OWED ->
-            result.problem(
-                "%s: the bank has paid withdrawal %d, which is %s; check it with \"gateway withdrawals\" and recall the payment if it is not owed"
-                    .formatted(description, withdrawal.id(), withdrawal.state().text()));
-        case RECORDED -> {
-          if (line.isCredit()) {
-            noteManualPayout(withdrawal, description);
-          }
+    String description = history.describe(line);
+    switch (ledger.payouts().book(withdrawal.id(), entry)) {
+      case PAID -> result.markPaid(withdrawal);
+      case OWED_AGAIN -> reportReturn(withdrawal, description);
+      case ASSUMED ->
+          result.problem(
+              "%s: the bank has paid withdrawal %d, which was already marked as paid %s; if that was another payment, it was paid twice, so recall one"
+                  .formatted(description, withdrawal.id(), describe(withdrawal.reference())));
+      case NOT_OWED ->
+          result.problem(
+              "%s: the bank has paid withdrawal %d, which is %s; recall the payment if it is not owed"
+                  .formatted(description, withdrawal.id(), withdrawal.state().text()));
+      case RECORDED -> {
+        if (line.isCredit()) {
+          noteManualPayout(withdrawal, description);
         }
-        case KNOWN -> {}
       }
-      if (!line.isCredit()) {
-        debits.put(withdrawal.id(), description);
-      }
+      case KNOWN -> {}
+    }
+    if (!line.isCredit()) {
+      debits.put(withdrawal.id(), description);
     }
   }
 
@@ -210,7 +240,7 @@ final class PayoutMatcher {
     if (Objects.requireNonNull(ledger.withdrawals().find(withdrawal.id())).state()
         == BookedWithdrawal.State.HELD) {
       result.note(
-          "%s: withdrawal %d is on hold, because another transfer may have paid it. Check the bank account, and then use --paid or --release."
+          "%s: withdrawal %d is on hold, because another transfer may have paid it. Check the bank account, and then record it as paid or release it."
               .formatted(description, withdrawal.id()));
     }
   }
@@ -221,7 +251,7 @@ final class PayoutMatcher {
     Payout live = ledger.payouts().live(withdrawal.id());
     if (live != null && live.number() == 0 && live.payer().channel() == Channel.BANK) {
       result.note(
-          "%s: withdrawal %d stays paid, because another transfer was recorded %s. If that was the returned one, pay the recipient again manually."
+          "%s: withdrawal %d stays paid, because another transfer was recorded %s. If that was the returned one, mark it as failed."
               .formatted(description, withdrawal.id(), describe(live.payer().reference())));
     }
   }
@@ -235,7 +265,7 @@ final class PayoutMatcher {
     }
     if (live.state() == Payout.State.OPEN) {
       result.problem(
-          "%s: the bank has paid withdrawal %d, although that transfer was replaced by one in order %s. If the bank has not executed that order, cancel that transfer there and replace it here; otherwise recall one payment"
+          "%s: the bank has paid withdrawal %d, although that transfer was replaced by one in order %s. If it has come back, import or book its return. If not, and the bank has not executed that order, cancel that transfer there and replace it here; otherwise recall one payment"
               .formatted(description, id, live.bankOrder()));
     } else if (live.postedPayouts() > 0) {
       List<String> references =
@@ -245,7 +275,7 @@ final class PayoutMatcher {
               .distinct()
               .toList();
       result.problem(
-          "%s: withdrawal %d was paid twice (references: %s); ask the bank to recall one payment"
+          "%s: withdrawal %d was paid twice (references: %s); if one has come back, import or book its return, and otherwise ask the bank to recall one payment"
               .formatted(description, id, String.join(", ", references)));
     }
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of reconciling bank statements with the ledger: credits to book, payouts, returns and
@@ -22,11 +23,22 @@ public final class Reconciliation {
   private final List<String> notes = new ArrayList<>();
   private final Map<Long, BookedWithdrawal> paid = new LinkedHashMap<>();
   private final Map<Long, BookedWithdrawal> returned = new LinkedHashMap<>();
+  private final List<String> waiting = new ArrayList<>();
   private int creditedBefore;
+  private final List<String> advice = new ArrayList<>();
 
   /** The credits to book, and the problems that need the treasurer's attention. */
   public CreditList credits() {
-    return new CreditList(credits, problems);
+    return new CreditList(credits, Stream.concat(problems.stream(), waiting.stream()).toList());
+  }
+
+  /** Returns the problems other than waiting entries: unreadable entries, and double payments. */
+  public List<String> warnings() {
+    return List.copyOf(problems);
+  }
+
+  void waiting(String text) {
+    waiting.add(text);
   }
 
   /** Returns the {@link #credits} with their idempotency keys. */
@@ -50,7 +62,7 @@ public final class Reconciliation {
 
   /** Returns informational messages about entries that need no action. */
   public List<String> notes() {
-    return List.copyOf(notes);
+    return Stream.concat(notes.stream(), advice.stream()).toList();
   }
 
   /** The withdrawals that the files show as paid for the first time. */
@@ -87,5 +99,14 @@ public final class Reconciliation {
   void markReturned(BookedWithdrawal withdrawal) {
     paid.remove(withdrawal.id());
     returned.put(withdrawal.id(), withdrawal);
+  }
+
+  /** Returns the notes without the advice for the command line. */
+  public List<String> entryNotes() {
+    return List.copyOf(notes);
+  }
+
+  void advise(String text) {
+    advice.add(text);
   }
 }

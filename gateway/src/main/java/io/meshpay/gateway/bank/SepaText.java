@@ -1,10 +1,11 @@
 package io.meshpay.gateway.bank;
 
 import java.text.Normalizer;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Transliterates names into the Latin character set that all SEPA banks accept (EPC217-08). */
 final class SepaText {
@@ -32,11 +33,8 @@ final class SepaText {
   private SepaText() {}
 
   private static Map<Character, String> table(String words) {
-    Map<Character, String> table = new HashMap<>();
-    for (String word : words.strip().split("\\s+", -1)) {
-      table.put(word.charAt(0), word.substring(1));
-    }
-    return Map.copyOf(table);
+    return Stream.of(words.strip().split("\\s+", -1))
+        .collect(Collectors.toUnmodifiableMap(word -> word.charAt(0), word -> word.substring(1)));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * earlier ambiguity.
  */
 final class TopUpMatcher {
+  private static final String RECOVERED =
+      "a restore recovered an equal credit; re-import all bank files received since the backup";
+
   /** A payment for which the ledger has no credit. */
   private record UncreditedPayment(PaymentGroup group, String id, BankLine line) {}
 
@@ -46,17 +50,18 @@ final class TopUpMatcher {
     List<PaymentGroup> groups = history.groups(Kind.TOP_UP);
     groups.forEach(each -> open.put(each, findOpen(each)));
     findRecovered(groups, ledger);
+    if (index.hasRecovered()) {
+      findLostTopUps(groups);
+    }
     groups.forEach(this::settle);
     for (BankLine each : reversals.unpaired()) {
-      if (history.isCurrent(each)) {
-        result.problem(
-            ("%s: the bank has reversed a payment that the files do not identify; import"
-                    + " the file with the original payment. If it was credited, the money is"
-                    + " still with %s")
-                .formatted(
-                    history.describe(each),
-                    each.subject().isEmpty() ? "the payer" : each.subject()));
-      }
+      String holder = each.subject().isEmpty() ? "the payer" : each.subject();
+      history
+          .entry(each)
+          .waitFor(
+              WaitReason.REVERSAL,
+              "the bank has reversed a payment that the files do not identify. If it was credited, the money is still with "
+                  + holder);
     }
   }
 
@@ -102,57 +107,99 @@ final class TopUpMatcher {
     }
   }
 
+  /**
+   * Finds the manual top-ups that a restore has recovered. Only their keys identify them, because
+   * the treasurer may have chosen another address than the one in the files.
+   */
+  private void findLostTopUps(List<PaymentGroup> groups) {
+    for (StatementEntry each : history.entries()) {
+      each.hasLostTopUp = each.creditKeys.stream().anyMatch(index::isRecovered);
+      if (each.hasLostTopUp && each.has(Kind.TOP_UP)) {
+        each.waitFor(WaitReason.POSSIBLE_REPEAT, RECOVERED);
+      }
+    }
+    // The order of the files decides which of equal payments has which number, so any may claim it.
+    for (PaymentGroup group : groups) {
+      for (int number = 1; number <= group.lines().size(); number++) {
+        String key = CreditIndex.MANUAL + group.id(number);
+        if (index.isRecovered(key)) {
+          for (BankLine line : group.lines()) {
+            history.entry(line).creditKeys.add(key);
+            history.entry(line).hasLostTopUp = true;
+          }
+        }
+      }
+    }
+  }
+
   private static String payee(BankLine line) {
     return line.subject() + " " + line.amount() + " " + line.currency();
   }
 
   private void settle(PaymentGroup group) {
-    List<BankLine> reversed = reversals.of(group);
     List<UncreditedPayment> uncredited = open(group);
-    List<ImportedBankLine> current = history.current(group);
-    int due = Math.max(0, uncredited.size() - reversed.size());
-    String groupDoubt = due == 0 ? null : doubt(group);
+    List<StatementEntry> entries = group.payments().stream().map(history::entry).toList();
+    // Equal payments are interchangeable, so the last undecided entries stand for the uncredited.
+    List<StatementEntry> undecided = new ArrayList<>();
+    int due = uncredited.size();
+    for (StatementEntry each : entries) {
+      if (!each.wasBooked() && !index.has(each) && each.reason == null) {
+        undecided.add(each);
+      } else if (each.bookings.stream().noneMatch(booking -> group.isIn(booking.link()))) {
+        due--;
+      }
+    }
+    due = Math.clamp(due, 0, undecided.size());
+    for (BankLine each : reversals.of(group)) {
+      settleReversal(group, each, due-- > 0 ? undecided.removeLast() : null);
+    }
+    String groupDoubt = due <= 0 ? null : doubt(group);
     int fresh = 0;
     for (int i = 0; i < due; i++) {
       UncreditedPayment each = uncredited.get(i);
+      StatementEntry entry = undecided.get(undecided.size() - due + i);
       String doubt = groupDoubt == null ? doubt(group, each.line(), due - i) : groupDoubt;
-      if (doubt == null) {
+      String batch = CreditIndex.MANUAL;
+      if (due - i <= reversals.possiblyOf(group).size()) {
+        entry.waitFor(WaitReason.POSSIBLY_REVERSED, "");
+      } else if (doubt != null) {
+        entry.waitFor(WaitReason.POSSIBLE_REPEAT, doubt);
+      } else if (history.isOwnTransfer(each.line()) || history.isForwarded(group)) {
+        entry.waitFor(WaitReason.OWN_TRANSFER, "");
+      } else {
+        entry.waitFor(WaitReason.INTERRUPTED, ""); // Until the caller has booked the credit.
+        batch = CreditIndex.BANK;
         credit(each);
         fresh++;
-      } else if (!current.isEmpty()) {
-        result.problem(
-            "%s: %s. If it is new money, credit it with --to %s --amount %s --id %s"
-                .formatted(
-                    history.describe(each.line()),
-                    doubt,
-                    each.line().subject(),
-                    each.line().amount().toPlainString(),
-                    each.id()));
       }
-    }
-    for (int i = 0; i < reversed.size(); i++) {
-      if (!current.isEmpty() || history.isCurrent(reversed.get(i))) {
-        reportReversal(group, reversed.get(i), i < uncredited.size());
-      }
-    }
-    List<ImportedBankLine> undecided =
-        current.stream().filter(each -> group.isUndecided(each.line())).toList();
-    for (ImportedBankLine each : undecided) {
-      result.problem(
-          ("%s: it may duplicate an equal payment of that day in another file. Read the"
-                  + " camt.053 of that day to resolve this; if there is no camt.053 and the"
-                  + " payment is new money, credit it with --to %s --amount %s --id %s")
-              .formatted(
-                  each.describe(),
-                  each.line().subject(),
-                  each.line().amount().toPlainString(),
-                  group.id(firstUnused(group))));
+      entry.creditKeys.addFirst(batch + each.id());
     }
     // Recovered credits are counted when they are booked under their keys.
-    int reported = fresh + undecided.size() + recovered.getOrDefault(group, 0);
-    int withheld = uncredited.size() - fresh;
-    result.countCreditedBefore(
-        credited(group) + fresh == 0 ? 0 : Math.max(0, current.size() - reported - withheld));
+    List<ImportedBankLine> current = history.current(group);
+    int counted = (int) current.stream().filter(each -> !group.isUndecided(each.line())).count();
+    int before = counted - recovered.getOrDefault(group, 0) - uncredited.size();
+    result.countCreditedBefore(credited(group) + fresh == 0 ? 0 : Math.max(0, before));
+    settleUncounted(group);
+  }
+
+  /** Lets the lines wait that may be further payments, less those credited with {@code --id}. */
+  private void settleUncounted(PaymentGroup group) {
+    int unused = firstUnused(group);
+    List<StatementEntry> entries =
+        group.lines().stream().filter(group::isUndecided).map(history::entry).toList();
+    long booked =
+        entries.stream()
+            .filter(each -> each.bookings.stream().anyMatch(booking -> group.isIn(booking.link())))
+            .count();
+    long credited = unused - group.payments().size() - 1 - booked;
+    for (StatementEntry each : entries) {
+      if (each.wasBooked() || credited-- <= 0) {
+        each.waitFor(
+            WaitReason.POSSIBLE_REPEAT,
+            "it may duplicate an equal payment of that day in another file. Read the camt.053 of that day to resolve this");
+        each.creditKeys.addFirst(CreditIndex.MANUAL + group.id(unused));
+      }
+    }
   }
 
   private int firstUnused(PaymentGroup group) {
@@ -163,20 +210,28 @@ final class TopUpMatcher {
     return number;
   }
 
-  private void reportReversal(PaymentGroup group, BankLine reversal, boolean isUncredited) {
-    BankLine original = group.first();
-    String pair =
-        "%s: the bank has reversed it (%s)"
-            .formatted(history.describe(original), history.describe(reversal));
-    if (!isUncredited) {
-      result.problem(
-          "%s, but it was credited and is still with %s; ask the holder to pay it back"
-              .formatted(pair, original.subject()));
-    } else if (reversal.amount().compareTo(original.amount()) != 0) {
-      result.problem(
-          pair + " with a different amount; nothing is credited, so check the difference");
+  /**
+   * @param uncredited the entry that the reversal cancels; null if all are credited or booked
+   */
+  private void settleReversal(
+      PaymentGroup group, BankLine line, @Nullable StatementEntry uncredited) {
+    StatementEntry reversal = history.entry(line);
+    String pair = "the bank has reversed " + ImportedBankLine.describe(group.first());
+    if (uncredited == null) {
+      reversal.waitFor(
+          WaitReason.REVERSAL,
+          credited(group) == 0
+              ? pair
+              : "%s, but it was credited and is still with %s; ask the holder to pay it back"
+                  .formatted(pair, group.first().subject()));
+    } else if (line.amount().compareTo(group.first().amount()) != 0 || reversal.booking() != null) {
+      reversal.waitFor(WaitReason.REVERSAL, pair + " with a different amount");
+      uncredited.waitFor(WaitReason.POSSIBLY_REVERSED, "");
     } else {
-      result.note(pair + ", so it is not credited.");
+      reversal.isMatched = true;
+      if (history.isCurrent(line) || !history.current(group).isEmpty()) {
+        result.note(history.location(line) + ": " + pair + ", so it is not credited.");
+      }
     }
   }
 
@@ -195,10 +250,15 @@ final class TopUpMatcher {
           + " that contained that payment";
     }
     if (index.recovered(group.first()) > identified.getOrDefault(payee(group.first()), 0)) {
-      return "a restore recovered an equal credit; re-import all bank files received since the"
-          + " backup";
+      return RECOVERED;
     }
-    return null;
+    boolean mayBeLost =
+        index.hasRecovered()
+            && group.lines().stream()
+                .map(history::entry)
+                .flatMap(each -> Stream.concat(Stream.of(each), history.twins(each)))
+                .anyMatch(each -> each.hasLostTopUp);
+    return mayBeLost ? RECOVERED : null;
   }
 
   /**
@@ -207,24 +267,15 @@ final class TopUpMatcher {
    * @param left the number of the group's due payments from this one on
    */
   private @Nullable String doubt(PaymentGroup group, BankLine line, int left) {
-    List<BankLine> possible = reversals.possiblyOf(group);
-    if (left <= possible.size()) {
-      return "the bank may have reversed it (%s)".formatted(history.describe(possible.getFirst()));
-    }
+
     if (left <= group.unprovenCount()) {
       return "another file has an equal payment that differs only in the bank's reference; import"
           + " a camt.053 that lists both";
     }
-    BankLine manual =
-        history
-            .sameEntry(line, Kind.UNASSIGNED)
-            .filter(each -> index.has(CreditIndex.manualId(each, 1)))
-            .findFirst()
-            .orElse(null);
-    return manual == null
-        ? null
-        : "it may be the payment that was credited manually as "
-            + ImportedBankLine.describe(manual);
+    boolean mayBeManual =
+        history.twinBookings(line).findAny().isPresent()
+            || history.sameEntry(line, Kind.UNASSIGNED).map(history::entry).anyMatch(index::has);
+    return mayBeManual ? "it may be a payment of another file that was credited manually" : null;
   }
 
   private void credit(UncreditedPayment payment) {

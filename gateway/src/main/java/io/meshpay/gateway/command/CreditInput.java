@@ -4,9 +4,12 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.document.FileKind;
+import io.meshpay.gateway.document.SheetChoice;
+import io.meshpay.gateway.document.StatementFiles;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.document.ZipExtractor;
 import io.meshpay.gateway.list.CreditList;
+import io.meshpay.gateway.list.MissingHeaderException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
@@ -39,53 +42,71 @@ record CreditInput(CreditList credits, Token token, @Nullable BankStatement stat
   }
 
   /**
-   * Detects the type of a file and parses it.
+   * Reads files with the options of one command.
    *
    * @param encoding null to use the encoding that the file declares
-   * @throws IllegalArgumentException if the file type is unsupported; the message says what to do
    */
-  static CreditInput read(
-      byte[] file, @Nullable Charset encoding, Committee committee, TokenOption token)
-      throws CommandFailure, IOException {
-    return switch (FileKind.of(file)) {
-      case ARCHIVE -> unpacked(ZipExtractor.unpack(file), encoding, committee, token);
-      case XML -> statement(List.of(file), encoding, committee);
-      case TEXT -> {
-        Token named = token.of(committee);
-        yield list(CreditList.read(text(file, encoding), named), named);
+  record Parser(
+      SheetChoice sheet, @Nullable Charset encoding, Committee committee, TokenOption token) {
+    /**
+     * Detects the type of a file and parses it.
+     *
+     * @throws IllegalArgumentException if the file type is unsupported; the message says what to do
+     */
+    CreditInput read(byte[] file) throws CommandFailure, IOException {
+      try {
+        return switch (FileKind.of(file)) {
+          case ARCHIVE -> unpacked(ZipExtractor.unpack(file));
+          case XML -> statement(List.of(file));
+          case TEXT -> csv(file);
+          case OLD_EXCEL ->
+              throw new IllegalArgumentException(
+                  "it is in a legacy Excel format or is password-protected; save it as an"
+                      + " Excel workbook (.xlsx) without a password");
+          case PDF -> throw new IllegalArgumentException("it is a PDF; " + StatementFiles.REMEDY);
+        };
+      } catch (MissingHeaderException e) {
+        throw new IllegalArgumentException(
+            e.getMessage() + ". If it is a bank's file, " + StatementFiles.REMEDY, e);
       }
-      case OLD_EXCEL ->
-          throw new IllegalArgumentException(
-              "it is in a legacy Excel format or is password-protected; save it as an"
-                  + " Excel workbook (.xlsx) without a password");
-      case PDF ->
-          throw new IllegalArgumentException(
-              "it is a PDF, which cannot be imported; download the statement from the"
-                  + " bank as camt.053");
-    };
-  }
+    }
 
-  private static CreditInput unpacked(
-      Map<String, byte[]> files, @Nullable Charset encoding, Committee committee, TokenOption token)
-      throws CommandFailure, IOException {
-    if (XlsxWorkbook.isWorkbook(files)) {
+    private CreditInput csv(byte[] file) throws CommandFailure, IOException {
+      sheet.requireNone();
       Token named = token.of(committee);
-      return list(CreditList.read(new XlsxWorkbook(files), named), named);
+      CreditList credits;
+      try {
+        credits = CreditList.read(text(file, encoding), named);
+      } catch (IllegalArgumentException | CharacterCodingException e) {
+        StatementFiles.requireNoBankText(file);
+        throw e;
+      }
+      if (credits.lines().isEmpty()) {
+        StatementFiles.requireNoBankText(file);
+      }
+      return list(credits, named);
     }
-    if (files.containsKey("mimetype") || files.containsKey(XlsxWorkbook.CONTENTS)) {
-      throw new IllegalArgumentException(
-          "it is in an unsupported office format; save it as an Excel workbook (.xlsx)"
-              + " or as CSV");
-    }
-    return statement(BankStatement.filesIn(files), encoding, committee);
-  }
 
-  private static CreditInput statement(
-      Collection<byte[]> files, @Nullable Charset encoding, Committee committee) {
-    return new CreditInput(
-        new CreditList(List.of(), List.of()),
-        committee.tokens().getFirst(),
-        BankStatement.read(files, encoding, committee));
+    private CreditInput unpacked(Map<String, byte[]> files) throws CommandFailure, IOException {
+      if (XlsxWorkbook.isWorkbook(files)) {
+        Token named = token.of(committee);
+        return list(CreditList.read(new XlsxWorkbook(files, sheet), named), named);
+      }
+      if (XlsxWorkbook.isOfficeFile(files)) {
+        throw new IllegalArgumentException(
+            "it is in an unsupported office format; save it as an Excel workbook (.xlsx)"
+                + " or as CSV");
+      }
+      return statement(StatementFiles.in(files));
+    }
+
+    private CreditInput statement(Collection<byte[]> files) {
+      sheet.requireNone();
+      return new CreditInput(
+          new CreditList(List.of(), List.of()),
+          committee.tokens().getFirst(),
+          BankStatement.read(files, encoding, committee));
+    }
   }
 
   /**

@@ -3,9 +3,10 @@ package io.meshpay.gateway.command;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.gateway.document.MacRoman;
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.list.CreditLine;
 import io.meshpay.gateway.list.CreditList;
+import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
@@ -16,7 +17,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -51,7 +51,7 @@ final class CreditInputOptions {
       names = "--file",
       paramLabel = "FILE",
       description =
-          "Read the credits from a list in XLSX (first sheet) or CSV format, or from a"
+          "Read the credits from a list in XLSX or CSV format, or from a"
               + " bank file (camt.052, camt.053 or camt.054; see above). A list needs a"
               + " header row near the top, with an amount column and an address or name"
               + " column (or both). An id column is optional. At most "
@@ -61,15 +61,21 @@ final class CreditInputOptions {
               + " MiB.")
   @Nullable Path file;
 
+  @Option(names = "--sheet", paramLabel = "NAME", description = SheetChoice.HELP)
+  @Nullable String sheet;
+
   @Option(
       names = "--batch",
       paramLabel = "TEXT",
       description =
-          "Name of the list (default: the file name). Each line of a batch is credited"
+          "Name of the list (default: the file name, and any --sheet). Each line of a batch is credited"
               + " once, however often you run the command. Without this option, a list that"
               + " resembles an earlier one is refused. To credit the same list again, use a"
               + " new batch name.")
   @Nullable String batch;
+
+  @Option(names = "--confirm", paramLabel = "CODE", description = ListDifference.CONFIRM_HELP)
+  @Nullable String confirmation;
 
   @Option(
       names = "--channel",
@@ -98,13 +104,17 @@ final class CreditInputOptions {
   CreditInput read(Committee committee, TokenOption token) throws CommandFailure, IOException {
     Path list = file;
     if (list == null) {
+      if (sheet != null) {
+        throw CommandFailure.usage("--sheet requires --file");
+      }
       Token named = token.of(committee);
       return CreditInput.list(singleCredit(named), named);
     }
     if (address != null || amount != null || id != null) {
       throw CommandFailure.usage("--file cannot be combined with --to, --amount or --id");
     }
-    return read(list, bytes -> CreditInput.read(bytes, encoding, committee, token));
+    return read(
+        list, new CreditInput.Parser(SheetChoice.option(sheet), encoding, committee, token)::read);
   }
 
   /** Parses the contents of a file. */
@@ -143,7 +153,9 @@ final class CreditInputOptions {
     if (batch != null) {
       return batch;
     }
-    return list == null ? "desk" : String.valueOf(list.getFileName());
+    return list == null
+        ? "desk"
+        : list.getFileName() + (sheet == null ? "" : "[" + sheet.strip() + "]");
   }
 
   private CreditList singleCredit(Token token) throws CommandFailure, IOException {
@@ -162,8 +174,7 @@ final class CreditInputOptions {
     if (!read.problems().isEmpty()) {
       throw CommandFailure.usage(read.problems().getFirst().replaceFirst("^line \\d+: ", ""));
     }
-    List<CreditLine> lines = read.lines();
-    return new CreditList(lines, List.of());
+    return read;
   }
 
   private static String quoted(String text) {

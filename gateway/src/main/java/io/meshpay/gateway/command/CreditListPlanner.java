@@ -6,23 +6,33 @@ import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.CreditOrderId;
+import io.meshpay.gateway.ledger.ImportedLists;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.list.CreditLine;
+import io.meshpay.gateway.list.CreditList;
 import io.meshpay.gateway.list.DuplicateListDetector;
 import io.meshpay.gateway.list.DuplicateListDetector.Resemblance;
+import io.meshpay.gateway.list.ListDifference;
+import io.meshpay.gateway.list.ListDifference.Kind;
 import io.meshpay.gateway.list.RecipientIdentity;
 import io.meshpay.gateway.list.WalletDirectory;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,30 +51,39 @@ final class CreditListPlanner {
 
   private static final int PAGE_CREDITS = 1_000;
 
-  private CreditListPlanner() {}
+  private final PrimaryLedger ledger;
+  private final CreditInputOptions list;
+  private final String batch;
+  private final @Nullable WalletDirectory wallets;
+
+  /** The plan may not have seen the credits after this one. */
+  private final long newestCreditId;
+
+  CreditListPlanner(PrimaryLedger ledger, CreditInputOptions list, WalletDirectory.KeySource keys)
+      throws LedgerException {
+    this.ledger = ledger;
+    this.list = list;
+    batch = list.batch();
+    wallets = list.newWallets == null ? null : new WalletDirectory(list.newWallets, keys);
+    String newest = "SELECT COALESCE(MAX(id), 0) FROM credit";
+    newestCreditId = ledger.transactions().query(newest, row -> row.getLong(1)).getFirst();
+  }
 
   /**
    * Plans the credits. Wallets are created only once the list is accepted, and never in a dry run.
    *
-   * @throws CommandFailure if the list may have been credited under another name
+   * @param report receives the list's difference, also before a refusal
+   * @throws CommandFailure if the list or a line may have been credited under another name
    */
-  static List<PlannedCredit> of(
-      PrimaryLedger ledger,
-      CreditInputOptions list,
-      WalletDirectory.KeySource keys,
-      List<CreditLine> listed,
-      boolean isDryRun)
+  List<PlannedCredit> plan(CreditList credits, boolean isDryRun, Consumer<ListDifference> report)
       throws CommandFailure, IOException, WalletException, LedgerException {
-    WalletDirectory wallets =
-        list.newWallets == null ? null : new WalletDirectory(list.newWallets, keys);
-    String batch = list.batch();
+    List<CreditLine> listed = credits.lines();
     if (list.file == null) {
       return PlannedCredit.of(listed, batch, wallets, isDryRun);
     }
     Map<UUID, Credit> recovered = new RecoveryRepository(ledger).unmatchedByOrderId();
-    List<CreditLine> lines =
-        withEarlierSpellings(ledger, batch, listed, wallets, recovered.keySet());
-    DuplicateListDetector history = history(ledger, batch, lines);
+    List<CreditLine> lines = wallets == null ? listed : withEarlierWallets(listed, wallets);
+    DuplicateListDetector history = history(lines);
     history.addRecovered(recovered);
     List<CreditLine> aligned;
     try {
@@ -72,53 +91,86 @@ final class CreditListPlanner {
     } catch (IllegalArgumentException shifted) {
       throw CommandFailure.refused("SAME_PEOPLE", FailureText.describe(shifted));
     }
-    requireUnshifted(ledger, batch, aligned, wallets);
     if (!list.isBatchNamed()) {
-      requireNoCopy(ledger, batch, aligned, wallets);
+      requireNoCopy(aligned);
+      requireNoOtherSheet(String.valueOf(list.file.getFileName()));
+    }
+    List<String> credited = history.creditedKeys(aligned);
+    List<Credit> unexplained =
+        recovered.isEmpty()
+            ? List.of()
+            : unexplained(recovered, PlannedCredit.of(aligned, batch, wallets, true), credited);
+    boolean hasOnlyGrown = new ImportedLists(ledger).has(credited);
+    ListDifference difference = history.difference(aligned, hasOnlyGrown, unexplained);
+    String refusal = "nothing was credited. ";
+    String total = unpaidTotal(credits, difference.items(), hasOnlyGrown);
+    if (total != null) {
+      difference = new ListDifference(batch, difference.items(), /* isDoubtful= */ true);
+      refusal +=
+          "Delete %s if it is a total; it is the sum of the lines above it. ".formatted(total);
+    }
+    report.accept(difference);
+    String question = difference.question(list.confirmation);
+    if (question != null) {
+      throw CommandFailure.refused("SAME_PEOPLE", refusal + question);
     }
     return PlannedCredit.of(aligned, batch, wallets, isDryRun);
   }
 
-  /** Returns the id of the ledger's newest credit. Read it before planning, for {@link #book}. */
-  static long newestCreditId(PrimaryLedger ledger) throws LedgerException {
-    return ledger
-        .transactions()
-        .query("SELECT COALESCE(MAX(id), 0) FROM credit", row -> row.getLong(1))
-        .getFirst();
+  /**
+   * Returns the location of a new line that may be the total of paid ones. Version 1.1.0 left such
+   * lines out, and recorded no lists. In a list that is known to have only grown, the first of
+   * several new people counts as a person.
+   *
+   * @param items the difference, which begins with the list's lines
+   */
+  private static @Nullable String unpaidTotal(
+      CreditList credits, List<ListDifference.Item> items, boolean hasOnlyGrown) {
+    Set<String> totals = Set.copyOf(credits.possibleTotals());
+    IntPredicate isNew = i -> i < items.size() && items.get(i).kind() == Kind.NEW;
+    IntPredicate isSum = i -> totals.contains(credits.lines().get(i).location());
+    for (int i = 1; i < credits.lines().size(); i++) {
+      boolean beginsGrowth = hasOnlyGrown && isNew.test(i + 1) && !isSum.test(i + 1);
+      if (isNew.test(i) && isSum.test(i) && !isNew.test(i - 1) && !beginsGrowth) {
+        return credits.lines().get(i).location();
+      }
+    }
+    return null;
   }
 
   /**
    * Books a plan, unless another import has booked credits that the plan should have been compared
    * with. Planning creates wallets, which would take too long inside the transaction.
    */
-  static List<CreditBooking> book(
-      PrimaryLedger ledger, CreditInputOptions list, List<Credit> credits, long newestCreditId)
+  List<CreditBooking> book(List<Credit> credits) throws CommandFailure, LedgerException {
+    Path file = list.file;
+    return file == null
+        ? ledger.book(credits, list.channel)
+        : ledger.transactions().atomically(() -> book(credits, file));
+  }
+
+  private List<CreditBooking> book(List<Credit> credits, Path file)
       throws CommandFailure, LedgerException {
     Set<String> keys = credits.stream().map(Credit::requestId).collect(Collectors.toSet());
     Set<String> recipients =
         credits.stream().flatMap(CreditListPlanner::recipients).collect(Collectors.toSet());
-    return ledger
-        .transactions()
-        .atomically(
-            () -> {
-              for (BookedCredit each : ledger.after(newestCreditId, Integer.MAX_VALUE)) {
-                String key = each.credit().requestId();
-                boolean isCompared =
-                    list.isBatchNamed()
-                        ? key.startsWith(list.batch() + ": ")
-                        : isOfList(key, list.batch());
-                if (list.file != null
-                    && isCompared
-                    && !keys.contains(key)
-                    && recipients(each.credit()).anyMatch(recipients::contains)) {
-                  throw CommandFailure.refused(
-                      "SAME_PEOPLE",
-                      "another import has just credited people on this list; nothing was"
-                          + " credited in this run. Run the command again");
-                }
-              }
-              return ledger.book(credits, list.channel);
-            });
+
+    for (BookedCredit each : ledger.after(newestCreditId, Integer.MAX_VALUE)) {
+      String key = each.credit().requestId();
+      boolean isCompared = list.isBatchNamed() ? key.startsWith(batch + ": ") : isOfList(key);
+      if (isCompared
+          && !keys.contains(key)
+          && recipients(each.credit()).anyMatch(recipients::contains)) {
+        throw CommandFailure.refused(
+            "SAME_PEOPLE",
+            "another import has just credited people on this list; nothing was"
+                + " credited in this run. Run the command again");
+      }
+    }
+    List<CreditBooking> bookings = ledger.book(credits, list.channel);
+    String source = batch + "\n" + file.getFileName() + "\n" + list.sheet;
+    new ImportedLists(ledger).record(source, bookings);
+    return bookings;
   }
 
   private static Stream<String> recipients(Credit credit) {
@@ -126,47 +178,22 @@ final class CreditListPlanner {
         .filter(each -> !each.isEmpty());
   }
 
-  private static boolean isOfList(String key, String batch) {
+  private boolean isOfList(String key) {
     return key.startsWith(batch + ": ")
         || (key.contains(": ") && NO_LISTS.stream().noneMatch(key::startsWith));
   }
 
-  /** Gives lines the key and the wallet that exist only under another spelling of their id. */
-  private static List<CreditLine> withEarlierSpellings(
-      PrimaryLedger ledger,
-      String batch,
-      List<CreditLine> lines,
-      @Nullable WalletDirectory wallets,
-      Set<UUID> recovered)
-      throws LedgerException {
+  /** Gives lines the wallet that exists only under another spelling of their id. */
+  private static List<CreditLine> withEarlierWallets(
+      List<CreditLine> lines, WalletDirectory wallets) {
     Set<String> taken =
         lines.stream().map(CreditLine::id).collect(Collectors.toCollection(HashSet::new));
     List<CreditLine> result = new ArrayList<>();
     for (CreditLine line : lines) {
-      String id = line.id();
-      String person = line.person();
       // The person differs from the id if that comes from an id column.
-      if (!person.equals(id)) {
-        String legacy = RecipientIdentity.legacyId(id);
-        if (legacy != null
-            && !taken.contains(legacy)
-            && !isBooked(ledger, batch + ": " + id, recovered)
-            && isBooked(ledger, batch + ": " + legacy, recovered)) {
-          id = legacy;
-          person = line.name() + " " + legacy;
-        } else if (wallets != null && !wallets.has(person)) {
-          person = earlierPerson(line, wallets, taken);
-        }
-      }
-      result.add(
-          new CreditLine(
-              line.location(),
-              id,
-              line.name(),
-              person,
-              line.address(),
-              line.token(),
-              line.amount()));
+      boolean mayBeRespelled = !line.person().equals(line.id()) && !wallets.has(line.person());
+      String person = mayBeRespelled ? earlierPerson(line, wallets, taken) : line.person();
+      result.add(line.withIdentity(line.id(), person));
     }
     return result;
   }
@@ -185,57 +212,63 @@ final class CreditListPlanner {
         : line.person();
   }
 
-  private static boolean isBooked(PrimaryLedger ledger, String key, Set<UUID> recovered)
-      throws LedgerException {
-    return recovered.contains(CreditOrderId.of(key))
-        || !ledger
-            .transactions()
-            .query("SELECT 1 FROM credit WHERE request_id = ?", _ -> true, key)
-            .isEmpty();
+  /**
+   * Returns the recovered credits that no line repeats, and that a new line may be. The mesh shows
+   * neither their batch nor their name, so only the amount is left to compare with a line that has
+   * no wallet yet.
+   */
+  private static List<Credit> unexplained(
+      Map<UUID, Credit> recovered, List<PlannedCredit> planned, List<String> creditedKeys) {
+    Map<UUID, Credit> open = new LinkedHashMap<>(recovered);
+    Set<String> credited = Set.copyOf(creditedKeys);
+    Set<String> due = new HashSet<>();
+    for (PlannedCredit each : planned) {
+      Credit line = each.credit();
+      UUID orderId = CreditOrderId.of(line.requestId());
+      open.computeIfPresent(
+          orderId, (_, paid) -> paid.account().equals(line.account()) ? null : paid);
+      if (!credited.contains(line.requestId())) {
+        due.add(payment(line.account(), line));
+      }
+    }
+    return open.values().stream()
+        .filter(
+            each -> due.contains(payment(each.account(), each)) || due.contains(payment("", each)))
+        .toList();
+  }
+
+  private static String payment(String account, Credit credit) {
+    return account + " " + credit.amount() + " " + credit.token();
   }
 
   /**
-   * A recovered credit is found only by its key. If lines have moved since it was paid, another
-   * line takes that key, and the line that was paid looks new.
+   * A list gets another batch if its sheet is renamed, or if a second sheet makes it need a name.
    */
-  private static void requireUnshifted(
-      PrimaryLedger ledger, String batch, List<CreditLine> lines, @Nullable WalletDirectory wallets)
-      throws CommandFailure, IOException, WalletException, LedgerException {
-    Set<String> recovered =
-        new RecoveryRepository(ledger)
-            .unmatched().stream().map(each -> payment(each.credit())).collect(Collectors.toSet());
-    if (recovered.isEmpty()) {
-      return;
-    }
-    List<PlannedCredit> planned = PlannedCredit.of(lines, batch, wallets, true);
-    List<CreditBooking> bookings =
-        ledger.preview(planned.stream().map(PlannedCredit::credit).toList());
-    boolean isKeyTaken = false;
-    String repeated = null;
-    for (int i = 0; i < planned.size(); i++) {
-      String payment = payment(planned.get(i).credit());
-      if (!bookings.get(i).isNew()) {
-        isKeyTaken |= !payment.equals(payment(bookings.get(i).credit()));
-      } else if (recovered.contains(payment)) {
-        repeated = planned.get(i).location();
-      }
-    }
-    if (isKeyTaken && repeated != null) {
+  private void requireNoOtherSheet(String file) throws CommandFailure, LedgerException {
+    Pattern ofFile = Pattern.compile("^" + Pattern.quote(file) + "(\\[.*?])?(?=: )");
+    List<String> batches =
+        ledger
+            .transactions()
+            .query(
+                "SELECT request_id FROM credit WHERE substr(request_id, 1, length(?)) = ?",
+                row -> row.getString(1),
+                file,
+                file)
+            .stream()
+            .flatMap(key -> ofFile.matcher(key).results())
+            .map(MatchResult::group)
+            .distinct()
+            .sorted()
+            .toList();
+    if (!batches.isEmpty() && !batches.contains(batch)) {
       throw CommandFailure.refused(
           "SAME_PEOPLE",
-          ("%s equals a credit that was recovered from the mesh, and lines have moved"
-                  + " since the list was credited; nothing was credited now. Import the original"
-                  + " version of the list first, then this version")
-              .formatted(repeated));
+          "this workbook has been credited before; nothing was credited. If the sheet is the same list, continue it with --batch \"%s\". If it is new money, confirm that with --batch \"%s\""
+              .formatted(String.join("\" or \"", batches), batch));
     }
   }
 
-  private static String payment(Credit credit) {
-    return credit.account() + " " + credit.amount() + " " + credit.token();
-  }
-
-  private static void requireNoCopy(
-      PrimaryLedger ledger, String batch, List<CreditLine> lines, @Nullable WalletDirectory wallets)
+  private void requireNoCopy(List<CreditLine> lines)
       throws CommandFailure, IOException, WalletException, LedgerException {
     List<PlannedCredit> planned = PlannedCredit.of(lines, batch, wallets, true);
     List<CreditBooking> bookings =
@@ -254,7 +287,7 @@ final class CreditListPlanner {
               .mapToObj(compared::get)
               .toList();
       if (copy == null && !fresh.isEmpty()) {
-        copy = history(ledger, batch, compared).resemblance(fresh, RECOVERED);
+        copy = history(compared).resemblance(fresh, RECOVERED);
       }
     }
     if (copy == null) {
@@ -277,13 +310,12 @@ final class CreditListPlanner {
                 batch));
   }
 
-  private static DuplicateListDetector history(
-      PrimaryLedger ledger, String batch, List<CreditLine> lines) throws LedgerException {
+  private DuplicateListDetector history(List<CreditLine> lines) throws LedgerException {
     DuplicateListDetector history = new DuplicateListDetector(batch, lines);
     List<BookedCredit> page = ledger.after(0, PAGE_CREDITS);
     while (!page.isEmpty()) {
       for (BookedCredit each : page) {
-        if (isOfList(each.credit().requestId(), batch)) {
+        if (isOfList(each.credit().requestId())) {
           history.add(each.credit());
         }
       }

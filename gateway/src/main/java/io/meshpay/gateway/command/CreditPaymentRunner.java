@@ -3,10 +3,9 @@ package io.meshpay.gateway.command;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Launcher;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.protocol.console.Progress;
@@ -20,18 +19,17 @@ import java.util.function.Predicate;
  * Pays the ledger's outstanding credits for an interactive command. Shows progress, and tells the
  * user how to resume after a failure.
  */
-record CreditPaymentRunner(
-    LedgerOptions ledgerOptions, GatewayMeshOptions mesh, Progress progress) {
+record CreditPaymentRunner(String resumeCommand, Progress progress) {
   /**
-   * Returns how many credits were paid out.
+   * Returns how many credits were paid.
    *
    * @param isRequired the credits whose refusal makes the command fail
    */
-  int run(DepositProcessor depositor, Predicate<OwedCredit> isRequired)
+  int run(CreditIssuer issuer, Predicate<OwedCredit> isRequired)
       throws CommandFailure, IOException, LedgerException, WalletException {
     List<NotPaidException> refusals = new ArrayList<>();
-    DepositProcessor.Listener listener =
-        new DepositProcessor.Listener() {
+    CreditIssuer.Listener listener =
+        new CreditIssuer.Listener() {
           private int paid;
 
           @Override
@@ -48,12 +46,10 @@ record CreditPaymentRunner(
           }
         };
     Thread onInterrupt =
-        new Thread(
-            () ->
-                progress.note("interrupted; continue with: " + resumeCommand(ledgerOptions, mesh)));
+        new Thread(() -> progress.note("interrupted; continue with: " + resumeCommand));
     Runtime.getRuntime().addShutdownHook(onInterrupt);
     try {
-      int paid = depositor.payOut(listener);
+      int paid = issuer.issue(listener);
       if (!refusals.isEmpty()) {
         throw failure(refusals.getFirst());
       }
@@ -90,17 +86,9 @@ record CreditPaymentRunner(
     String message =
         String.valueOf(notPaid.getMessage()).replaceFirst("[;.] [^;.]*MeshPay\\.resume\\(\\)$", "")
             + ". Booked credits are kept; pay them with: "
-            + resumeCommand(ledgerOptions, mesh);
+            + resumeCommand;
     return notPaid.code().equals(NotPaidException.NO_QUORUM)
         ? CommandFailure.noQuorum(message)
         : CommandFailure.refused(notPaid.code(), message);
-  }
-
-  /** Returns the command line that pays the outstanding credits. */
-  static String resumeCommand(LedgerOptions ledgerOptions, GatewayMeshOptions mesh) {
-    List<Object> words = new ArrayList<>(List.of("gateway", "resume"));
-    words.addAll(ledgerOptions.arguments());
-    words.addAll(List.of("--committee", mesh.committee.file()));
-    return Launcher.command(words.toArray());
   }
 }

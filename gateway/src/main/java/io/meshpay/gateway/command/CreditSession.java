@@ -5,15 +5,13 @@ import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Connection;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.IssuerAccount;
+import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.console.Progress;
@@ -71,13 +69,7 @@ final class CreditSession implements AutoCloseable {
       connection.close();
       throw e;
     }
-    guard =
-        new LedgerGuard(
-            ledger,
-            new MeshAccountReader(connection.calls()),
-            RollbackMarker.beside(ledgerOptions.wallet),
-            address,
-            System::nanoTime);
+    guard = ledgerOptions.guard(ledger, connection, address);
   }
 
   /** Opens the session, and refuses a ledger that lacks payments which the mesh shows. */
@@ -128,9 +120,9 @@ final class CreditSession implements AutoCloseable {
     if (own == null) {
       return paid;
     }
-    DepositProcessor depositor =
-        new DepositProcessor(ledger, IssuerAccount.of(own), own::committee, guard);
-    return paid + new CreditPaymentRunner(ledgerOptions, mesh, progress).run(depositor, isRequired);
+    CreditIssuer issuer = new CreditIssuer(ledger, IssuerAccount.of(own), own::committee, guard);
+    String resume = ledgerOptions.commandLine("resume");
+    return paid + new CreditPaymentRunner(resume, progress).run(issuer, isRequired);
   }
 
   /** Returns when the credits are paid or the wallet has become free. */

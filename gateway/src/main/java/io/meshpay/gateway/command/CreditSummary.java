@@ -6,6 +6,7 @@ import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.math.BigInteger;
@@ -27,6 +28,8 @@ final class CreditSummary {
   /** The maximum number of names listed in the text output. */
   private static final int NAMES_MAX = 10;
 
+  private final Output output;
+  private final ObjectNode details;
   private final Committee committee;
   private final Token defaultToken;
   private final boolean isDryRun;
@@ -41,13 +44,21 @@ final class CreditSummary {
   private final Map<Token, BigInteger> sums = new LinkedHashMap<>();
 
   private int creditedBefore;
-  private int paidOut;
+  private int creditsPaid;
   private @Nullable BookedCredit earlierCredit;
 
   /**
    * @param isDryRun whether this is a dry run, which changes nothing
+   * @param details the JSON fields that a refusal prints too
    */
-  CreditSummary(Committee committee, CreditInput incoming, boolean isDryRun) {
+  CreditSummary(
+      Committee committee,
+      CreditInput incoming,
+      boolean isDryRun,
+      Output output,
+      ObjectNode details) {
+    this.output = output;
+    this.details = details;
     this.committee = committee;
     this.isDryRun = isDryRun;
     isStatement = incoming.isStatement();
@@ -122,19 +133,24 @@ final class CreditSummary {
             .formatted(earlier.id()));
   }
 
+  /** Prints the difference at once, because a refusal may follow. */
+  void difference(ListDifference difference) {
+    difference.print(output, defaultToken, details);
+  }
+
   void problem(String text) {
     problems.add(text);
   }
 
-  void paidOut(int credits) {
-    paidOut = credits;
+  void creditsPaid(int credits) {
+    creditsPaid = credits;
   }
 
   boolean hasNoProblems() {
     return problems.isEmpty();
   }
 
-  void report(Output output) {
+  void report() {
     if (sums.isEmpty()) {
       sums.put(defaultToken, BigInteger.ZERO);
     }
@@ -150,15 +166,10 @@ final class CreditSummary {
                     .collect(Collectors.joining(" and ")),
                 count(newCredits.size(), "credit")));
     if (isDryRun) {
-      newCredits.forEach(
-          each ->
-              lines.add(
-                  "  %s: %s, %s%s"
-                      .formatted(
-                          each.location(),
-                          each.describe(),
-                          amount(each.credit()),
-                          each.destination())));
+      for (PlannedCredit each : newCredits) {
+        String payment = amount(each.credit()) + each.destination();
+        lines.add("  %s: %s, %s".formatted(each.location(), each.describe(), payment));
+      }
     }
     addExistingWallets(lines);
     if (creditedBefore > 0) {
@@ -168,9 +179,10 @@ final class CreditSummary {
                   creditedBefore,
                   isStatement ? "" : " If this is new money, use a different --batch or id."));
     }
-    if (paidOut > newCredits.size()) {
+    if (creditsPaid > newCredits.size()) {
       lines.add(
-          "Also paid: %s booked earlier.".formatted(count(paidOut - newCredits.size(), "credit")));
+          "Also paid: %s booked earlier."
+              .formatted(count(creditsPaid - newCredits.size(), "credit")));
     }
     addWithdrawals(
         lines,
@@ -188,18 +200,16 @@ final class CreditSummary {
       lines.add("Skipped: " + count(problems.size(), isStatement ? "payment" : "line"));
       problems.forEach(each -> lines.add("  " + each));
     }
-    output.printableResult(json(), lines);
+    output.printableResult(json().setAll(details), lines);
   }
 
   private static void addWithdrawals(
       List<String> lines, String heading, List<BookedWithdrawal> withdrawals) {
     if (!withdrawals.isEmpty()) {
       lines.add(heading);
-      withdrawals.forEach(
-          each ->
-              lines.add(
-                  "  withdrawal %d to %s"
-                      .formatted(each.id(), each.withdrawal().visibleRecipient())));
+      for (BookedWithdrawal each : withdrawals) {
+        lines.add("  withdrawal " + each.id() + " to " + each.withdrawal().visibleRecipient());
+      }
     }
   }
 
@@ -230,12 +240,11 @@ final class CreditSummary {
       sums.forEach((token, sum) -> put(tokens.addObject(), token, sum));
     }
     json.put("creditedBefore", creditedBefore);
-    json.put("paidOut", paidOut);
+    json.put("paidOut", creditsPaid);
     if (earlierCredit != null) {
       json.put("earlierCredit", Long.toString(earlierCredit.id()));
     }
-    ArrayNode left = json.putArray("problems");
-    problems.forEach(left::add);
+    problems.forEach(json.putArray("problems")::add);
     if (isStatement) {
       ArrayNode withdrawals = json.putArray("paidWithdrawals");
       paid.forEach(each -> withdrawals.add(Long.toString(each.id())));

@@ -6,10 +6,10 @@ import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.LostCreditResolver;
-import io.meshpay.gateway.deposit.LostCreditResolver.Resolution;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.LedgerGuard;
+import io.meshpay.gateway.credit.LostCreditResolver;
+import io.meshpay.gateway.credit.LostCreditResolver.Resolution;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LostCreditRepository;
@@ -82,7 +82,7 @@ final class GatewayCloseCredit extends GatewaySubcommand {
         closed.wasReceived()
             ? "%s that credit %d has arrived. It is now recorded as paid.".formatted(source, id)
             : "%s that credit %d has not arrived. A running gateway pays it now; otherwise run: %s"
-                .formatted(source, id, CreditPaymentRunner.resumeCommand(ledgerOptions, mesh)));
+                .formatted(source, id, ledgerOptions.commandLine("resume")));
     return ExitCode.DONE;
   }
 

@@ -3,7 +3,7 @@ package io.meshpay.gateway.command;
 import picocli.CommandLine.Command;
 
 /**
- * The {@code meshpay gateway} command, which groups the subcommands for deposits, withdrawals and
+ * The {@code meshpay gateway} command, which groups the subcommands for credits, withdrawals and
  * the ledger.
  */
 @Command(
@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       GatewayStatus.class,
       GatewayReport.class,
       GatewayWithdrawals.class,
+      GatewayBank.class,
       GatewayBackup.class,
       GatewayRestore.class,
       GatewayRecoverWallets.class,

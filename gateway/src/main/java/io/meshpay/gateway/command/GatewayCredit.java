@@ -9,15 +9,13 @@ import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
-import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.CreditIds;
 import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.list.CreditList;
 import io.meshpay.gateway.list.DerivedWallets;
 import io.meshpay.gateway.list.WalletCards;
-import io.meshpay.gateway.list.WalletDirectory;
+import io.meshpay.gateway.list.WalletDirectory.KeySource;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
@@ -27,14 +25,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code meshpay gateway credit} command, which credits cash or bank deposits to accounts on
+ * The {@code meshpay gateway credit} command, which credits cash or bank transfers to accounts on
  * the mesh, one at a time or from a spreadsheet or bank statement.
  */
 @Command(
@@ -90,16 +87,17 @@ final class GatewayCredit extends GatewaySubcommand {
     }
 
     incoming.credits().warnings().forEach(output::warn);
-    CreditSummary outcome = new CreditSummary(committee, incoming, isDryRun);
+    CreditSummary outcome =
+        new CreditSummary(committee, incoming, isDryRun, output, failureDetails);
     if (isDryRun) {
       try (PrimaryLedger ledger = ledgerOptions.open()) {
-        List<PlannedCredit> planned = plan(ledger, committee, incoming, outcome);
+        List<PlannedCredit> planned = plan(ledger, planner(ledger), committee, incoming, outcome);
         outcome.add(planned, ledger.preview(credits(planned)));
       }
     } else {
       credit(committee, incoming, outcome);
     }
-    outcome.report(output);
+    outcome.report();
     return outcome.hasNoProblems() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -111,7 +109,7 @@ final class GatewayCredit extends GatewaySubcommand {
    * Rejects the options that apply only to lists; a bank statement supplies these values itself.
    */
   private void requireNoListOptions() throws CommandFailure {
-    for (String option : List.of("--batch", "--channel", "--new-wallets", "--token")) {
+    for (String option : List.of("--batch", "--channel", "--confirm", "--new-wallets", "--token")) {
       if (isGiven(option)) {
         throw CommandFailure.usage(
             option + " applies only to lists, but the file is a bank statement");
@@ -123,25 +121,29 @@ final class GatewayCredit extends GatewaySubcommand {
       throws CommandFailure, IOException, WalletException, LedgerException {
     try (CreditSession session = CreditSession.open(ledgerOptions, mesh, committee, err())) {
       PrimaryLedger ledger = session.ledger();
-      long newestCreditId = CreditListPlanner.newestCreditId(ledger);
-      List<PlannedCredit> planned = plan(ledger, committee, incoming, outcome);
+      CreditListPlanner planner = planner(ledger);
+      List<PlannedCredit> planned = plan(ledger, planner, committee, incoming, outcome);
+      List<Credit> credits = credits(planned);
       if (cards != null) {
-        writeCards(cards, planned);
+        writeCards(cards, credits);
       }
+
       outcome.add(
           planned,
-          incoming.isStatement()
-              ? ledger.book(credits(planned), Channel.BANK)
-              : CreditListPlanner.book(ledger, list, credits(planned), newestCreditId));
+          incoming.isStatement() ? ledger.book(credits, Channel.BANK) : planner.book(credits));
       // A statement omits credits that an interrupted import booked but did not pay, so pay
       // everything that is owed.
-      outcome.paidOut(incoming.isStatement() ? session.payAll() : session.pay(credits(planned)));
+      outcome.creditsPaid(incoming.isStatement() ? session.payAll() : session.pay(credits));
     }
   }
 
   /** Returns the credits to book, and adds the skipped ones to the summary as problems. */
   private List<PlannedCredit> plan(
-      PrimaryLedger ledger, Committee committee, CreditInput incoming, CreditSummary outcome)
+      PrimaryLedger ledger,
+      CreditListPlanner planner,
+      Committee committee,
+      CreditInput incoming,
+      CreditSummary outcome)
       throws CommandFailure, IOException, WalletException, LedgerException {
     BankStatement statement = incoming.statement();
     if (statement != null) {
@@ -149,14 +151,9 @@ final class GatewayCredit extends GatewaySubcommand {
       outcome.add(reconciled);
       return PlannedCredit.of(reconciled.credits().lines(), Reconciliation.BATCH, null, isDryRun);
     }
-    GatewaySite site = list.newWallets == null ? null : ledgerOptions.site();
-    WalletDirectory.KeySource keys =
-        site == null
-            ? WalletDirectory.KeySource.RANDOM
-            : new DerivedWallets(ledger, site::walletSeed);
+
     List<PlannedCredit> accepted = new ArrayList<>();
-    for (PlannedCredit each :
-        CreditListPlanner.of(ledger, list, keys, incoming.credits().lines(), isDryRun)) {
+    for (PlannedCredit each : planner.plan(incoming.credits(), isDryRun, outcome::difference)) {
       String violation = CreditLimits.violation(committee, each.credit());
       if (violation == null) {
         accepted.add(each);
@@ -169,48 +166,21 @@ final class GatewayCredit extends GatewaySubcommand {
         outcome.problem(each.location() + ": " + violation);
       }
     }
-    return withoutSkippedTotals(
-        ledger, accepted, Set.copyOf(incoming.credits().possibleTotals()), outcome);
+    return accepted;
   }
 
-  /**
-   * Version 1.1.0 left out possible totals, and a repeat of its list must not pay them. Such a line
-   * is new, while the people beside it are credited.
-   */
-  private static List<PlannedCredit> withoutSkippedTotals(
-      PrimaryLedger ledger,
-      List<PlannedCredit> planned,
-      Set<String> possibleTotals,
-      CreditSummary outcome)
-      throws LedgerException {
-    if (possibleTotals.isEmpty()) {
-      return planned;
-    }
-    List<CreditBooking> bookings = ledger.preview(credits(planned));
-    List<PlannedCredit> kept = new ArrayList<>();
-    boolean followsCredited = false;
-    for (int i = 0; i < planned.size(); i++) {
-      String location = planned.get(i).location();
-      boolean isNew = bookings.get(i).isNew();
-      boolean precedesNewPerson =
-          i + 1 < planned.size()
-              && bookings.get(i + 1).isNew()
-              && !possibleTotals.contains(planned.get(i + 1).location());
-      if (isNew && followsCredited && !precedesNewPerson && possibleTotals.contains(location)) {
-        outcome.problem(CreditList.totalProblem(location));
-      } else {
-        kept.add(planned.get(i));
-        followsCredited = !isNew;
-      }
-    }
-    return kept;
+  private CreditListPlanner planner(PrimaryLedger ledger)
+      throws CommandFailure, IOException, LedgerException {
+    GatewaySite site = list.newWallets == null ? null : ledgerOptions.site();
+    KeySource keys = site == null ? KeySource.RANDOM : new DerivedWallets(ledger, site::walletSeed);
+    return new CreditListPlanner(ledger, list, keys);
   }
 
-  private static void writeCards(Path file, List<PlannedCredit> planned) throws IOException {
+  private static void writeCards(Path file, List<Credit> credits) throws IOException {
     try (Writer page = Files.newBufferedWriter(file)) {
       WalletCards.write(
-          planned.stream()
-              .map(each -> new WalletCards.Card(each.credit().name(), each.credit().account()))
+          credits.stream()
+              .map(each -> new WalletCards.Card(each.name(), each.account()))
               .distinct()
               .toList(),
           page);

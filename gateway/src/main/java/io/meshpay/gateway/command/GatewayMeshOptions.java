@@ -7,15 +7,12 @@ import io.meshpay.client.command.CommitteeOption;
 import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.NetworkOptions;
 import io.meshpay.client.command.PassphraseOption;
-import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.ClientOptions;
-import io.meshpay.client.net.CommitteeClient;
-import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.MeshAccountReader;
-import io.meshpay.gateway.deposit.StrandedCredits;
+import io.meshpay.gateway.credit.MeshAccountReader;
+import io.meshpay.gateway.credit.StrandedCredits;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.service.RunningGateway;
@@ -132,7 +129,7 @@ final class GatewayMeshOptions {
   }
 
   /** Rejects an account that is not a gateway of the committee. */
-  static void requireGateway(Committee members, PublicKey account, Path wallet)
+  private static void requireGateway(Committee members, PublicKey account, Path wallet)
       throws CommandFailure {
     if (!members.issuers().contains(account)) {
       throw CommandFailure.usage(
@@ -153,27 +150,6 @@ final class GatewayMeshOptions {
         StrandedCredits.recover(
             ledger, new MeshAccountReader(connection.calls()), members.gateways().get(index));
       }
-    }
-  }
-
-  /** Queries a quorum for the state of an account, without opening its wallet. */
-  QueryOutcome.Answered queryAccount(Committee members, PublicKey account)
-      throws CommandFailure, IOException {
-    ClientOptions options = network.clientOptions();
-    try (CommitteeClient client = CommitteeClient.open(members, options)) {
-      ClientCalls calls =
-          new ClientCalls(
-              client,
-              network.flowSettings(),
-              options.microClock(),
-              ClientCalls.ProgressDisplay.NONE);
-      return switch (calls.query(account)) {
-        case QueryOutcome.Answered answered -> answered;
-        case QueryOutcome.NoQuorum none ->
-            throw CommandFailure.noQuorum(
-                ("only %d of the required voting power of %d responded; check the" + " network")
-                    .formatted(none.answeredPower(), none.quorum()));
-      };
     }
   }
 }

@@ -10,8 +10,9 @@ import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.history.HistoryPager;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletException.Reason;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
+import io.meshpay.command.export.ExportOptions;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.IssuerAccount;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PeriodClosing;
@@ -19,7 +20,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.gateway.list.PayeeList;
 import io.meshpay.gateway.list.PayeeList.Payee;
-import io.meshpay.gateway.report.DailyReportCsv;
+import io.meshpay.gateway.report.DailyReportTable;
 import io.meshpay.gateway.report.DailyReportText;
 import io.meshpay.gateway.report.DailyTokenReport;
 import io.meshpay.gateway.report.DiscrepancyChecker;
@@ -30,12 +31,10 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -47,7 +46,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -68,7 +66,7 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "Example:",
       "  meshpay gateway report --wallet gateway.wallet --committee committee.json \\",
-      "    --payees stalls.csv --csv 2026-08-14.csv --day 2026-08-14"
+      "    --payees stalls.csv --xlsx 2026-08-14.xlsx --day 2026-08-14"
     })
 final class GatewayReport extends GatewaySubcommand {
   private static final int PAGE_CREDITS = 1_000;
@@ -79,11 +77,7 @@ final class GatewayReport extends GatewaySubcommand {
 
   @Mixin PayeesOption payeesOption;
 
-  @Option(
-      names = "--csv",
-      paramLabel = "FILE",
-      description = "Also write the report to this CSV file (UTF-8), replacing any existing file.")
-  @Nullable Path csv;
+  @Mixin ExportOptions export;
 
   @Override
   protected int run(Output output)
@@ -95,7 +89,7 @@ final class GatewayReport extends GatewaySubcommand {
     List<PeriodClosing> closings;
     Map<String, Long> firstTopUpMicros;
     try (PrimaryLedger ledger = ledgerOptions.openToRead()) {
-      problems.addAll(recordRefundsAndVerify(output, committee, ledger, date));
+      problems.addAll(recordRedemptionsAndVerify(output, committee, ledger, date));
       closings = ledger.closings(millis(date), millis(date.plusDays(1)));
       firstTopUpMicros = payees.isEmpty() ? Map.of() : firstTopUpMicros(ledger);
     }
@@ -106,10 +100,7 @@ final class GatewayReport extends GatewaySubcommand {
     DiscrepancyChecker findings = new DiscrepancyChecker(committee);
     tokens.forEach(each -> problems.addAll(findings.checkLedger(each.token(), each.closing())));
     problems.addAll(findings.checkTakings(takings));
-    Path table = csv;
-    if (table != null) {
-      DurableFiles.replace(table, DailyReportCsv.of(date, tokens).getBytes(StandardCharsets.UTF_8));
-    }
+    export.write(DailyReportTable.of(date, tokens));
     show(output, date, tokens, problems);
     findings.differences(takings).forEach(each -> output.note(SavedText.printable(each)));
     return problems.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
@@ -134,9 +125,10 @@ final class GatewayReport extends GatewaySubcommand {
   private List<Payee> payees(Output output, Committee committee, List<String> problems)
       throws CommandFailure, IOException {
     Path file = payeesOption.file;
-    Path table = csv;
-    if (file != null && table != null && isSame(file, table)) {
-      throw CommandFailure.usage("--csv would overwrite the --payees file; choose another name");
+    if (file != null && (isSame(file, export.csv) || isSame(file, export.xlsx))) {
+      throw CommandFailure.usage(
+          (isSame(file, export.csv) ? "--csv" : "--xlsx")
+              + " would overwrite the --payees file; choose another name");
     }
     PayeeList list = payeesOption.read();
     list.problems().forEach(each -> problems.add("Skipped in " + file + ", " + each));
@@ -151,8 +143,8 @@ final class GatewayReport extends GatewaySubcommand {
     return payees;
   }
 
-  private static boolean isSame(Path one, Path other) throws IOException {
-    return Files.exists(other) && Files.isSameFile(one, other);
+  private static boolean isSame(Path one, @Nullable Path other) throws IOException {
+    return other != null && Files.exists(other) && Files.isSameFile(one, other);
   }
 
   private static Map<String, Long> firstTopUpMicros(PrimaryLedger ledger) throws LedgerException {
@@ -211,14 +203,14 @@ final class GatewayReport extends GatewaySubcommand {
    *
    * @return the discrepancies
    */
-  private List<String> recordRefundsAndVerify(
+  private List<String> recordRedemptionsAndVerify(
       Output output, Committee committee, PrimaryLedger ledger, LocalDate date)
       throws CommandFailure, IOException, WalletException, LedgerException {
     List<String> problems = new ArrayList<>();
     PublicKey self = GatewayMeshOptions.account(ledgerOptions.wallet);
     try (MeshPay meshpay = mesh.open(ledgerOptions.wallet, committee)) {
       mesh.recoverStranded(committee, ledger, self);
-      new DepositProcessor(ledger, IssuerAccount.of(meshpay), meshpay::committee).recordRefunds();
+      new CreditIssuer(ledger, IssuerAccount.of(meshpay), meshpay::committee).recordRedemptions();
       if (date.equals(LocalDate.now(day.zoneOfDay()))) {
         DiscrepancyChecker findings = new DiscrepancyChecker(committee);
         List<Turnover> booked = ledger.turnoverOf(meshpay.address());
@@ -251,8 +243,7 @@ final class GatewayReport extends GatewaySubcommand {
       put(all.addObject(), each);
       lines.addAll(DailyReportText.of(each));
     }
-    ArrayNode wrong = json.putArray("problems");
-    problems.forEach(wrong::add);
+    problems.forEach(json.putArray("problems")::add);
     lines.add(
         problems.isEmpty()
             ? "No discrepancies."
@@ -269,9 +260,9 @@ final class GatewayReport extends GatewaySubcommand {
     json.put("received", token.format(sums.received()));
     json.put("credits", sums.credits());
     json.put("paidOut", token.format(sums.issued()));
-    json.put("deposits", sums.deposits());
+    json.put("deposits", sums.topUps());
     json.put("returned", token.format(sums.returned()));
-    json.put("refunds", sums.refunds());
+    json.put("refunds", sums.redemptions());
     json.put("withdrawn", token.format(sums.withdrawn()));
     json.put("withdrawals", sums.withdrawals());
     json.put("left", token.format(sums.left()));

@@ -8,8 +8,8 @@ import io.meshpay.client.command.Output;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.LedgerRestore;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.LedgerRestore;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.CreditIds;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -17,6 +17,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.replication.LedgerFile;
+import io.meshpay.gateway.replication.LogUnavailableException;
 import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
@@ -126,10 +127,6 @@ final class GatewayRestore extends GatewaySubcommand {
     }
     LogWriter writer = keptSeparate.isEmpty() ? ledgerOptions.logWriter() : null;
     boolean isFromLog = writer != null && takeOver(writer);
-    if (isFromLog && !hasSearchOptions()) {
-      RestoreReport.showFromLog(output);
-      return ExitCode.DONE;
-    }
     Committee committee = mesh.newestCommittee();
     if (!keptSeparate.isEmpty()) {
       return keepSeparate(output, committee);
@@ -149,12 +146,18 @@ final class GatewayRestore extends GatewaySubcommand {
         replaceLedger(marker, report);
         // The backup may show that there is a log, and a spare may only now have its network.
         isFromLog = writer != null && writer.takeOver();
-        if (isFromLog && !hasSearchOptions()) {
-          RestoreReport.showFromLog(output);
-          return ExitCode.DONE;
-        }
       }
       try (PrimaryLedger plain = ledgerOptions.openToRestore()) {
+        if (isFromLog && !hasSearchOptions()) {
+          // An interrupted rebuild may already have adopted all that the mesh shows.
+          RecoveryRepository recovery = new RecoveryRepository(plain);
+          if (!recovery.isRebuilding() && !LedgerRestore.isNeeded(plain, accounts, self)) {
+            RestoreReport.showFromLog(output);
+            return ExitCode.DONE;
+          }
+          recovery.setRebuilding(true);
+          report.logIsBehind();
+        }
         PrimaryLedger ledger = plain;
         if (writer != null && isFromLog) {
           ledger = plain.behind(writer.join(plain));
@@ -174,6 +177,7 @@ final class GatewayRestore extends GatewaySubcommand {
             new LedgerRestore(
                     wallet, accounts, marker, PayoutDetailsLog.beside(ledgerOptions.wallet))
                 .run(ledger, self, gateways, payerAccounts, isGapAccepted);
+        new RecoveryRepository(ledger).setRebuilding(false);
         report.held(result.held());
         report.payments(result.payments());
         report.withdrawals(result.withdrawals());
@@ -193,6 +197,11 @@ final class GatewayRestore extends GatewaySubcommand {
       wallet.lock(); // A running gateway has this lock.
       Files.deleteIfExists(LedgerFile.replacedMarkerBeside(ledgerOptions.wallet));
       return writer.takeOver();
+    } catch (LogUnavailableException e) {
+      throw new LogUnavailableException(
+          "the restore needs the ledger's log: "
+              + e.getMessage()
+              + ". See \"If the log is lost\" in docs/event/network.md");
     }
   }
 

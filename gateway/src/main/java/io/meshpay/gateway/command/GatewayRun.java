@@ -155,11 +155,9 @@ final class GatewayRun extends GatewaySubcommand {
         committeeFile == null ? file.committee() : committeeFile,
         parsed.matchedOptionValue("--passphrase-file", file.passphraseFile()),
         new GatewayConfig.Books(
-            databaseOptions.location == null ? inFile.place() : databaseOptions.location,
-            databaseOptions.user == null ? inFile.user() : databaseOptions.user,
-            databaseOptions.passwordFile == null
-                ? inFile.passwordFile()
-                : databaseOptions.passwordFile),
+            parsed.matchedOptionValue("--database", inFile.place()),
+            parsed.matchedOptionValue("--database-user", inFile.user()),
+            parsed.matchedOptionValue("--database-password-file", inFile.passwordFile())),
         new Http(
             host == null ? file.http().host() : host,
             port == null ? file.http().port() : port,

@@ -6,7 +6,8 @@ import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.MeshAccountReader;
+import io.meshpay.gateway.credit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LedgerSchema;
@@ -16,7 +17,6 @@ import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.gateway.service.RunningGateway;
-import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.protocol.address.Address;
@@ -48,7 +48,6 @@ import tools.jackson.databind.node.ObjectNode;
           + " manually, and the exit code is 1."
     })
 final class GatewayStatus extends GatewaySubcommand {
-  private static final int UNACKNOWLEDGED_MAX = 10_000;
 
   @Mixin LedgerOptions ledgerOptions;
   @Mixin GatewayMeshOptions mesh;
@@ -58,7 +57,15 @@ final class GatewayStatus extends GatewaySubcommand {
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     Committee committee = mesh.newestCommittee();
     PublicKey account = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
-    QueryOutcome.Answered known = mesh.queryAccount(committee, account);
+    try (Connection connection = mesh.network.connect(committee)) {
+      return compare(output, committee, account, new MeshAccountReader(connection.calls()));
+    }
+  }
+
+  private int compare(
+      Output output, Committee committee, PublicKey account, MeshAccountReader reader)
+      throws CommandFailure, IOException, LedgerException, NotPaidException {
+    QueryOutcome.Answered known = reader.query(account);
     ObjectNode json = Output.object();
     json.put("address", Address.format(account));
     ArrayNode tokens = json.putArray("tokens");
@@ -94,7 +101,7 @@ final class GatewayStatus extends GatewaySubcommand {
             "The certificate of credit %1$d is lost. Do not credit it again; run \"meshpay gateway close-credit %1$d\"."
                 .formatted(each.id()));
       }
-      WithdrawalReconciler.Report receipts = compareReceipts(committee, ledger);
+      WithdrawalReconciler.Report receipts = reader.reconciler(ledger.withdrawals()).compare();
       ArrayNode contradicted = json.putArray("contradictedWithdrawals");
       for (BookedWithdrawal each : receipts.contradicted()) {
         isConsistent = false;
@@ -118,8 +125,8 @@ final class GatewayStatus extends GatewaySubcommand {
         BigInteger missing = recorded.circulating().subtract(circulating);
         // The payer delivers the receipt to the authorities first; "gateway run" checks this only
         // later.
-        BigInteger settledByPayers =
-            missing.min(unacknowledgedAmount(ledger, account, token)).max(BigInteger.ZERO);
+        BigInteger untold = WithdrawalRebuild.unacknowledgedUnits(ledger, account, token);
+        BigInteger settledByPayers = missing.min(untold).max(BigInteger.ZERO);
         BigInteger withdrawn = recorded.withdrawn().add(settledByPayers);
         BigInteger difference = missing.subtract(settledByPayers);
         isConsistent &= difference.signum() >= 0;
@@ -133,7 +140,7 @@ final class GatewayStatus extends GatewaySubcommand {
             .put("circulating", token.format(circulating))
             .put("difference", token.format(difference));
         lines.add(describe(token, recorded, withdrawn, circulating, difference));
-        BigInteger lost = lostWithdrawals(committee, account, token, recorded, difference);
+        BigInteger lost = lostWithdrawals(reader, account, token, recorded, difference);
         if (lost.signum() > 0) {
           isConsistent = false;
           lines.add(
@@ -146,9 +153,7 @@ final class GatewayStatus extends GatewaySubcommand {
               ("%s: %s is booked but not yet paid; unless another process is paying it,"
                       + " run: %s")
                   .formatted(
-                      token.symbol(),
-                      token.format(owed),
-                      CreditPaymentRunner.resumeCommand(ledgerOptions, mesh)));
+                      token.symbol(), token.format(owed), ledgerOptions.commandLine("resume")));
         }
       }
       if (isRevoked) {
@@ -174,27 +179,17 @@ final class GatewayStatus extends GatewaySubcommand {
    * The part of a surplus on the gateway's account that no refund explains. It is zero if the
    * authorities no longer have all refunds.
    */
-  private BigInteger lostWithdrawals(
-      Committee committee, PublicKey account, Token token, Turnover recorded, BigInteger surplus)
-      throws CommandFailure, IOException {
-    if (surplus.signum() <= 0) {
-      return BigInteger.ZERO;
-    }
-    try (Connection connection = mesh.network.connect(committee)) {
-      BigInteger refunds = new MeshAccountReader(connection.calls()).received(account, token.id());
-      return refunds == null
-          ? BigInteger.ZERO
-          : surplus.subtract(refunds.subtract(recorded.returned()).max(BigInteger.ZERO));
-    }
-  }
-
-  private WithdrawalReconciler.Report compareReceipts(Committee committee, PrimaryLedger ledger)
-      throws CommandFailure, IOException, LedgerException {
-    try (Connection connection = mesh.network.connect(committee)) {
-      return new WithdrawalReconciler(
-              connection::committee, ledger.withdrawals(), MeshReceipts.of(connection.calls()))
-          .compare();
-    }
+  private static BigInteger lostWithdrawals(
+      MeshAccountReader reader,
+      PublicKey account,
+      Token token,
+      Turnover recorded,
+      BigInteger surplus)
+      throws IOException {
+    BigInteger refunds = surplus.signum() > 0 ? reader.received(account, token.id()) : null;
+    return refunds == null
+        ? BigInteger.ZERO
+        : surplus.subtract(refunds.subtract(recorded.returned()).max(BigInteger.ZERO));
   }
 
   private static String describe(
@@ -228,21 +223,6 @@ final class GatewayStatus extends GatewaySubcommand {
             token.format(withdrawn),
             left,
             rest);
-  }
-
-  /**
-   * Returns the total of this gateway's settled withdrawals whose receipts, according to the
-   * ledger, no quorum has acknowledged yet.
-   */
-  private static BigInteger unacknowledgedAmount(
-      PrimaryLedger ledger, PublicKey account, Token token) throws LedgerException {
-    String gateway = Address.format(account);
-    return ledger.withdrawals().unacknowledged(UNACKNOWLEDGED_MAX).stream()
-        .map(BookedWithdrawal::withdrawal)
-        .filter(each -> !each.isVoided() && each.gateway().equals(gateway))
-        .filter(each -> each.token().equals(token.symbol()))
-        .map(each -> BigInteger.valueOf(each.amount()))
-        .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   private static Turnover of(List<Turnover> all, Token token) {

@@ -4,18 +4,17 @@ import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
 import io.meshpay.client.command.Connection;
-import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.command.export.ExportOptions;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.CreditTransfer;
-import io.meshpay.gateway.bank.WithdrawalCsvWriter;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.bank.WithdrawalTable;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
@@ -24,11 +23,9 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +33,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -70,13 +66,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
 
   @Mixin ManualPayoutOptions manual;
 
-  @Option(
-      names = "--csv",
-      paramLabel = "FILE",
-      description =
-          "Write the payable withdrawals to a CSV file. Text that a spreadsheet would"
-              + " treat as a formula is prefixed with '.")
-  @Nullable Path sheet;
+  @Mixin ExportOptions export;
 
   @Override
   protected int run(Output output)
@@ -84,8 +74,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     manual.check();
     order.check();
     // The reservation would stand although the command fails, and nobody would pay.
-    if (manual.pay != null && (order.file != null || sheet != null)) {
-      throw CommandFailure.usage("--pay cannot be combined with --pain001 or --csv");
+    if (manual.pay != null && (order.file != null || export.isRequested())) {
+      throw CommandFailure.usage("--pay cannot be combined with --pain001, --xlsx or --csv");
     }
     var _ = committee.read(); // Fails before a ledger is created.
     try (PrimaryLedger ledger = ledgerOptions.open()) {
@@ -105,7 +95,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       if (self != null && !members.gateways().isEmpty()) {
         var _ = LedgerSuccession.holdIfCopied(members, self, ledger.withdrawals());
       }
-      if ((manual.paid == null || order.file != null || sheet != null) && !unpaid.isEmpty()) {
+      if ((manual.paid == null || order.file != null || export.isRequested())
+          && !unpaid.isEmpty()) {
         requireComplete(members, ledger);
       }
       holds.apply(members, ledger, ledgerOptions.wallet);
@@ -119,18 +110,18 @@ final class GatewayWithdrawals extends GatewaySubcommand {
           due.stream().filter(GatewayWithdrawals::mayPay).limit(LISTED_MAX).toList();
       // A backup taken since the ledger was opened lacks these changes, and must count as older.
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
-      if (sheet != null) {
-        DurableFiles.replace(
-            sheet,
-            WithdrawalCsvWriter.write(
-                payable.stream()
-                    .filter(GatewayWithdrawals::isForSheet)
-                    .map(Due::withdrawal)
-                    .toList(),
-                members));
-      }
+      // A cashier can pay a desk's withdrawal while the operator is still reading a list.
+      List<BookedWithdrawal> exported =
+          payable.stream()
+              .map(Due::withdrawal)
+              .filter(each -> !each.withdrawal().isForDesk())
+              .toList();
+      export.write(WithdrawalTable.of(exported, members));
       List<Due> blocked = due.stream().filter(each -> !mayPay(each)).limit(LISTED_MAX).toList();
       show(output, members, done, payable, blocked, written);
+      if (written != null) {
+        noteRepeats(output, ledger, written);
+      }
     }
     return ExitCode.DONE;
   }
@@ -146,16 +137,21 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     }
     String self = Address.format(GatewayMeshOptions.gatewayAccount(members, ledgerOptions.wallet));
     try (Connection connection = holds.network.connect(members)) {
-      MeshAccountReader accounts = new MeshAccountReader(connection.calls());
-      new LedgerGuard(
-              ledger, accounts, RollbackMarker.beside(ledgerOptions.wallet), self, System::nanoTime)
-          .checkIfReachable();
+      ledgerOptions.guard(ledger, connection, self).checkIfReachable();
     }
   }
 
-  /** A cashier can pay such a withdrawal while the operator is still reading a list. */
-  private static boolean isForSheet(Due due) {
-    return !due.withdrawal().withdrawal().isForDesk();
+  /** Without a site, a payer cannot enter another account, so the operator must look. */
+  private static void noteRepeats(Output output, PrimaryLedger ledger, CreditTransfer order)
+      throws LedgerException {
+    for (CreditTransfer.Payment each : order.payments()) {
+      long id = each.withdrawal().id();
+      if (ledger.payouts().of(id).stream().anyMatch(Payout::isReturned)) {
+        output.note(
+            "An earlier transfer of withdrawal %d came back. Check its account before you send this order: %s"
+                .formatted(id, each.withdrawal().withdrawal().visibleRecipient()));
+      }
+    }
   }
 
   private static boolean mayPay(Due due) {
@@ -181,8 +177,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     BookedWithdrawal first = null;
     for (Due due : payable) {
       BookedWithdrawal each = due.withdrawal();
-      WithdrawalRecord withdrawal = each.withdrawal();
-      String amount = amount(withdrawal, members);
+
       String obstacle = due.obstacle();
       boolean isForBank = obstacle == null;
       ObjectNode entry =
@@ -190,22 +185,15 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       if (obstacle != null) {
         entry.put("manualReason", obstacle);
       }
-      if (withdrawal.isForDesk()) {
+      if (each.withdrawal().isForDesk()) {
         entry.put("atDesk", true);
-        atDesk.add(
-            "%d  %s %s to %s"
-                .formatted(each.id(), amount, withdrawal.token(), withdrawal.recipient()));
+        atDesk.add(line(each, members));
       } else if (order.file == null || !isForBank) {
         first = first == null ? each : first;
         lines.add(
-            "%d  %s %s to %s%s%s"
-                .formatted(
-                    each.id(),
-                    amount,
-                    withdrawal.token(),
-                    withdrawal.visibleRecipient(),
-                    each.reference().isEmpty() ? "" : " (in order " + each.reference() + ")",
-                    order.file == null ? "" : " (" + obstacle + ")"));
+            line(each, members)
+                + (each.reference().isEmpty() ? "" : " (in order " + each.reference() + ")")
+                + (order.file == null ? "" : " (" + obstacle + ")"));
       }
     }
     if (order.file != null) {
@@ -237,10 +225,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     }
     output.printableResult(json, lines);
     if (first != null) {
-      List<Object> words = new ArrayList<>(List.of("gateway", "withdrawals"));
-      words.addAll(ledgerOptions.arguments());
-      words.addAll(List.of("--committee", committee.file(), "--pay", first.id()));
-      output.note("To pay one yourself, first run: " + Launcher.command(words.toArray()));
+      String pay = ledgerOptions.commandLine("withdrawals", "--pay", first.id());
+      output.note("To pay one yourself, first run: " + pay);
     }
   }
 
@@ -251,17 +237,16 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     }
     for (Due due : blocked) {
       BookedWithdrawal each = due.withdrawal();
-      WithdrawalRecord withdrawal = each.withdrawal();
+
       add(json, each, members).put("status", each.isPayable() ? "suspended" : each.state().text());
-      lines.add(
-          "%d  %s %s to %s: %s"
-              .formatted(
-                  each.id(),
-                  amount(withdrawal, members),
-                  withdrawal.token(),
-                  withdrawal.visibleRecipient(),
-                  each.isPayable() ? due.obstacle() : advice(each)));
+      lines.add(line(each, members) + ": " + (each.isPayable() ? due.obstacle() : advice(each)));
     }
+  }
+
+  private static String line(BookedWithdrawal booked, Committee members) {
+    WithdrawalRecord withdrawal = booked.withdrawal();
+    String money = amount(withdrawal, members) + " " + withdrawal.token();
+    return "%d  %s to %s".formatted(booked.id(), money, withdrawal.visibleRecipient());
   }
 
   private static String advice(BookedWithdrawal blocked) {

@@ -8,7 +8,7 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
 import io.meshpay.gateway.config.GatewayConfig;
-import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;

@@ -1,8 +1,11 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Connection;
+import io.meshpay.client.command.Launcher;
 import io.meshpay.gateway.config.GatewayConfig;
-import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.credit.LedgerGuard;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -49,16 +52,18 @@ final class LedgerOptions extends LedgerDatabaseOptions {
   @Spec(Spec.Target.MIXEE)
   CommandSpec command;
 
-  /** Returns the arguments that select the same wallet and database in another command. */
-  List<Object> arguments() {
-    List<Object> arguments = new ArrayList<>(List.of("--wallet", wallet));
+  /** Returns another gateway command for the same wallet, database and committee. */
+  String commandLine(String name, Object... options) {
+    List<Object> arguments = new ArrayList<>(List.of("gateway", name, "--wallet", wallet));
     if (location != null) {
       arguments.addAll(List.of("--database", location));
     }
     if (user != null) {
       arguments.addAll(List.of("--database-user", user));
     }
-    return arguments;
+    arguments.addAll(List.of("--committee", command.findOption("--committee").<Path>getValue()));
+    arguments.addAll(List.of(options));
+    return Launcher.command(arguments.toArray());
   }
 
   /** The ledger's file; null if it is a PostgreSQL database. */
@@ -153,6 +158,12 @@ final class LedgerOptions extends LedgerDatabaseOptions {
     } catch (OperatorException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Returns the guard of the gateway with the address {@code self}. */
+  LedgerGuard guard(PrimaryLedger ledger, Connection connection, String self) {
+    MeshAccountReader mesh = new MeshAccountReader(connection.calls());
+    return new LedgerGuard(ledger, mesh, RollbackMarker.beside(wallet), self, System::nanoTime);
   }
 
   private void note(String text) {

@@ -2,6 +2,7 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.document.FileKind;
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.document.ZipExtractor;
 import io.meshpay.gateway.list.PayeeList;
@@ -22,10 +23,13 @@ final class PayeesOption {
       names = "--payees",
       paramLabel = "FILE",
       description =
-          "List of payees, such as stalls, in XLSX (first sheet) or CSV format, with"
+          "List of payees, such as stalls, in XLSX or CSV format, with"
               + " the columns name and address. The authorities are queried for what each"
               + " payee received that day, according to the payers' clocks.")
   @Nullable Path file;
+
+  @Option(names = "--sheet", paramLabel = "NAME", description = SheetChoice.HELP)
+  @Nullable String sheet;
 
   @Option(
       names = "--encoding",
@@ -38,6 +42,9 @@ final class PayeesOption {
   /** Reads the list; returns an empty list if no file was specified. */
   PayeeList read() throws CommandFailure, IOException {
     Path list = file;
+    if (list == null && sheet != null) {
+      throw CommandFailure.usage("--sheet requires --payees");
+    }
     return list == null
         ? new PayeeList(List.of(), List.of())
         : CreditInputOptions.read(list, this::read);
@@ -46,12 +53,13 @@ final class PayeesOption {
   private PayeeList read(byte[] bytes) throws IOException {
     FileKind kind = FileKind.of(bytes);
     if (kind == FileKind.TEXT) {
+      SheetChoice.option(sheet).requireNone();
       return PayeeList.read(CreditInput.text(bytes, encoding));
     }
     if (kind == FileKind.ARCHIVE) {
       Map<String, byte[]> parts = ZipExtractor.unpack(bytes);
       if (XlsxWorkbook.isWorkbook(parts)) {
-        return PayeeList.read(new XlsxWorkbook(parts));
+        return PayeeList.read(new XlsxWorkbook(parts, SheetChoice.option(sheet)));
       }
     }
     throw new IllegalArgumentException(

@@ -1,8 +1,8 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.Output;
-import io.meshpay.gateway.deposit.LedgerRebuild;
-import io.meshpay.gateway.deposit.WithdrawalRebuild;
+import io.meshpay.gateway.credit.LedgerRebuild;
+import io.meshpay.gateway.credit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.RecoveryRepository.Unmatched;
 import io.meshpay.gateway.replication.LogWriter;
@@ -40,6 +40,11 @@ final class RestoreReport {
       json.put("replacedLedger", kept.toString());
       lines.add("The replaced ledger is kept as " + kept + ".");
     }
+  }
+
+  void logIsBehind() {
+    lines.add(
+        "The authorities have payments that the ledger's log lacks, so a desk machine has worked without it. Its other changes are lost.");
   }
 
   void sharedCreditIds() {

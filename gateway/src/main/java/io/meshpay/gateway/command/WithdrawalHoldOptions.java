@@ -1,24 +1,21 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.CommitteeClient;
-import io.meshpay.client.session.ClientCalls;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
-import io.meshpay.gateway.withdrawal.MeshReceipts;
-import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.text.SavedText;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,13 +139,10 @@ final class WithdrawalHoldOptions {
 
   private static void requireFirst(Committee committee, Path wallet)
       throws CommandFailure, IOException, WalletException {
-    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
-      var account = Wallet.view(storage).account();
-      GatewayMeshOptions.requireGateway(committee, account, wallet);
-      if (!WithdrawalSubsystem.isFirst(committee, account)) {
-        throw CommandFailure.usage(
-            "--claim needs the wallet of " + WithdrawalSubsystem.first(committee).name());
-      }
+    PublicKey account = GatewayMeshOptions.gatewayAccount(committee, wallet);
+    if (!WithdrawalSubsystem.isFirst(committee, account)) {
+      throw CommandFailure.usage(
+          "--claim needs the wallet of " + WithdrawalSubsystem.first(committee).name());
     }
   }
 
@@ -158,9 +152,9 @@ final class WithdrawalHoldOptions {
     if (found == null || found.state() != BookedWithdrawal.State.CONTRADICTED) {
       return false;
     }
-    try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
+    try (Connection connection = network.connect(committee)) {
       try {
-        return reconciler(withdrawals, client).resolve(found);
+        return new MeshAccountReader(connection.calls()).reconciler(withdrawals).resolve(found);
       } catch (IOException e) {
         throw CommandFailure.noQuorum(FailureText.describe(e));
       }
@@ -177,24 +171,13 @@ final class WithdrawalHoldOptions {
     if (pending.isEmpty()) {
       return;
     }
-    try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
-      WithdrawalReconciler reconciler = reconciler(withdrawals, client);
+    try (Connection connection = network.connect(committee)) {
+
       for (BookedWithdrawal each : pending) {
-        reconciler.confirm(each);
+        new MeshAccountReader(connection.calls()).reconciler(withdrawals).confirm(each);
       }
     } catch (IOException noQuorum) {
       // They stay pending, and the listing says so.
     }
-  }
-
-  private WithdrawalReconciler reconciler(WithdrawalRepository withdrawals, CommitteeClient client)
-      throws CommandFailure {
-    ClientCalls calls =
-        new ClientCalls(
-            client,
-            network.flowSettings(),
-            network.clientOptions().microClock(),
-            ClientCalls.ProgressDisplay.NONE);
-    return new WithdrawalReconciler(client::committee, withdrawals, MeshReceipts.of(calls));
   }
 }

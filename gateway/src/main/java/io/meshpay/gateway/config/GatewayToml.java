@@ -125,9 +125,6 @@ final class GatewayToml {
   static String write(GatewayConfig config, Path directory) {
     Books ledger = config.books();
     String place = ledger.place();
-    Path passwordFile = ledger.passwordFile();
-    Path passphraseFile = config.passphraseFile();
-    Path tokenFile = config.http().tokenFile();
     Endpoint withdrawals = config.mesh().withdrawals();
     Map<ApiScope, Path> scopes = config.http().scopedTokenFiles();
     Tls tls = config.http().tls();
@@ -174,13 +171,13 @@ final class GatewayToml {
             .formatted(
                 TomlText.quoted(config.wallet(), directory),
                 TomlText.quoted(config.committee(), directory),
-                line("passphraseFile", path(passphraseFile, directory), "passphrase"),
+                line("passphraseFile", path(config.passphraseFile(), directory), "passphrase"),
                 line("place", place(place, directory), "gateway.books"),
                 line("user", text(ledger.user()), "gateway"),
-                line("passwordFile", path(passwordFile, directory), "books-password"),
+                line("passwordFile", path(ledger.passwordFile(), directory), "books-password"),
                 TomlText.quoted(config.http().host()),
                 config.http().port(),
-                line("tokenFile", path(tokenFile, directory), "token"),
+                line("tokenFile", path(config.http().tokenFile(), directory), "token"),
                 line("till", path(scopes.get(ApiScope.TILL), directory), "till.token"),
                 line("desk", path(scopes.get(ApiScope.DESK), directory), "desk.token"),
                 line("console", path(scopes.get(ApiScope.CONSOLE), directory), "console.token"),

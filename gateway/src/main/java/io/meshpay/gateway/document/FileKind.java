@@ -24,8 +24,15 @@ public enum FileKind {
     this.magic = magic;
   }
 
-  /** Detects the type of a file from its contents. */
+  /**
+   * Detects the type of a file from its contents.
+   *
+   * @throws IllegalArgumentException if it is empty
+   */
   public static FileKind of(byte[] file) {
+    if (file.length == 0) {
+      throw new IllegalArgumentException("the file is empty; save or download it again");
+    }
     String head =
         new String(file, 0, Math.min(HEAD_BYTES, file.length), StandardCharsets.ISO_8859_1);
     // Depending on the encoding, XML may start with a byte order mark, white space or the zero

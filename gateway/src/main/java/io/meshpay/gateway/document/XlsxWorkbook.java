@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -38,8 +39,9 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the first visible sheet of an XLSX workbook (ISO/IEC 29500). Each cell is converted to the
- * text that it would have in a CSV file, regardless of how it is displayed.
+ * Reads one sheet of an XLSX workbook (ISO/IEC 29500, Transitional or Strict): the chosen one, or
+ * else the only visible one with data. Each cell is converted to the text that it would have in a
+ * CSV file, regardless of how it is displayed.
  */
 public final class XlsxWorkbook {
   /** Receives the rows of a sheet. */
@@ -70,7 +72,7 @@ public final class XlsxWorkbook {
   }
 
   /** The name of the part that every Microsoft Office file contains. */
-  public static final String CONTENTS = "[Content_Types].xml";
+  private static final String CONTENTS = "[Content_Types].xml";
 
   private static final String MAIN_PART = "xl/workbook.xml";
   private static final String RELATIONS = "xl/_rels/workbook.xml.rels";
@@ -117,7 +119,20 @@ public final class XlsxWorkbook {
   /** The end of the year 9999. */
   private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(2_958_465);
 
+  /** A cell that is a list's line by itself: an address, or a line of CSV that was pasted. */
+  private static final Pattern WHOLE_LINE =
+      Pattern.compile("(?i)mp1[a-z0-9]{40}|[,;\t|]\"?\\d|\\d\"?[;\t|]");
+
+  /**
+   * The type of a cell that has an ISO 8601 date instead of a serial number, as in Strict files.
+   */
+  private static final Pattern DATE_TYPE =
+      Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\bt=[\"'])d(?=[\"'])");
+
+  private static final Pattern ISO_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z?");
+
   private final Map<String, byte[]> parts;
+  private final SheetChoice choice;
 
   /** Cells whose formula has a text result. The library reads an empty one as no result at all. */
   private final Set<String> textFormulas = new HashSet<>();
@@ -125,11 +140,15 @@ public final class XlsxWorkbook {
   /** The merged ranges by the file name of their sheet. The library does not read them. */
   private final Map<String, List<CellRangeAddress>> merged = new HashMap<>();
 
-  /**
-   * @param parts the extracted parts of the file
-   */
-  public XlsxWorkbook(Map<String, byte[]> parts) {
+  /** Reads the extracted {@code parts} of a file. */
+  public XlsxWorkbook(Map<String, byte[]> parts, SheetChoice choice) {
     this.parts = parts;
+    this.choice = choice;
+  }
+
+  /** Whether these are the parts of any OpenDocument or Microsoft Office file. */
+  public static boolean isOfficeFile(Map<String, byte[]> parts) {
+    return parts.containsKey("mimetype") || parts.containsKey(CONTENTS);
   }
 
   /** Whether these are the parts of a workbook. */
@@ -138,20 +157,28 @@ public final class XlsxWorkbook {
   }
 
   /**
-   * Passes each row to the consumer.
+   * Passes each row to the consumer, and returns the name of the sheet.
    *
-   * @throws IllegalArgumentException if the file is corrupt, or if the consumer throws it
+   * @throws IllegalArgumentException if the file is corrupt, if the sheet is not certain, or if the
+   *     consumer throws it
    */
-  public void forEachRow(RowConsumer consumer) throws IOException {
+  public String forEachRow(RowConsumer consumer) throws IOException {
     requireBoundedReferences();
     ReadingOptions options = new ReadingOptions(parts.containsKey(STYLES), true);
-    try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(repack()), options);
-        Stream<Row> rows = firstSheet(book).openStream()) {
-      rows.forEach(
-          row ->
-              consumer.accept(
-                  texts(row, consumer, book.isDate1904()), row.getRowNum(), row.isHidden()));
-      merged.getOrDefault(fileName(firstSheet(book)), List.of()).forEach(consumer::merged);
+    try (ReadableWorkbook book =
+        new ReadableWorkbook(new ByteArrayInputStream(repack()), options)) {
+      Sheet sheet = choose(book);
+      String part = fileName(sheet);
+      try (Stream<Row> rows = sheet.openStream()) {
+        rows.forEach(
+            row ->
+                consumer.accept(
+                    texts(part, row, consumer, book.isDate1904()),
+                    row.getRowNum(),
+                    row.isHidden()));
+      }
+      merged.getOrDefault(part, List.of()).forEach(consumer::merged);
+      return sheet.getName();
     } catch (XMLStreamException
         | ExcelReaderException
         | IllegalStateException
@@ -160,11 +187,39 @@ public final class XlsxWorkbook {
     }
   }
 
-  private static Sheet firstSheet(ReadableWorkbook book) {
-    return book.getSheets()
-        .filter(each -> each.getVisibility() == SheetVisibility.VISIBLE)
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("the workbook has no visible sheet"));
+  private Sheet choose(ReadableWorkbook book) throws IOException {
+    List<Sheet> visible =
+        book.getSheets().filter(each -> each.getVisibility() == SheetVisibility.VISIBLE).toList();
+    if (visible.isEmpty()) {
+      throw new IllegalArgumentException("the workbook has no visible sheet");
+    }
+    List<Sheet> found = new ArrayList<>();
+    for (Sheet each : visible) {
+      if (choice.name() == null ? hasData(each) : choice.matches(each.getName())) {
+        found.add(each);
+      }
+    }
+    List<Sheet> candidates = found.isEmpty() ? visible : found;
+    if (found.size() > 1 || (found.isEmpty() && choice.name() != null)) {
+      throw choice.refusal(candidates.stream().map(Sheet::getName).toList());
+    }
+    return candidates.getFirst();
+  }
+
+  /**
+   * Titles do not matter, because a list may go on without them. Notes in one column are no data.
+   */
+  private static boolean hasData(Sheet sheet) throws IOException {
+    try (Stream<Row> rows = sheet.openStream()) {
+      return rows.map(
+              row ->
+                  row.stream()
+                      .filter(Objects::nonNull)
+                      .map(Cell::getText)
+                      .filter(text -> !text.isBlank())
+                      .toList())
+          .anyMatch(cells -> cells.size() > 1 || cells.stream().anyMatch(WHOLE_LINE.asPredicate()));
+    }
   }
 
   private String fileName(Sheet sheet) throws XMLStreamException {
@@ -175,7 +230,7 @@ public final class XlsxWorkbook {
         return fileName(String.valueOf(in.getAttributeValue(null, "Target")));
       }
     }
-    throw new XMLStreamException("the first sheet has no part");
+    throw new XMLStreamException("the sheet has no part");
   }
 
   private static String fileName(String path) {
@@ -191,10 +246,26 @@ public final class XlsxWorkbook {
       out.setLevel(Deflater.NO_COMPRESSION);
       for (Map.Entry<String, byte[]> each : parts.entrySet()) {
         out.putNextEntry(new ZipEntry(each.getKey()));
-        out.write(each.getValue());
+        out.write(transitional(each.getKey(), each.getValue()));
       }
     }
     return bytes.toByteArray();
+  }
+
+  /**
+   * Rewrites what the library cannot read in a Strict file: the namespace of a sheet's id
+   * (ReadableWorkbook.createSheet in fastexcel), and date cells (RowSpliterator.parseType).
+   */
+  private static byte[] transitional(String name, byte[] part) {
+    if (!name.equals(MAIN_PART) && !name.startsWith("xl/worksheets/")) {
+      return part;
+    }
+    String xml =
+        new String(part, StandardCharsets.ISO_8859_1)
+            .replace(
+                "purl.oclc.org/ooxml/officeDocument/",
+                "schemas.openxmlformats.org/officeDocument/2006/");
+    return DATE_TYPE.matcher(xml).replaceAll("$1str").getBytes(StandardCharsets.ISO_8859_1);
   }
 
   /**
@@ -207,7 +278,7 @@ public final class XlsxWorkbook {
         try {
           List<CellRangeAddress> ranges = new ArrayList<>();
           merged.put(fileName(part.getKey()), ranges);
-          scan(SafeXml.reader(part.getValue(), null), ranges);
+          scan(SafeXml.reader(part.getValue(), null), fileName(part.getKey()), ranges);
         } catch (XMLStreamException e) {
           throw new IllegalArgumentException("the file is corrupt: " + SafeXml.describe(e), e);
         }
@@ -215,7 +286,8 @@ public final class XlsxWorkbook {
     }
   }
 
-  private void scan(XMLStreamReader in, List<CellRangeAddress> ranges) throws XMLStreamException {
+  private void scan(XMLStreamReader in, String part, List<CellRangeAddress> ranges)
+      throws XMLStreamException {
     boolean isSharedString = false;
     while (in.hasNext()) {
       if (SafeXml.next(in) != XMLStreamReader.START_ELEMENT) {
@@ -226,7 +298,7 @@ public final class XlsxWorkbook {
       if (in.getLocalName().equals("c")) {
         isSharedString = "s".equals(in.getAttributeValue(null, "t"));
         if (reference != null && "str".equals(in.getAttributeValue(null, "t"))) {
-          textFormulas.add(reference);
+          textFormulas.add(part + reference);
         }
         isValid = reference == null || CELL.matcher(reference).matches();
       } else if (in.getLocalName().equals("v") && isSharedString) {
@@ -244,23 +316,32 @@ public final class XlsxWorkbook {
     }
   }
 
-  private List<String> texts(Row row, RowConsumer consumer, boolean isFrom1904) {
+  private List<String> texts(String part, Row row, RowConsumer consumer, boolean isFrom1904) {
     List<String> texts = new ArrayList<>();
     for (Cell cell : row) {
-      texts.add(cell == null ? "" : text(cell, consumer.content(texts.size()), isFrom1904));
+      texts.add(cell == null ? "" : text(part, cell, consumer.content(texts.size()), isFrom1904));
     }
     return texts;
   }
 
-  private String text(Cell cell, Content content, boolean isFrom1904) {
+  private String text(String part, Cell cell, Content content, boolean isFrom1904) {
     Object value = cell.getValue();
     if (value == null
         && cell.getType() == CellType.FORMULA
-        && !textFormulas.contains(cell.getAddress().toString())) {
+        && cell.getFormula() != null
+        && !textFormulas.contains(part + cell.getAddress())) {
       throw new IllegalArgumentException(
           "%s has a formula without its result; open the file in a spreadsheet program, and save it"
                   .formatted(cell.getAddress())
               + " there");
+    }
+    String format = cell.getDataFormatString();
+    String placeholders = format == null ? "" : LITERALS.matcher(format).replaceAll("");
+    if (value instanceof String time
+        && PARTS_OF_TIME.matcher(placeholders).find()
+        && ISO_TIME.matcher(time).matches()) {
+      // The spelling of a serial date, so that an id does not depend on the kind of workbook.
+      return time.replaceFirst("(T00:00:00|(?<=:\\d\\d):00)?(\\.\\d+)?Z?$", "");
     }
     if (!(value instanceof BigDecimal number)) {
       return value == null ? "" : value.toString();
@@ -268,8 +349,7 @@ public final class XlsxWorkbook {
     if (Math.abs((long) number.precision() - number.scale()) > PLACES_MAX) {
       return number.toString();
     }
-    String format = cell.getDataFormatString();
-    String placeholders = format == null ? "" : LITERALS.matcher(format).replaceAll("");
+
     if (PARTS_OF_TIME.matcher(placeholders).find()) {
       return date(number, isFrom1904);
     }

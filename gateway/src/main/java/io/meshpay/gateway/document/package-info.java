@@ -1,4 +1,4 @@
-/** Safe handling of untrusted office files: ZIP archives, XLSX spreadsheets, XML and CSV cells. */
+/** Safe handling of untrusted office files: ZIP archives, XLSX spreadsheets and XML. */
 @NullMarked
 package io.meshpay.gateway.document;
 

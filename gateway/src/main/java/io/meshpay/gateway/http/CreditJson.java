@@ -15,14 +15,11 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts credits to and from the JSON format of the gateway's HTTP API. */
-final class CreditJson {
-  private static final JsonMapper JSON = JsonMapper.shared();
+record CreditJson(Supplier<Committee> committee) {
   private static final Set<String> FIELDS =
       Set.of("id", "address", "amount", "token", "name", "channel");
 
@@ -32,25 +29,13 @@ final class CreditJson {
   /** A requested credit, and how its money came in. */
   record Requested(Credit credit, Channel channel) {}
 
-  private final Supplier<Committee> committee;
-
-  CreditJson(Supplier<Committee> committee) {
-    this.committee = committee;
-  }
-
   /**
    * Parses and validates the body of a credit request.
    *
    * @throws IllegalArgumentException if it is invalid; the message says why
    */
   Requested read(byte[] body) {
-    JsonNode json;
-    try {
-      json = JSON.readTree(body);
-    } catch (JacksonException e) {
-      throw new IllegalArgumentException(
-          "the request body is not valid JSON: " + e.getOriginalMessage(), e);
-    }
+    JsonNode json = LedgerResource.parse(body);
     if (!json.isObject()) {
       throw new IllegalArgumentException("the request body must be a JSON object");
     }
@@ -125,7 +110,7 @@ final class CreditJson {
   ObjectNode write(BookedCredit booked) {
     Credit credit = booked.credit();
     Token token = committee.get().tokenBySymbol(credit.token());
-    ObjectNode json = JSON.createObjectNode();
+    ObjectNode json = ApiResponse.object();
     json.put("number", Long.toString(booked.id()));
     json.put("id", credit.requestId());
     json.put("address", credit.account());

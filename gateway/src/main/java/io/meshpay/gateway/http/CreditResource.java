@@ -1,5 +1,6 @@
 package io.meshpay.gateway.http;
 
+import io.meshpay.gateway.credit.CreditWorker;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
@@ -11,23 +12,10 @@ import io.meshpay.gateway.status.GatewayMetrics.CreditResult;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code /credits} resource of the HTTP API: books deposits idempotently, and lists them. */
-final class CreditResource implements LedgerResource {
-  private final PrimaryLedger ledger;
-  private final CreditJson json;
-  private final DepositWorker worker;
-  private final GatewayMetrics metrics;
-
-  /**
-   * @param worker notified when there is a credit to pay
-   */
-  CreditResource(
-      PrimaryLedger ledger, CreditJson json, DepositWorker worker, GatewayMetrics metrics) {
-    this.ledger = ledger;
-    this.json = json;
-    this.worker = worker;
-    this.metrics = metrics;
-  }
+/** The {@code /credits} resource of the HTTP API: books credits idempotently, and lists them. */
+record CreditResource(
+    PrimaryLedger ledger, CreditJson json, CreditWorker worker, GatewayMetrics metrics)
+    implements LedgerResource {
 
   @Override
   public List<ObjectNode> after(long number, int entriesMax) throws LedgerException {

@@ -2,6 +2,7 @@ package io.meshpay.gateway.http;
 
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig.Tls;
+import io.meshpay.gateway.credit.CreditWorker;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteOperation;
@@ -113,7 +114,7 @@ public final class HttpApi implements AutoCloseable {
       Vertx vertx,
       Supplier<Committee> committee,
       PrimaryLedger ledger,
-      DepositWorker worker,
+      CreditWorker worker,
       SiteOperations site,
       StatusPages pages,
       GatewayMetrics metrics,

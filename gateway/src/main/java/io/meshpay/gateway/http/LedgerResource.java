@@ -2,6 +2,9 @@ package io.meshpay.gateway.http;
 
 import io.meshpay.gateway.ledger.LedgerException;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -37,4 +40,13 @@ interface LedgerResource {
    * @throws IllegalArgumentException if the request is invalid; the message says why
    */
   ApiResponse post(String path, byte[] body) throws LedgerException;
+
+  static JsonNode parse(byte[] body) {
+    try {
+      return JsonMapper.shared().readTree(body);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          "the request body is not valid JSON: " + e.getOriginalMessage(), e);
+    }
+  }
 }

@@ -2,6 +2,7 @@ package io.meshpay.gateway.http;
 
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.ManualPayouts;
+import io.meshpay.gateway.credit.CreditWorker;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Channel;
@@ -20,9 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -39,9 +38,9 @@ final class WithdrawalResource implements LedgerResource {
   private final ManualPayouts payouts;
   private final BankOrders orders;
   private final Supplier<Committee> committee;
-  private final DepositWorker worker;
+  private final CreditWorker worker;
 
-  WithdrawalResource(PrimaryLedger ledger, Supplier<Committee> committee, DepositWorker worker) {
+  WithdrawalResource(PrimaryLedger ledger, Supplier<Committee> committee, CreditWorker worker) {
     withdrawals = ledger.withdrawals();
     payouts = new ManualPayouts(ledger, System::currentTimeMillis);
     orders =
@@ -167,13 +166,7 @@ final class WithdrawalResource implements LedgerResource {
   }
 
   private static String reference(byte[] body) {
-    JsonNode json;
-    try {
-      json = body.length == 0 ? ApiResponse.object() : JsonMapper.shared().readTree(body);
-    } catch (JacksonException e) {
-      throw new IllegalArgumentException(
-          "the request body is not valid JSON: " + e.getOriginalMessage(), e);
-    }
+    JsonNode json = body.length == 0 ? ApiResponse.object() : LedgerResource.parse(body);
     JsonNode reference = json.path("reference");
     boolean isValid = json.isObject() && json.size() == (reference.isString() ? 1 : 0);
     String text = reference.asString("");

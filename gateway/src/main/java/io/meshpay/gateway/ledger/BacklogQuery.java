@@ -1,7 +1,6 @@
 package io.meshpay.gateway.ledger;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -33,10 +32,10 @@ final class BacklogQuery {
   synchronized LedgerBacklog poll(Connection connection) throws SQLException {
     return new LedgerBacklog(
         owed.poll(connection),
-        count(connection, JdbcWithdrawalRepository.PAYABLE),
+        count(connection, WithdrawalRepository.PAYABLE),
         unacknowledged.poll(connection),
-        count(connection, JdbcWithdrawalRepository.HELD),
-        count(connection, JdbcWithdrawalRepository.CONTRADICTED));
+        count(connection, WithdrawalRepository.HELD),
+        count(connection, WithdrawalRepository.CONTRADICTED));
   }
 
   /**
@@ -58,17 +57,13 @@ final class BacklogQuery {
     }
 
     LedgerBacklog.PendingEntries poll(Connection connection) throws SQLException {
-      try (PreparedStatement select = connection.prepareStatement(query)) {
-        select.setLong(1, doneId);
-        try (ResultSet row = select.executeQuery()) {
-          if (!row.next()) {
-            throw new SQLException("the backlog count query returned no row");
-          }
-          long waiting = row.getLong("waiting");
-          doneId = waiting == 0 ? Math.max(doneId, row.getLong("last")) : row.getLong("first") - 1;
-          return new LedgerBacklog.PendingEntries(waiting, row.getLong("since"));
-        }
-      }
+      return Sql.query(connection, query, this::advance, doneId).getFirst();
+    }
+
+    private LedgerBacklog.PendingEntries advance(ResultSet row) throws SQLException {
+      long waiting = row.getLong("waiting");
+      doneId = waiting == 0 ? Math.max(doneId, row.getLong("last")) : row.getLong("first") - 1;
+      return new LedgerBacklog.PendingEntries(waiting, row.getLong("since"));
     }
   }
 }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * same payment with different references. Text fields that the bank omitted are empty.
  *
  * @param report a hash of the report's contents
- * @param ordinal the line's position in the report
+ * @param ordinal the line's position in the report. Lines of kind {@link Kind#DEBIT} count down
+ *     from -1, because release 1.1.0 numbered the others without them
  * @param account the bank account that the report is about
  * @param day the booking day; null if the report gives none
  * @param amount without trailing zeros, so that equal amounts are {@code equals}
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject the address in the remittance text, or the hash that identifies a withdrawal
  * @param partyName the name of the payer or recipient
  * @param legacyId the id from which earlier versions derived the credit's idempotency key
+ * @param details null if the line was stored at format level 1
  */
 public record BankLine(
     String report,
@@ -33,7 +35,11 @@ public record BankLine(
     String partyName,
     String partyAccount,
     References references,
-    String legacyId) {
+    String legacyId,
+    @Nullable Details details) {
+  /** The remittance text, and whether the bank calls the line a return or reversal. */
+  public record Details(String text, boolean isReversal) {}
+
   /** The message that contained the line. The ledger stores these names. */
   public enum Format {
     /** camt.054. */
@@ -55,7 +61,9 @@ public record BankLine(
     /** A debit that reverses, recalls or returns incoming money. */
     REVERSAL,
     /** The payout of a withdrawal or, if it is a credit, the return of one. */
-    PAYOUT
+    PAYOUT,
+    /** Any other debit. Format level 1 cannot store it. */
+    DEBIT
   }
 
   /**
@@ -70,6 +78,16 @@ public record BankLine(
   /** Identifies the line among the lines of all reports. */
   public String key() {
     return report + "/" + ordinal;
+  }
+
+  /** Whether the bank is known to call this line a return or reversal. */
+  public boolean isReversal() {
+    return details != null && details.isReversal();
+  }
+
+  /** Returns what the line adds to the account. */
+  public BigDecimal signedAmount() {
+    return isCredit ? amount : amount.negate();
   }
 
   /** Whether the entry contains other transactions too. */

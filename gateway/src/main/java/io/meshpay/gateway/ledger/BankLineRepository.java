@@ -3,15 +3,19 @@ package io.meshpay.gateway.ledger;
 import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BankLine.References;
+import io.meshpay.node.file.FormatLevel;
 import java.math.BigDecimal;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Stores and loads the lines of all imported bank statements in the ledger database. */
+/**
+ * Stores and loads the lines, balances and bookings of all imported bank statements in the ledger
+ * database.
+ */
 public final class BankLineRepository {
   private static final String COLUMNS =
       """
@@ -19,35 +23,141 @@ public final class BankLineRepository {
       entry_amount, subject, party_name, party_account, entry_reference, transaction_reference,
       end_to_end_id, transaction_id, uetr, legacy_id""";
 
-  private static final String INSERT =
-      """
-      INSERT INTO bank_line (%s) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-      ON CONFLICT (report, ordinal) DO NOTHING"""
-          .formatted(COLUMNS);
+  /** The booked balances with which a statement begins and ends. */
+  public record Balances(
+      String report,
+      String account,
+      String currency,
+      LocalDate openingDay,
+      BigDecimal opening,
+      LocalDate closingDay,
+      BigDecimal closing) {
+    public boolean continues(Balances earlier) {
+      return opening.compareTo(earlier.closing) == 0 && !openingDay.isBefore(earlier.closingDay);
+    }
 
-  private final TransactionRunner transactions;
-
-  public BankLineRepository(PrimaryLedger ledger) {
-    transactions = ledger.transactions();
+    public boolean liesInside(Balances other) {
+      return openingDay.isAfter(other.openingDay) && closingDay.isBefore(other.closingDay);
+    }
   }
 
-  /** Stores the lines that are not stored yet, in one transaction. */
-  public void add(List<BankLine> lines) throws LedgerException {
-    var _ =
-        transactions.commit(
-            connection -> {
-              try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-                for (BankLine line : lines) {
-                  int column = 1;
-                  insert.setInt(column++, line.ordinal());
-                  for (String text : texts(line)) {
-                    insert.setString(column++, text);
-                  }
-                  insert.addBatch();
-                }
-                return insert.executeBatch();
-              }
-            });
+  private final TransactionRunner transactions;
+  private final boolean isFinalized;
+
+  public BankLineRepository(PrimaryLedger ledger) throws LedgerException {
+    transactions = ledger.transactions();
+    isFinalized =
+        LedgerSchema.levelOf(transactions.read(LedgerSchema::version)).allows(FormatLevel.V1_2);
+  }
+
+  /** Whether the ledger can store ordinary debits, details, balances and bookings. */
+  public boolean isFinalized() {
+    return isFinalized;
+  }
+
+  /** Stores what is not stored yet, as far as the format level allows. Call it in a transaction. */
+  public void add(List<BankLine> lines, List<Balances> balances) throws LedgerException {
+    for (BankLine line : lines) {
+      List<Object> values = new ArrayList<>(texts(line));
+      values.addFirst(line.ordinal());
+      if (isFinalized) {
+        values.add(Objects.requireNonNull(line.details()).text());
+        values.add(line.isReversal() ? 1 : 0);
+      } else if (line.kind() == Kind.DEBIT) {
+        continue;
+      }
+      insert(
+          "bank_line (" + COLUMNS + (isFinalized ? ", remittance, is_reversal)" : ")"),
+          values.toArray());
+    }
+    for (Balances each : isFinalized ? balances : List.<Balances>of()) {
+      insert(
+          "bank_balance",
+          each.report(),
+          each.account(),
+          each.currency(),
+          each.openingDay().toString(),
+          each.opening().toPlainString(),
+          each.closingDay().toString(),
+          each.closing().toPlainString());
+    }
+  }
+
+  private void insert(String table, Object... values) throws LedgerException {
+    String marks = "?" + ", ?".repeat(values.length - 1);
+    transactions.update(
+        "INSERT INTO %s VALUES (%s) ON CONFLICT DO NOTHING".formatted(table, marks), values);
+  }
+
+  public List<Balances> balances(String currency) throws LedgerException {
+    String sql = "SELECT * FROM bank_balance WHERE currency = ? ORDER BY report";
+    return isFinalized
+        ? transactions.query(sql, BankLineRepository::balancesOf, currency)
+        : List.of();
+  }
+
+  private static Balances balancesOf(ResultSet row) throws SQLException {
+    return new Balances(
+        row.getString("report"),
+        row.getString("account"),
+        row.getString("currency"),
+        LocalDate.parse(row.getString("opening_day")),
+        new BigDecimal(row.getString("opening")),
+        LocalDate.parse(row.getString("closing_day")),
+        new BigDecimal(row.getString("closing")));
+  }
+
+  /** Returns all bookings, the undone ones included, oldest first. */
+  public List<BankBooking> bookings() throws LedgerException {
+    String sql = "SELECT * FROM bank_booking ORDER BY id";
+    return isFinalized ? transactions.query(sql, BankLineRepository::booking) : List.of();
+  }
+
+  private static BankBooking booking(ResultSet row) throws SQLException {
+    return new BankBooking(
+        row.getLong("id"),
+        row.getString("line"),
+        new BankBooking.Decision(
+            BankBooking.Choice.valueOf(row.getString("choice")),
+            row.getString("subject"),
+            row.getLong("charge"),
+            row.getString("caller")),
+        row.getString("link"),
+        row.getLong("booked_millis"),
+        row.getInt("is_undone") == 1);
+  }
+
+  public void addBooking(BankLine line, BankBooking.Decision decision, String link, long atMillis)
+      throws LedgerException {
+    transactions.update(
+        "INSERT INTO bank_booking (line, choice, subject, link, charge, caller, booked_millis, is_undone) VALUES (?, ?, ?, ?, ?, ?, ?, 0)",
+        line.key(),
+        decision.choice().name(),
+        decision.subject(),
+        link,
+        decision.chargeUnits(),
+        decision.caller(),
+        atMillis);
+  }
+
+  public void markUndone(BankBooking booking) throws LedgerException {
+    transactions.update("UPDATE bank_booking SET is_undone = 1 WHERE id = ?", booking.number());
+  }
+
+  /** Returns the bank deposits that were recorded without a statement. Only those have a digest. */
+  public List<Posting> recordedDeposits() throws LedgerException {
+    return transactions.query(
+        "SELECT * FROM journal WHERE debit = ? AND kind = 'TO_BANK' AND order_digest IS NOT NULL ORDER BY id",
+        Journal::posting,
+        Channel.BANK.account());
+  }
+
+  /** Returns the keys with a prefix whose credits are not posted to the bank account. */
+  public List<String> creditsOutsideBank(String keyPrefix) throws LedgerException {
+    return transactions.query(
+        "SELECT request_id FROM credit WHERE request_id LIKE ? AND channel <> 'BANK'",
+        row -> row.getString(1),
+        keyPrefix + "%");
   }
 
   private static List<String> texts(BankLine line) {
@@ -75,15 +185,11 @@ public final class BankLineRepository {
 
   /** All lines in the order in which they were stored; no line is inserted in between later. */
   public List<BankLine> all() throws LedgerException {
-    return transactions.read(
-        connection ->
-            Sql.query(
-                connection,
-                "SELECT " + COLUMNS + " FROM bank_line ORDER BY id",
-                BankLineRepository::line));
+    return transactions.query("SELECT * FROM bank_line ORDER BY id", this::line);
   }
 
-  private static BankLine line(ResultSet row) throws SQLException {
+  private BankLine line(ResultSet row) throws SQLException {
+    String text = isFinalized ? row.getString("remittance") : null;
     String day = row.getString("booking_day");
     return new BankLine(
         row.getString("report"),
@@ -105,19 +211,13 @@ public final class BankLineRepository {
             row.getString("end_to_end_id"),
             row.getString("transaction_id"),
             row.getString("uetr")),
-        row.getString("legacy_id"));
+        row.getString("legacy_id"),
+        text == null ? null : new BankLine.Details(text, row.getInt("is_reversal") == 1));
   }
 
   /** The credits whose idempotency keys begin with a prefix, which must contain no wildcard. */
   public List<CreditBooking> credits(String keyPrefix) throws LedgerException {
-    return transactions.read(
-        connection ->
-            Sql.query(
-                connection,
-                """
-                  SELECT request_id, account, token, amount, name, booked_millis
-                  FROM credit WHERE request_id LIKE ? ORDER BY id""",
-                JdbcLedger::booking,
-                keyPrefix + "%"));
+    String sql = "SELECT * FROM credit WHERE request_id LIKE ? ORDER BY id";
+    return transactions.query(sql, PrimaryLedger::booking, keyPrefix + "%");
   }
 }

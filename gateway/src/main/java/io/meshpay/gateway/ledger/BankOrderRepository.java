@@ -1,6 +1,9 @@
 package io.meshpay.gateway.ledger;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Stores bank payment orders together with their documents. */
@@ -8,6 +11,8 @@ public final class BankOrderRepository {
   /** A payment order, without its document. */
   public record BankOrder(
       String id, long createdMillis, String createdBy, int payments, long units) {}
+
+  private static final Pattern IBAN = Pattern.compile("<IBAN>(\\w+)<");
 
   private final TransactionRunner transactions;
 
@@ -41,6 +46,19 @@ public final class BankOrderRepository {
   /** Returns the latest orders, newest first. */
   public List<BankOrder> newest(int ordersMax) throws LedgerException {
     return select("ORDER BY position DESC, created_millis DESC, id DESC LIMIT ?", ordersMax);
+  }
+
+  /** Returns the IBAN that each order debits, which is the first one in its document. */
+  public Map<String, String> debtorAccounts() throws LedgerException {
+    Map<String, String> accounts = new HashMap<>();
+    transactions
+        .query(
+            "SELECT id, SUBSTR(document, 1, 8000) FROM bank_order",
+            row -> Map.entry(row.getString(1), IBAN.matcher(row.getString(2))))
+        .stream()
+        .filter(each -> each.getValue().find())
+        .forEach(each -> accounts.put(each.getKey(), each.getValue().group(1)));
+    return accounts;
   }
 
   public String document(BankOrder order) throws LedgerException {

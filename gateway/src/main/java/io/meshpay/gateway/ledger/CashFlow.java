@@ -1,8 +1,10 @@
 package io.meshpay.gateway.ledger;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** All money of one token that has entered and left, summed from the {@link Journal}. */
 public final class CashFlow {
@@ -69,7 +71,13 @@ public final class CashFlow {
         WHERE token = ? AND outcome = 'settled' AND paid_millis IS NULL AND hold <> 'NONE'
       UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL""";
 
-  private record Row(String kind, Channel channel, long units) {}
+  private record Row(String kind, Channel channel, long units) {
+    static Row of(ResultSet row) throws SQLException {
+      Channel channel =
+          row.getString(2).isEmpty() ? Channel.OTHER : Channel.valueOf(row.getString(2));
+      return new Row(row.getString(1), channel, row.getLong(3));
+    }
+  }
 
   private final Map<Item, Long> sums = new EnumMap<>(Item.class);
 
@@ -80,18 +88,7 @@ public final class CashFlow {
     CashFlow flow = new CashFlow();
     ledger
         .transactions()
-        .query(
-            SUMS,
-            row ->
-                new Row(
-                    row.getString(1),
-                    row.getString(2).isEmpty() ? Channel.OTHER : Channel.valueOf(row.getString(2)),
-                    row.getLong(3)),
-            token,
-            token,
-            token,
-            token,
-            token)
+        .query(SUMS, Row::of, token, token, token, token, token)
         .forEach(flow::add);
     return flow;
   }
@@ -145,41 +142,28 @@ public final class CashFlow {
   /** Returns the face value of each funded voucher, by address. */
   public static Map<String, Long> vouchers(PrimaryLedger ledger, String token)
       throws LedgerException {
-    Map<String, Long> vouchers = new HashMap<>();
-    ledger
-        .transactions()
-        .query(
-            """
-            SELECT account, amount FROM credit WHERE token = ? AND channel = 'VOUCHER'
-              AND EXISTS (SELECT 1 FROM deposit WHERE credit_id = id AND receipt IS NOT NULL)""",
-            row -> Map.entry(row.getString(1), row.getLong(2)),
-            token)
-        .forEach(each -> vouchers.merge(each.getKey(), each.getValue(), Long::sum));
-    return vouchers;
+    String sql =
+        """
+        SELECT account, SUM(amount) FROM credit WHERE token = ? AND channel = 'VOUCHER'
+        AND EXISTS (SELECT 1 FROM deposit WHERE credit_id = id AND receipt IS NOT NULL) GROUP BY account""";
+    return ledger.transactions().queryMap(sql, row -> row.getLong(2), token);
   }
 
   /** Returns the sum of the credits to an account that are booked but not yet paid. */
   public static long unpaidCreditUnits(PrimaryLedger ledger, String account, String token)
       throws LedgerException {
-    return ledger
-        .transactions()
-        .query(
-            """
+    String sql =
+        """
             SELECT COALESCE(SUM(amount), 0) FROM credit LEFT JOIN deposit ON credit_id = id
-            WHERE account = ? AND token = ? AND receipt IS NULL""",
-            row -> row.getLong(1),
-            account,
-            token)
-        .getFirst();
+            WHERE account = ? AND token = ? AND receipt IS NULL""";
+    return ledger.transactions().number(sql, account, token);
   }
 
   /** Returns the total of some items. */
   public long units(Item... items) {
-    long units = 0;
-    for (Item item : items) {
-      units = Math.addExact(units, sums.getOrDefault(item, 0L));
-    }
-    return units;
+    return Stream.of(items)
+        .mapToLong(each -> sums.getOrDefault(each, 0L))
+        .reduce(0, Math::addExact);
   }
 
   /** Returns all that came in. */

@@ -77,9 +77,7 @@ public enum CreditIds {
   }
 
   private int write(Connection connection) throws SQLException {
-    long newest =
-        Sql.query(connection, "SELECT COALESCE(MAX(id), 0) FROM credit", row -> row.getLong(1))
-            .getFirst();
+    long newest = Sql.queryLong(connection, "SELECT COALESCE(MAX(id), 0) FROM credit");
     return put(
         connection,
         PATH,

@@ -26,21 +26,18 @@ public final class CreditOrderId {
   private CreditOrderId() {}
 
   public static UUID of(String requestId) {
-    ByteBuffer hash = ByteBuffer.wrap(sha256(DOMAIN + requestId));
+    byte[] name = (DOMAIN + requestId).getBytes(StandardCharsets.UTF_8);
+    ByteBuffer hash = ByteBuffer.wrap(Digest.newSha256().digest(name));
     UUID id =
         new UUID(
             (hash.getLong() & ~VERSION_MASK) | VERSION_BITS,
             (hash.getLong() & ~VARIANT_MASK & ~REFUND_NUMBER_MASK) | VARIANT_BITS);
-    return DepositReturnId.isAdvance(requestId) ? DepositReturnId.marked(id) : id;
+    return CupDepositId.isAdvance(requestId) ? CupDepositId.marked(id) : id;
   }
 
   /** False for the random ids of earlier versions and of manual payments. */
   static boolean isDerived(UUID orderId) {
     return orderId.version() == VERSION
         && (orderId.getLeastSignificantBits() & REFUND_NUMBER_MASK) == 0;
-  }
-
-  private static byte[] sha256(String text) {
-    return Digest.newSha256().digest(text.getBytes(StandardCharsets.UTF_8));
   }
 }

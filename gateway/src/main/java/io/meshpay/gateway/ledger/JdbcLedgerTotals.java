@@ -15,15 +15,6 @@ import java.util.stream.Stream;
 final class JdbcLedgerTotals {
   private JdbcLedgerTotals() {}
 
-  /** Returns the turnover of each token with activity in the period. */
-  static List<Turnover> turnover(Connection connection, long fromMillis, long toMillis)
-      throws SQLException {
-    return closings(connection, fromMillis, toMillis).stream()
-        .map(PeriodClosing::turnover)
-        .filter(each -> !each.equals(Turnover.none(each.token())))
-        .toList();
-  }
-
   /**
    * Returns the closing of each token with activity or an amount in circulation. It uses a single
    * statement, so concurrent bookings are included in all sums or in none (PostgreSQL 17, 13.2.1).

@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The double-entry journal. Every decision about money appends its postings in its own transaction,
- * and every report is a sum of them. A mistake is reversed, and never edited.
+ * The double-entry journal. Every movement of real money appends its postings in its own
+ * transaction, and {@link CashFlow} is their sum. A mistake is reversed, and never edited.
  *
  * <pre>
  * a channel -TOP_UP-> top-ups due -ISSUE-> circulation -WITHDRAWAL-> payouts due -PAYOUT-> a channel
  * </pre>
  *
- * <p>Sales move money within the circulation, so they are on the mesh and in the {@link SalesIndex}
+ * <p>Sales move money within the circulation, so they are on the mesh and in the {@code SalesIndex}
  * only.
  */
 public record Journal(TransactionRunner transactions) {
@@ -93,26 +93,11 @@ public record Journal(TransactionRunner transactions) {
     if (old.debit().equals(account)) {
       return 0;
     }
-    post(
-        connection,
+    Posting moved =
         new Posting(
-            Kind.TOP_UP,
-            old.channel(),
-            old.debit(),
-            old.credit(),
-            old.token(),
-            -old.units(),
-            old.atMillis()),
-        creditId,
-        null,
-        null);
-    post(
-        connection,
-        new Posting(
-            Kind.TOP_UP, channel, account, old.credit(), old.token(), old.units(), old.atMillis()),
-        creditId,
-        null,
-        null);
+            Kind.TOP_UP, channel, account, old.credit(), old.token(), old.units(), old.atMillis());
+    post(connection, old.reversed(), creditId, null, null);
+    post(connection, moved, creditId, null, null);
     return Sql.update(
         connection, "UPDATE credit SET channel = ? WHERE id = ?", channel.name(), creditId);
   }
@@ -130,39 +115,29 @@ public record Journal(TransactionRunner transactions) {
 
   /** Returns what each kind of posting has added to an account: its debits less its credits. */
   public Map<Kind, Long> movements(String account, String token) throws LedgerException {
-    Map<Kind, Long> sums = new EnumMap<>(Kind.class);
-    transactions
-        .query(
-            """
+    String sql =
+        """
         SELECT kind, SUM(amount) FROM (
           SELECT kind, amount FROM journal WHERE debit = ? AND token = ?
-          UNION ALL SELECT kind, -amount FROM journal WHERE credit = ? AND token = ?) AS side GROUP BY kind""",
-            row -> Map.entry(Kind.valueOf(row.getString(1)), row.getLong(2)),
-            account,
-            token,
-            account,
-            token)
-        .forEach(each -> sums.put(each.getKey(), each.getValue()));
+          UNION ALL SELECT kind, -amount FROM journal WHERE credit = ? AND token = ?) AS side GROUP BY kind""";
+    Map<Kind, Long> sums = new EnumMap<>(Kind.class);
+    transactions
+        .queryMap(sql, row -> row.getLong(2), account, token, account, token)
+        .forEach((kind, units) -> sums.put(Kind.valueOf(kind), units));
     return sums;
   }
 
   /** Returns the debits less the credits of every account. They add up to zero. */
   public NavigableMap<String, Long> balances(String token) throws LedgerException {
-    NavigableMap<String, Long> balances = new TreeMap<>();
-    transactions
-        .query(
-            """
+    String sql =
+        """
         SELECT account, SUM(amount) FROM (
           SELECT debit AS account, amount FROM journal WHERE token = ?
-          UNION ALL SELECT credit, -amount FROM journal WHERE token = ?) AS side GROUP BY account""",
-            row -> Map.entry(row.getString(1), row.getLong(2)),
-            token,
-            token)
-        .forEach(each -> balances.put(each.getKey(), each.getValue()));
-    return balances;
+          UNION ALL SELECT credit, -amount FROM journal WHERE token = ?) AS side GROUP BY account""";
+    return new TreeMap<>(transactions.queryMap(sql, row -> row.getLong(2), token, token));
   }
 
-  private static Posting posting(ResultSet row) throws SQLException {
+  static Posting posting(ResultSet row) throws SQLException {
     String channel = row.getString("channel");
     return new Posting(
         Kind.valueOf(row.getString("kind")),

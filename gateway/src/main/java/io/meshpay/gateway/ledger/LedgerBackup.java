@@ -110,7 +110,7 @@ public final class LedgerBackup {
   }
 
   /** An empty file that only its owner can read. */
-  private static Path temporaryFileBeside(Path file) throws IOException {
+  static Path temporaryFileBeside(Path file) throws IOException {
     return Files.createTempFile(
         file.toAbsolutePath().getParent(), file.getFileName() + ".", DurableFiles.DRAFT_SUFFIX);
   }

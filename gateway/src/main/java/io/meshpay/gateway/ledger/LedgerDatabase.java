@@ -300,7 +300,7 @@ public final class LedgerDatabase {
                       : new Callback[] {new CreditIds.InitialValue(), new TriggerReplacement()})
               .placeholders(Map.of("identity", identity));
       settings.target(target.apply(knownVersion(settings.load(), name))).load().migrate();
-      return new JdbcLedger(
+      return new PrimaryLedger(
           new TransactionRunner(database, lock, onFailure), database::close, clockMillis);
     } catch (FlywayException | PoolInitializationException e) {
       close(database);

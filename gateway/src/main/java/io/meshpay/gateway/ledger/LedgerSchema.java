@@ -38,11 +38,8 @@ public final class LedgerSchema {
   }
 
   static int version(Connection connection) throws SQLException {
-    return Sql.query(
-            connection,
-            "SELECT MAX(CAST(version AS INTEGER)) FROM flyway_schema_history",
-            row -> row.getInt(1))
-        .getFirst();
+    String sql = "SELECT MAX(CAST(version AS INTEGER)) FROM flyway_schema_history";
+    return (int) Sql.queryLong(connection, sql);
   }
 
   static MigrationVersion target(FormatLevel level) {

@@ -31,7 +31,7 @@ public record LostCreditRepository(PrimaryLedger ledger) {
             row ->
                 new LostCredit(
                     row.getLong("id"),
-                    JdbcLedger.credit(row),
+                    PrimaryLedger.credit(row),
                     row.getString("gateway"),
                     row.getLong("number")));
   }
@@ -82,9 +82,7 @@ public record LostCreditRepository(PrimaryLedger ledger) {
                   .append(
                       new ActionTable.Action(
                           key, caller, name, "", lost.credit().amount(), lost.credit().account()),
-                      "",
-                      nowMillis,
-                      0);
+                      nowMillis);
               return true;
             });
   }

@@ -5,7 +5,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +46,8 @@ public record Payees(TransactionRunner transactions) {
 
   /** Returns the payees by the addresses of their stalls. */
   public Map<String, Payee> all() throws LedgerException {
-    return transactions
-        .query("SELECT * FROM payee", row -> Map.entry(row.getString("account"), payee(row)))
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return transactions.queryMap(
+        "SELECT account, stall, channel, recipient, is_suspended FROM payee", Payees::payee);
   }
 
   private static Payee payee(ResultSet row) throws SQLException {

@@ -49,6 +49,11 @@ public record Payout(
     return state != State.FAILED;
   }
 
+  /** Returns whether the bank could not pay its account, unlike a transfer that was replaced. */
+  public boolean isReturned() {
+    return !isLive() && returns > 0;
+  }
+
   boolean hasEntries() {
     return debits + returns > 0;
   }

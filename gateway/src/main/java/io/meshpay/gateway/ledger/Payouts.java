@@ -6,9 +6,13 @@ import io.meshpay.gateway.ledger.Posting.Kind;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,15 +29,24 @@ import org.jspecify.annotations.Nullable;
  *       is the only permission to pay.
  *   <li>A debit or a return changes only the attempt that it names, and only the number of each
  *       counts. Statements can therefore be imported repeatedly and in any order.
+ *   <li>A person can supply a debit or a return, with a mark or by {@link #link}. All of one kind
+ *       count as one, and the bank's own entries replace a mark.
  *   <li>Money that has left by any other attempt, or for a voided withdrawal, is an overpayment.
  *   <li>Each change commits together with its postings.
  * </ul>
  */
 public final class Payouts {
+  /** The key of an entry that a person has asserted without a statement. */
+  private static final String MARKED = "marked";
+
+  /** The key of a statement's entry that a person has assigned to the attempt. */
+  private static final String LINKED = "linked";
+
   private static final String SELECT =
       """
-      SELECT payout.*, (SELECT COUNT(*) FROM payout_entry WHERE payout_id = payout.id AND kind = 'payment') AS debits,
-        (SELECT COUNT(*) FROM payout_entry WHERE payout_id = payout.id AND kind = 'return') AS returns
+      SELECT payout.*,
+        (SELECT COUNT(DISTINCT REPLACE(entry_key, 'marked', 'linked')) FROM payout_entry WHERE payout_id = payout.id AND kind = 'payment') AS debits,
+        (SELECT COUNT(DISTINCT REPLACE(entry_key, 'marked', 'linked')) FROM payout_entry WHERE payout_id = payout.id AND kind = 'return') AS returns
       FROM payout WHERE %s ORDER BY id""";
 
   private static final String OF_WITHDRAWAL = SELECT.formatted("withdrawal_id = ?");
@@ -60,6 +73,26 @@ public final class Payouts {
   public List<Payout> openIn(String bankOrder) throws LedgerException {
     return transactions.query(
         SELECT.formatted("state = 'OPEN' AND bank_order = ?"), Payouts::payout, bankOrder);
+  }
+
+  /** Returns all attempts to pay by bank, oldest first. */
+  public List<Payout> transfers() throws LedgerException {
+    return transactions.query(SELECT.formatted("channel = 'BANK'"), Payouts::payout);
+  }
+
+  /** Returns the recipient that an attempt had when it was made. */
+  public String payee(Payout attempt) throws LedgerException {
+    String sql = "SELECT payee FROM payout WHERE id = ?";
+    return transactions.query(sql, row -> row.getString(1), attempt.id()).getFirst();
+  }
+
+  /** Returns a test for the entries that have been {@linkplain #book booked} until now. */
+  public Predicate<BankEntry> bookedEntries() throws LedgerException {
+    String sql =
+        "SELECT entry_key || ' ' || CASE is_ambiguous WHEN 1 THEN 'any' ELSE CAST(number AS TEXT) END FROM payout_entry JOIN payout ON payout.id = payout_id";
+    Set<String> keys = new HashSet<>(transactions.query(sql, row -> row.getString(1)));
+    return each ->
+        keys.contains(each.key() + " " + each.number()) || keys.contains(each.key() + " any");
   }
 
   /** Returns the bank's references of the debits and returns of a withdrawal. */
@@ -211,6 +244,147 @@ public final class Payouts {
         });
   }
 
+  /**
+   * Records that a transfer was rejected or has come back, whatever its state.
+   *
+   * @param transfer as read in this transaction, as for the next three methods
+   * @return false if it has already failed, or was debited twice, which only a statement can settle
+   */
+  public boolean markFailed(Payout transfer) throws LedgerException {
+    boolean isMarkable =
+        transfer.state() == State.OPEN
+            || (transfer.payments() == 1 && !entryKeys(transfer, true).contains(LINKED));
+    return isMarkable
+        && change(
+            transfer,
+            connection -> {
+              removeEntry(connection, transfer.id(), false, MARKED);
+              return addEntry(connection, transfer.id(), mark(true), MARKED);
+            });
+  }
+
+  /**
+   * Records that a failed transfer was paid after all. Beside a later attempt, it is an
+   * overpayment.
+   *
+   * @return false if it has not failed, or a statement shows its return
+   */
+  public boolean markPaid(Payout transfer) throws LedgerException {
+    boolean isMarkable =
+        !transfer.isLive()
+            && transfer.payments() == 0
+            && shown(transfer, true) < Math.max(1, transfer.debits());
+    return isMarkable
+        && change(
+            transfer,
+            connection -> {
+              removeEntry(connection, transfer.id(), true, MARKED);
+              if (transfer.debits() > 0) {
+                return 0;
+              }
+              if (live(of(connection, transfer.withdrawalId())) != null) {
+                return addEntry(connection, transfer.id(), mark(false), MARKED);
+              }
+              // Release 1.1.0 would count a mark and the bank's debit as two payments.
+              setState(connection, transfer, State.DONE);
+              return 0;
+            });
+  }
+
+  /** Returns whether only a mark says that a transfer has failed, so its return may still come. */
+  public boolean isMarkedFailed(Payout transfer) throws LedgerException {
+    return entryKeys(transfer, true).equals(List.of(MARKED));
+  }
+
+  /** Books an entry that a person has assigned to a transfer; false if that has such an entry. */
+  public boolean link(Payout transfer, BankEntry entry) throws LedgerException {
+    long debits = shown(transfer, false);
+    long returns = shown(transfer, true);
+    boolean isMissing = entry.isReturn() ? returns < Math.max(1, debits) : debits <= returns;
+    return isMissing
+        && !entryKeys(transfer, entry.isReturn()).contains(LINKED)
+        && change(
+            transfer,
+            connection -> {
+              if (!entry.isReturn()) {
+                removeEntry(connection, transfer.id(), true, MARKED);
+              }
+              return addEntry(connection, transfer.id(), entry, LINKED);
+            });
+  }
+
+  /**
+   * Undoes {@link #link}. Without other entries, the transfer gets back the state that it had. If a
+   * later attempt has taken its place, it counts as an overpayment instead.
+   */
+  public void unlink(Payout transfer, boolean isReturn, State before) throws LedgerException {
+    var _ =
+        change(
+            transfer,
+            connection -> {
+              removeEntry(connection, transfer.id(), isReturn, LINKED);
+              List<Payout> attempts = of(connection, transfer.withdrawalId());
+              if (attempts.stream()
+                  .anyMatch(each -> each.id() == transfer.id() && each.hasEntries())) {
+                return 0;
+              }
+              if (before != State.FAILED && !transfer.isLive() && live(attempts) != null) {
+                return addEntry(connection, transfer.id(), mark(false), MARKED);
+              }
+              if (before != transfer.state()) {
+                setState(connection, transfer, before);
+              }
+              return 0;
+            });
+  }
+
+  private boolean change(Payout transfer, TransactionRunner.Work<Integer> work)
+      throws LedgerException {
+    return transactions.commit(
+        connection -> {
+          var _ = work.run(connection);
+          rebalance(connection, transfer.withdrawalId());
+          return true;
+        });
+  }
+
+  /** A mark has no day, and so must never seem to follow a debit. */
+  private static BankEntry mark(boolean isReturn) {
+    return new BankEntry(isReturn, 0, MARKED, List.of(""), LocalDate.of(1, 1, 1));
+  }
+
+  /** Counts the debits or returns of a transfer that statements show. */
+  private long shown(Payout transfer, boolean isReturn) throws LedgerException {
+    return entryKeys(transfer, isReturn).stream().filter(each -> !each.equals(MARKED)).count();
+  }
+
+  private List<String> entryKeys(Payout transfer, boolean isReturn) throws LedgerException {
+    String sql = "SELECT entry_key FROM payout_entry WHERE payout_id = ? AND kind = ?";
+    return transactions.query(sql, row -> row.getString(1), transfer.id(), kind(isReturn));
+  }
+
+  private static int addEntry(Connection connection, long payoutId, BankEntry entry, String key)
+      throws SQLException {
+    return Sql.update(
+        connection,
+        "INSERT INTO payout_entry (payout_id, kind, entry_key, reference, booking_day) VALUES (?, ?, ?, ?, ?)",
+        payoutId,
+        kind(entry.isReturn()),
+        key,
+        entry.reference(),
+        entry.bookingDay().toString());
+  }
+
+  private static void removeEntry(
+      Connection connection, long payoutId, boolean isReturn, String key) throws SQLException {
+    String sql = "DELETE FROM payout_entry WHERE payout_id = ? AND kind = ? AND entry_key = ?";
+    Sql.update(connection, sql, payoutId, kind(isReturn), key);
+  }
+
+  private static String kind(boolean isReturn) {
+    return isReturn ? "return" : "payment";
+  }
+
   /** Books a debit or a return, whatever the withdrawal's state, because the money has moved. */
   public BankEntryResult book(long withdrawalId, BankEntry entry) throws LedgerException {
     return transactions.commit(connection -> book(connection, withdrawalId, entry));
@@ -219,7 +393,7 @@ public final class Payouts {
   private BankEntryResult book(Connection connection, long withdrawalId, BankEntry entry)
       throws SQLException {
     List<Payout> attempts = of(connection, withdrawalId);
-    String kind = entry.isReturn() ? "return" : "payment";
+    String kind = kind(entry.isReturn());
     Payout named =
         attempts.reversed().stream()
             .filter(each -> each.number() == entry.number() && each.number() != 0)
@@ -242,15 +416,11 @@ public final class Payouts {
     BookedWithdrawal before = row(connection, withdrawalId);
     Payout live = live(attempts);
     long target = target(connection, withdrawalId, named, live, entry);
-    Sql.update(
-        connection,
-        "INSERT INTO payout_entry (payout_id, kind, entry_key, reference, booking_day) VALUES (?, ?, ?, ?, ?)",
-        target,
-        kind,
-        entry.key(),
-        entry.reference(),
-        entry.bookingDay().toString());
+    // A return confirms the mark of a failure. A debit refutes it, until its return is read.
+    removeEntry(connection, target, true, MARKED);
+    addEntry(connection, target, entry, entry.key());
     if (!entry.isReturn()) {
+      removeEntry(connection, target, false, MARKED);
       Sql.update(
           connection,
           "UPDATE payout SET reference = ? WHERE id = ? AND state <> 'DONE'",
@@ -432,7 +602,7 @@ public final class Payouts {
 
   private static BookedWithdrawal row(Connection connection, long withdrawalId)
       throws SQLException {
-    return JdbcWithdrawalRepository.row(connection, withdrawalId);
+    return WithdrawalRepository.row(connection, withdrawalId);
   }
 
   private static boolean isOwed(BookedWithdrawal withdrawal) {

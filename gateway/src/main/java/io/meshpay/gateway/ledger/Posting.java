@@ -38,6 +38,8 @@ public record Posting(
 
   public static final String CASH_DIFFERENCES = "expenses:cash-differences";
   public static final String TERMINAL_DIFFERENCES = "expenses:card-terminal-differences";
+  public static final String BANK_CHARGES = "expenses:bank-charges";
+  public static final String TERMINAL_CHARGES = "expenses:card-terminal-charges";
 
   /** What has happened. The ledger stores these names. */
   public enum Kind {
@@ -63,7 +65,13 @@ public record Posting(
     DIFFERENCE,
 
     /** Money goes from the safe or the card terminal to the bank account. */
-    TO_BANK
+    TO_BANK,
+    /** The bank or the terminal's provider has kept this much. It needs format level 2. */
+    CHARGE
+  }
+
+  Posting reversed() {
+    return new Posting(kind, channel, debit, credit, token, -units, atMillis);
   }
 
   /** Returns the account of a cashier's drawer in one shift. */

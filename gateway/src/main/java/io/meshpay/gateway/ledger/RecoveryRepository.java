@@ -27,6 +27,9 @@ public final class RecoveryRepository {
       SELECT number FROM deposit WHERE gateway = ? AND number >= ? AND number < ? %s
       UNION SELECT number FROM other_order WHERE gateway = ? AND number >= ? AND number < ?""";
 
+  private static final String RELEASE =
+      "DELETE FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NULL";
+
   private final TransactionRunner transactions;
 
   public RecoveryRepository(PrimaryLedger ledger) {
@@ -62,15 +65,24 @@ public final class RecoveryRepository {
 
   /** Whether {@link #keepSeparate} was called for a gateway. */
   public boolean isSeparate(String gateway) throws LedgerException {
-    return !transactions
-        .query("SELECT 1 FROM separate_gateway WHERE gateway = ?", _ -> true, gateway)
-        .isEmpty();
+    return transactions.exists("SELECT 1 FROM separate_gateway WHERE gateway = ?", gateway);
   }
 
   /** Counts the sequence numbers in {@code [from, end)} that are not recorded in the ledger. */
   public long countUnknown(String gateway, long from, long end) throws LedgerException {
     String sql = "SELECT COUNT(*) FROM (" + RECORDED.formatted("") + ") AS recorded";
     return end - from - numbers(sql, gateway, from, end).getFirst();
+  }
+
+  /** Returns the total of a token that a gateway has paid from this sequence number on. */
+  public long paidUnitsFrom(String gateway, long number, String token) throws LedgerException {
+    return transactions.number(
+        """
+        SELECT SUM(amount) FROM deposit JOIN credit ON id = credit_id
+        WHERE gateway = ? AND number >= ? AND token = ? AND receipt IS NOT NULL""",
+        gateway,
+        number,
+        token);
   }
 
   /** The sequence numbers below {@code end} whose outcome the ledger lacks, in ascending order. */
@@ -85,18 +97,22 @@ public final class RecoveryRepository {
     return transactions.query(sql, row -> row.getLong(1), gateway, from, end, gateway, from, end);
   }
 
-  /** Frees a credit from a sequence number under which it was certainly not paid. */
-  public void release(String gateway, long number) throws LedgerException {
-    var _ = transactions.commit(connection -> release(connection, gateway, number));
+  /** Returns whether a restore has begun to add what the site's log lacks, and has not ended. */
+  public boolean isRebuilding() throws LedgerException {
+    return transactions.exists("SELECT 1 FROM rollback_marker WHERE id = 'rebuilding'");
   }
 
-  private static int release(Connection connection, String gateway, long number)
-      throws SQLException {
-    return Sql.update(
-        connection,
-        "DELETE FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NULL",
-        gateway,
-        number);
+  /** The row is replicated, so it holds for a restore on another machine too. */
+  public void setRebuilding(boolean isRebuilding) throws LedgerException {
+    transactions.update(
+        isRebuilding
+            ? "INSERT INTO rollback_marker VALUES ('rebuilding', 0) ON CONFLICT DO NOTHING"
+            : "DELETE FROM rollback_marker WHERE id = 'rebuilding'");
+  }
+
+  /** Frees a credit from a sequence number under which it was certainly not paid. */
+  public void release(String gateway, long number) throws LedgerException {
+    transactions.update(RELEASE, gateway, number);
   }
 
   /** Records a sequence number that paid no known credit. */
@@ -110,7 +126,7 @@ public final class RecoveryRepository {
   /** Whether {@link #recordOtherOrder} was called for a sequence number. */
   public boolean isOtherOrder(String gateway, long number) throws LedgerException {
     String sql = "SELECT 1 FROM other_order WHERE gateway = ? AND number = ?";
-    return !transactions.query(sql, _ -> true, gateway, number).isEmpty();
+    return transactions.exists(sql, gateway, number);
   }
 
   /** A credit that is not known to be paid, and the order that was assigned to it, if any. */
@@ -134,7 +150,7 @@ public final class RecoveryRepository {
               for (MeshPayment payment : payments) {
                 if (!isRecorded(connection, payment)
                     && !settle(connection, payment, unpaid, true)) {
-                  var _ = release(connection, payment.gateway(), payment.number());
+                  Sql.update(connection, RELEASE, payment.gateway(), payment.number());
                   unassigned.add(payment);
                 }
               }
@@ -159,7 +175,7 @@ public final class RecoveryRepository {
             row ->
                 new Unpaid(
                     row.getLong("id"),
-                    JdbcLedger.credit(row),
+                    PrimaryLedger.credit(row),
                     row.getString("gateway"),
                     row.getLong("number")))) {
       unpaid.computeIfAbsent(each.credit().account(), _ -> new ArrayList<>()).add(each);
@@ -169,13 +185,9 @@ public final class RecoveryRepository {
 
   private static boolean isRecorded(Connection connection, MeshPayment payment)
       throws SQLException {
-    return !Sql.query(
-            connection,
-            "SELECT 1 FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NOT NULL",
-            _ -> true,
-            payment.gateway(),
-            payment.number())
-        .isEmpty();
+    String sql =
+        "SELECT COUNT(*) FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NOT NULL";
+    return Sql.queryLong(connection, sql, payment.gateway(), payment.number()) > 0;
   }
 
   private static boolean settle(
@@ -198,14 +210,14 @@ public final class RecoveryRepository {
   private static long insertRecovered(Connection connection, MeshPayment payment)
       throws SQLException {
     String placeholder = "recovered: " + payment.gateway() + "/" + payment.number();
-    boolean isAdvance = DepositReturnId.marks(payment.orderId());
-    String key = isAdvance ? DepositReturnId.recoveredAdvanceKey(placeholder) : placeholder;
+    boolean isAdvance = CupDepositId.marks(payment.orderId());
+    String key = isAdvance ? CupDepositId.recoveredAdvanceKey(placeholder) : placeholder;
     Channel channel = isAdvance ? Channel.CUPS : Channel.RECOVERED;
     long id =
-        JdbcLedger.insert(
+        PrimaryLedger.insert(
             connection,
             new Credit(key, payment.account(), payment.token(), payment.amount(), ""),
-            new JdbcLedger.Origin(channel, channel.account()),
+            new PrimaryLedger.Origin(channel, channel.account()),
             payment.signedMillis());
     if (isAdvance) {
       return id; // Its order id says what it is, and nobody repeats its request.
@@ -227,16 +239,20 @@ public final class RecoveryRepository {
         credit,
         payment.gateway(),
         payment.number());
-    var _ = JdbcLedger.markPaid(connection, credit, payment.receipt(), payment.signedMillis());
+    var _ = PrimaryLedger.markPaid(connection, credit, payment.receipt(), payment.signedMillis());
   }
 
   /**
    * A recovered credit whose request has not been repeated.
    *
-   * @param isIdentified whether its payment identifies its request; if not, it is matched to the
-   *     next credit of the same account and amount
+   * @param orderId null unless its payment identifies its request. Without one, it is matched to
+   *     the next credit of the same account and amount
    */
-  public record Unmatched(long id, Credit credit, long paidMillis, boolean isIdentified) {}
+  public record Unmatched(long id, Credit credit, long paidMillis, @Nullable String orderId) {
+    public boolean isIdentified() {
+      return orderId != null;
+    }
+  }
 
   /** The recovered credits whose requests have not been repeated, oldest first. */
   public List<Unmatched> unmatched() throws LedgerException {
@@ -245,15 +261,11 @@ public final class RecoveryRepository {
 
   /** The recovered credits whose requests have not been repeated, by {@link CreditOrderId}. */
   public Map<UUID, Credit> unmatchedByOrderId() throws LedgerException {
-    return transactions
-        .query(
-            """
-                    SELECT request_id, account, token, amount, name, order_id
-                    FROM recovered_credit JOIN credit ON id = credit_id
-                    WHERE order_id IS NOT NULL ORDER BY id""",
-            row -> Map.entry(UUID.fromString(row.getString("order_id")), JdbcLedger.credit(row)))
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
+    return unmatched().stream()
+        .filter(Unmatched::isIdentified)
+        .collect(
+            Collectors.toMap(
+                each -> UUID.fromString(each.orderId()), Unmatched::credit, (first, _) -> first));
   }
 
   /** Stops matching new credits by account and amount, and returns how many credits were open. */
@@ -310,9 +322,9 @@ public final class RecoveryRepository {
         row ->
             new Unmatched(
                 row.getLong("id"),
-                JdbcLedger.credit(row),
+                PrimaryLedger.credit(row),
                 row.getLong("booked_millis"),
-                row.getString("order_id") != null),
+                row.getString("order_id")),
         parameters);
   }
 }

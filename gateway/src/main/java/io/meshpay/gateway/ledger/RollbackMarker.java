@@ -73,15 +73,8 @@ public final class RollbackMarker {
   /** Whether the ledger is older than, or other than, the one that this gateway used last. */
   public boolean isAheadOf(PrimaryLedger ledger) throws IOException, LedgerException {
     State state = read();
-    return state != null
-        && ledger
-            .transactions()
-            .query(
-                "SELECT 1 FROM rollback_marker WHERE id = ? AND revision >= ?",
-                _ -> true,
-                state.id(),
-                state.revision())
-            .isEmpty();
+    String sql = "SELECT 1 FROM rollback_marker WHERE id = ? AND revision >= ?";
+    return state != null && !ledger.transactions().exists(sql, state.id(), state.revision());
   }
 
   /**
@@ -169,11 +162,7 @@ public final class RollbackMarker {
      */
     @Override
     public void write(String text) throws IOException {
-      Path temporary =
-          Files.createTempFile(
-              file.toAbsolutePath().getParent(),
-              file.getFileName() + ".",
-              DurableFiles.DRAFT_SUFFIX);
+      Path temporary = LedgerBackup.temporaryFileBeside(file);
       try {
         giveToWalletOwner(temporary);
         try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {

@@ -33,6 +33,12 @@ public final class Sql {
     }
   }
 
+  /** Returns the number that a statement with exactly one row yields. */
+  static long queryLong(Connection connection, String sql, @Nullable Object... parameters)
+      throws SQLException {
+    return query(connection, sql, row -> row.getLong(1), parameters).getFirst();
+  }
+
   /** Returns the number of changed rows. */
   public static int update(Connection connection, String sql, @Nullable Object... parameters)
       throws SQLException {

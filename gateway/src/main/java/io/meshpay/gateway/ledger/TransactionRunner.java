@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class TransactionRunner {
     T run() throws E, LedgerException;
   }
 
-  /** Work that follows a commit. */
+  /** Work without a result. */
   @FunctionalInterface
   public interface Task {
     void run() throws LedgerException;
@@ -138,6 +139,16 @@ public final class TransactionRunner {
     return isInTransaction() ? decision.run() : transact(decision, true);
   }
 
+  /** Like {@link #atomically}, for work without a result. */
+  public void run(Task work) throws LedgerException {
+    var _ =
+        atomically(
+            () -> {
+              work.run();
+              return true;
+            });
+  }
+
   /** Returns what a decision would return, and changes nothing. It must not be nested. */
   public <T, E extends Exception> T preview(Decision<T, E> decision) throws E, LedgerException {
     if (isInTransaction()) {
@@ -174,6 +185,29 @@ public final class TransactionRunner {
   public <T> List<T> query(String sql, Sql.RowMapper<T> mapper, @Nullable Object... parameters)
       throws LedgerException {
     return read(connection -> Sql.query(connection, sql, mapper, parameters));
+  }
+
+  /** Returns the first row of a query, or null if it has none. */
+  public <T> @Nullable T first(String sql, Sql.RowMapper<T> mapper, Object... parameters)
+      throws LedgerException {
+    return query(sql, mapper, parameters).stream().findFirst().orElse(null);
+  }
+
+  /** Returns the value of a query with one row and column, such as a sum; 0 for NULL. */
+  public long number(String sql, Object... parameters) throws LedgerException {
+    return read(connection -> Sql.queryLong(connection, sql, parameters));
+  }
+
+  /** Returns whether a query has any row. */
+  public boolean exists(String sql, Object... parameters) throws LedgerException {
+    return !query(sql, _ -> true, parameters).isEmpty();
+  }
+
+  /** Returns the rows of a query by their first column, which must be a unique text. */
+  <T> Map<String, T> queryMap(String sql, Sql.RowMapper<T> mapper, Object... parameters)
+      throws LedgerException {
+    return query(sql, row -> Map.entry(row.getString(1), mapper.map(row)), parameters).stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Reads in this thread's transaction if there is one, and otherwise without any lock. */

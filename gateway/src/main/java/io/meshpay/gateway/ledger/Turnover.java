@@ -10,9 +10,9 @@ import java.math.BigInteger;
  * @param received the money received outside the mesh
  * @param credits the number of credits booked
  * @param issued the amount paid on the mesh for credits
- * @param deposits the number of those payments
- * @param returned the amount refunded to the gateway on the mesh
- * @param refunds the number of refunds
+ * @param topUps the number of those payments
+ * @param returned the amount paid to the gateway on the mesh
+ * @param redemptions the number of redemptions
  * @param withdrawn the amount withdrawn, to be paid outside the mesh
  * @param withdrawals the number of withdrawals
  */
@@ -21,9 +21,9 @@ public record Turnover(
     BigInteger received,
     long credits,
     BigInteger issued,
-    long deposits,
+    long topUps,
     BigInteger returned,
-    long refunds,
+    long redemptions,
     BigInteger withdrawn,
     long withdrawals) {
   /** Returns a turnover of zero. */

@@ -61,9 +61,8 @@ public record WithdrawalRecord(
   public String signedRecipient() {
     try {
       return Receipt.parse(certificate.getBytes(StandardCharsets.UTF_8)).certificate().order()
-                  instanceof WithdrawalOrder order
-              && PayoutDetails.isCommitment(order.externalRecipient())
-          ? order.externalRecipient()
+              instanceof WithdrawalOrder order
+          ? SavedText.printable(order.externalRecipient())
           : recipient;
     } catch (MalformedMessageException e) {
       return recipient;

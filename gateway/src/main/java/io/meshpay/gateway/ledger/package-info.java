@@ -1,6 +1,6 @@
 /**
- * The gateway's ledger database (SQLite or PostgreSQL): double-entry records of credits, refunds,
- * withdrawals and bank statement lines, with backup and recovery.
+ * The gateway's ledger database (SQLite or PostgreSQL): double-entry records of credits,
+ * redemptions, withdrawals and bank statement lines, with backup and recovery.
  */
 @NullMarked
 package io.meshpay.gateway.ledger;

@@ -20,8 +20,12 @@ public final class AmountParser {
           "((?:[\\p{L}\\p{M}\\p{Sc}\\s/]|(?<=[\\p{L}\\p{M}/])\\.(?![0-9]++(?![.,][0-9])))*+)"
               + "([0-9][0-9.,'\\s]*+)([\\p{L}\\p{Sc}][\\p{L}\\p{M}\\p{N}\\p{Sc}\\s./]*+)?");
 
-  /** The dash for "no cents" in "3,-" and "2.–". */
-  private static final Pattern NO_CENTS = Pattern.compile("(?<=[0-9][.,])\\p{Pd}{1,2}(?![0-9])");
+  /**
+   * The dash for "no cents" in "3,-" and "2.–", Sweden's "3:-", and "3/-" or "3/=" in India and
+   * East Africa.
+   */
+  private static final Pattern NO_CENTS =
+      Pattern.compile("(?:(?<=[0-9][.,])\\p{Pd}{1,2}(?![0-9])|(?<=[0-9])(?::-|/[-=])$)");
 
   /** Zero, which an accounting format displays as a dash beside the unit. */
   private static final Pattern ZERO =
@@ -138,6 +142,7 @@ public final class AmountParser {
   /** Normalizes the digits, direction marks, separators and percent signs of other scripts. */
   public static String withAsciiSymbols(String text) {
     return withAsciiDigits(text)
+        .replaceAll("ש[\"״]ח", "₪")
         .replaceAll("[\u200b\u200e\u200f\u061c]", "")
         .replaceAll("[\u00a0\u202f]", " ")
         .replaceAll("[\u2019\u066c]", "'")

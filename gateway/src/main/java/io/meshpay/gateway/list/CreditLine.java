@@ -24,4 +24,9 @@ public record CreditLine(
   public CreditLine withAddress(String recipient) {
     return new CreditLine(location, id, name, person, recipient, token, amount);
   }
+
+  /** Returns a copy of this line with another id, or for another wallet. */
+  public CreditLine withIdentity(String newId, String newPerson) {
+    return new CreditLine(location, newId, name, newPerson, address, token, amount);
+  }
 }

@@ -100,12 +100,6 @@ public record CreditList(
         .toList();
   }
 
-  /** Says why a line that may be a total is left out. */
-  public static String totalProblem(String location) {
-    return location
-        + ": it is the sum of the lines above it; delete it if it is a total, and otherwise move it to the top of the list";
-  }
-
   /**
    * Parses a list in CSV format.
    *
@@ -132,13 +126,7 @@ public record CreditList(
           "the column " + header.title(amount),
           token);
     }
-    RowParser parser =
-        new RowParser(
-            token,
-            proof,
-            !rows.isEmpty() && canHideSplitAmounts(rows, token),
-            rows.stream()
-                .anyMatch(row -> DECIMAL_COMMA.matcher(row.cell(ListColumn.AMOUNT)).matches()));
+    RowParser parser = new RowParser(rows, token, proof);
     rows.forEach(parser::add);
     return parser.finish();
   }
@@ -214,11 +202,13 @@ public record CreditList(
     /** The lines that identify their recipient only by name. */
     private final Set<CreditLine> namedOnly = new HashSet<>();
 
-    RowParser(Token token, String proof, boolean canHideSplitAmounts, boolean hasDecimalCommas) {
-      this.hasDecimalCommas = hasDecimalCommas;
-      this.proof = proof;
+    RowParser(List<Row> rows, Token token, String proof) {
       this.token = token;
-      this.canHideSplitAmounts = canHideSplitAmounts;
+      this.proof = proof;
+      canHideSplitAmounts = !rows.isEmpty() && canHideSplitAmounts(rows, token);
+      hasDecimalCommas =
+          rows.stream()
+              .anyMatch(row -> DECIMAL_COMMA.matcher(row.cell(ListColumn.AMOUNT)).matches());
     }
 
     void add(Row row) {
@@ -352,7 +342,9 @@ public record CreditList(
           possibleTotals.add(line.location());
         } else {
           totals.add(line);
-          problems.add(totalProblem(line.location()));
+          problems.add(
+              line.location()
+                  + ": it is the sum of the lines above it; delete it if it is a total, and otherwise move it to the top of the list");
         }
       }
       lines.removeAll(totals);

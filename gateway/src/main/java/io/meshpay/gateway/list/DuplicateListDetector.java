@@ -2,6 +2,8 @@ package io.meshpay.gateway.list;
 
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditOrderId;
+import io.meshpay.gateway.list.ListDifference.Item;
+import io.meshpay.gateway.list.ListDifference.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A credit's idempotency key is {@code BATCH: ID}, and both parts can change between imports.
  * The batch name changes when the file is renamed. A line without an id is numbered among the lines
  * of the same recipient, so its id changes when those lines move. A line therefore reuses the key
- * of an equal credit in the same batch. A list that resembles another batch is reported, because
- * only the operator knows whether it is new money.
+ * of an equal credit in the same batch. Everything else is only reported, because only the operator
+ * knows whether it is new money: a {@link #difference} from this batch, and a {@link #resemblance}
+ * to another.
  */
 public final class DuplicateListDetector {
   private static final String SEPARATOR = ": ";
@@ -39,7 +42,7 @@ public final class DuplicateListDetector {
    */
   public record Resemblance(String batch, int lines) {}
 
-  /** A recipient, by address or name, and an amount. */
+  /** A recipient, by address, name or {@link NameTrace}, and an amount. */
   private record Contents(String recipient, String token, long amount) {}
 
   /** An earlier credit. */
@@ -54,7 +57,7 @@ public final class DuplicateListDetector {
   /** The results of {@link #equalTo}, because thousands of lines may all be "Guest, 10". */
   private final Map<List<Contents>, List<Entry>> matches = new HashMap<>();
 
-  private final Map<String, Entry> ownById = new HashMap<>();
+  private final Map<String, Entry> ownById = new LinkedHashMap<>();
   private final Map<String, Integer> batchSizes = new HashMap<>();
 
   /** Starts a comparison; {@link #add} then takes every earlier credit of a list. */
@@ -62,6 +65,7 @@ public final class DuplicateListDetector {
     this.batch = batch;
     this.lines = lines;
     lines.forEach(line -> contents(line).forEach(each -> equal.put(each, new ArrayList<>())));
+    lines.forEach(line -> traces(line).forEach(each -> equal.put(each, new ArrayList<>())));
   }
 
   /** Adds an earlier credit. A credit that belongs to no batch is ignored. */
@@ -79,9 +83,8 @@ public final class DuplicateListDetector {
     if (isOwn) {
       ownById.put(entry.id(), entry);
     }
-    for (String recipient :
-        List.of(credit.account(), RecipientIdentity.ofCreditName(credit.name()))) {
-      List<Entry> entries = equal.get(new Contents(recipient, credit.token(), credit.amount()));
+    for (Contents each : contents(credit)) {
+      List<Entry> entries = equal.get(each);
       if (entries != null) {
         entries.add(entry);
       }
@@ -102,9 +105,9 @@ public final class DuplicateListDetector {
         .filter(line -> !hasOwnId(line))
         .collect(Collectors.groupingBy(DuplicateListDetector::recipient))
         .forEach((recipient, own) -> addRecovered(byOrderId, recipient, own));
+    lines.forEach(line -> addIfRecovered(byOrderId, line.id(), line.name()));
     for (CreditLine line : lines) {
-      if (hasOwnId(line)
-          && !byOrderId.containsKey(CreditOrderId.of(batch + SEPARATOR + line.id()))) {
+      if (hasOwnId(line) && !ownById.containsKey(line.id())) {
         RecipientIdentity.spellings(line.id())
             .forEach(id -> addIfRecovered(byOrderId, id, line.name()));
       }
@@ -125,7 +128,7 @@ public final class DuplicateListDetector {
   private void addIfRecovered(Map<UUID, Credit> byOrderId, String id, String name) {
     String key = batch + SEPARATOR + id;
     Credit paid = byOrderId.get(CreditOrderId.of(key));
-    if (paid != null) {
+    if (paid != null && !ownById.containsKey(id)) {
       add(new Credit(key, paid.account(), paid.token(), paid.amount(), name));
     }
   }
@@ -141,8 +144,7 @@ public final class DuplicateListDetector {
   /**
    * The lines, each with the id under which this batch has credited it, or with an unused one.
    *
-   * @throws IllegalArgumentException if the list's own ids have moved to other lines, or may have
-   *     been reformatted
+   * @throws IllegalArgumentException if the list's own ids have moved to other lines
    */
   public List<CreditLine> aligned() {
     Map<String, CreditLine> byId = new HashMap<>();
@@ -174,16 +176,6 @@ public final class DuplicateListDetector {
     for (int i = 0; i < lines.size(); i++) {
       if (!result.containsKey(i)) {
         result.put(i, withFreeId(respelled(lines.get(i), unlisted, taken), taken));
-      }
-    }
-    Map<String, IdFormat> missing = new HashMap<>();
-    unlisted.values().stream()
-        .flatMap(List::stream)
-        .filter(entry -> !taken.contains(entry.id()))
-        .forEach(entry -> missing.put(entry.id(), IdFormat.of(entry.id())));
-    for (CreditLine line : result.values()) {
-      if (hasOwnId(line) && !ownById.containsKey(line.id())) {
-        requireNoDoubtfulRepeat(line, unlisted, missing);
       }
     }
     return List.copyOf(result.values());
@@ -236,48 +228,132 @@ public final class DuplicateListDetector {
     return line;
   }
 
+  /** Returns the keys under which this batch has credited some of the {@link #aligned} lines. */
+  public List<String> creditedKeys(List<CreditLine> aligned) {
+    return aligned.stream()
+        .map(CreditLine::id)
+        .filter(ownById::containsKey)
+        .map(id -> batch + SEPARATOR + id)
+        .toList();
+  }
+
   /**
-   * Refuses a new line that has the amount of a credit which has left the list, and either its
-   * recipient and an id in another format, or another spelling of its id.
+   * Compares the {@link #aligned} lines with this batch. Its other credits are not missing from a
+   * list that has only grown, or from another file, unless a new line looks like one of them.
    *
-   * @param missing the credits of this batch that no line has taken, by id
+   * @param unexplained recovered credits that may belong to this batch
    */
-  private void requireNoDoubtfulRepeat(
-      CreditLine line, Map<String, List<Entry>> unlisted, Map<String, IdFormat> missing) {
-    String identity = RecipientIdentity.of(line.id(), "");
-    IdFormat format = IdFormat.of(line.id());
-    Stream<Entry> renamed =
-        unlisted.getOrDefault(identity, List.of()).stream()
-            .filter(entry -> missing.containsKey(entry.id()))
-            .filter(entry -> RecipientIdentity.of(entry.id(), "").equals(identity))
-            .filter(entry -> entry.credit().amount() == line.amount());
-    Stream<Entry> reformatted =
-        equalTo(line).stream()
-            .filter(
-                entry -> {
-                  IdFormat earlier = entry.batch().equals(batch) ? missing.get(entry.id()) : null;
-                  return earlier != null && earlier.mayHaveBecome(format);
-                });
-    Entry earlier = Stream.concat(renamed, reformatted).findFirst().orElse(null);
-    if (earlier != null) {
-      throw new IllegalArgumentException(
-          ("%s has the id %s, but may be the line that was credited under the id %s; nothing was"
-                  + " credited in this run. If it is, put that id back and format the column as"
-                  + " text. If it is new money, add the credited line to the list again, or use a new --batch if the whole list is new money")
-              .formatted(line.location(), line.id(), earlier.id()));
+  public ListDifference difference(
+      List<CreditLine> aligned, boolean hasOnlyGrown, List<Credit> unexplained) {
+    List<Item> items = new ArrayList<>();
+    List<CreditLine> added = new ArrayList<>();
+    Map<String, Entry> absent = new LinkedHashMap<>(ownById);
+    List<Entry> lost = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      CreditLine line = lines.get(i);
+      Entry booked = absent.remove(aligned.get(i).id());
+      String label = label(line.name(), line.address(), line.id());
+      if (booked == null) {
+        added.add(line);
+        items.add(new Item(Kind.NEW, label, line.amount()));
+      } else if (isSame(line, booked)) {
+        items.add(new Item(Kind.PAID, label, line.amount()));
+      } else {
+        lost.add(booked);
+        items.add(new Item(Kind.CHANGED, label, line.amount()));
+      }
     }
+    Set<String> tokens = lines.stream().map(CreditLine::token).collect(Collectors.toSet());
+    absent.values().removeIf(each -> !tokens.contains(each.credit().token()));
+    lost.addAll(absent.values());
+    boolean isAlike =
+        (looksLike(added, lost) || isRetyped(added, lost))
+            && !(added.size() == lines.size() && hasOnlyNewSerialIds());
+    List<Credit> missing = new ArrayList<>(unexplained);
+    if (isAlike || (added.size() < lines.size() && !hasOnlyGrown)) {
+      absent.values().forEach(each -> missing.add(each.credit()));
+    }
+    for (Credit each : missing) {
+      String id = each.requestId().replace(batch + SEPARATOR, "");
+      String address = each.name().isEmpty() ? each.account() : "";
+      items.add(new Item(Kind.MISSING, label(each.name(), address, id), each.amount()));
+    }
+    return new ListDifference(batch, items, isAlike || (!added.isEmpty() && !missing.isEmpty()));
+  }
+
+  /**
+   * Whether a line has the id of one of these credits, or its recipient and amount, or the lines
+   * begin with all their varied amounts.
+   */
+  private static boolean looksLike(List<CreditLine> added, List<Entry> lost) {
+    Set<Contents> contents = new HashSet<>();
+    Set<String> ids = new HashSet<>();
+    for (CreditLine line : added) {
+      contents.addAll(contents(line));
+      contents.addAll(traces(line));
+      ids.add(RecipientIdentity.of(line.id(), ""));
+    }
+    for (Entry each : lost) {
+      if (ids.contains(RecipientIdentity.of(each.id(), ""))
+          || !Collections.disjoint(contents, contents(each.credit()))) {
+        return true;
+      }
+    }
+    List<Long> amounts = lost.stream().map(each -> each.credit().amount()).toList();
+    return Set.copyOf(amounts).size() > 1
+        && amounts.equals(added.stream().limit(amounts.size()).map(CreditLine::amount).toList());
+  }
+
+  /**
+   * Whether a line that has only a name has nearly that of one of these credits, and its amount.
+   */
+  private static boolean isRetyped(List<CreditLine> added, List<Entry> lost) {
+    return NamedAmount.anySimilar(
+        added.stream()
+            .filter(line -> line.address().isEmpty() && !hasOwnId(line))
+            .map(line -> new NamedAmount(line.name(), line.amount()))
+            .toList(),
+        lost.stream()
+            .map(each -> new NamedAmount(each.credit().name(), each.credit().amount()))
+            .toList());
+  }
+
+  /** Whether each line's id certainly differs from those of this batch's equal credits. */
+  private boolean hasOnlyNewSerialIds() {
+    Map<String, SerialId> parsed = new HashMap<>();
+    Set<String> known =
+        ownById.keySet().stream()
+            .map(id -> RecipientIdentity.of(id, ""))
+            .collect(Collectors.toSet());
+    for (CreditLine line : lines) {
+      SerialId id = SerialId.of(line.id());
+      List<Entry> alike =
+          Stream.concat(contents(line).stream(), traces(line).stream())
+              .flatMap(each -> equal.getOrDefault(each, List.of()).stream())
+              .filter(each -> each.batch().equals(batch))
+              .toList();
+      if (!hasOwnId(line)
+          || id.series().isEmpty()
+          || known.contains(RecipientIdentity.of(line.id(), ""))
+          || !alike.stream()
+              .allMatch(
+                  each ->
+                      each.hasOwnId()
+                          && id.differsFrom(parsed.computeIfAbsent(each.id(), SerialId::of)))) {
+        return false;
+      }
+    }
+    // A list that is known only by its amounts has no equal credit to compare with.
+    return !parsed.isEmpty();
+  }
+
+  private static String label(String name, String address, String id) {
+    return (name + " " + address).strip() + (isOwnId(id, name, address) ? " (" + id + ")" : "");
   }
 
   private static CreditLine withIdOf(Entry entry, CreditLine line) {
     String address = line.address().isEmpty() ? entry.credit().account() : line.address();
-    return new CreditLine(
-        line.location(),
-        entry.id(),
-        line.name(),
-        line.person(),
-        address,
-        line.token(),
-        line.amount());
+    return line.withIdentity(entry.id(), line.person()).withAddress(address);
   }
 
   /** The first number that no line has taken. If the ledger has it, the amount was changed. */
@@ -289,8 +365,7 @@ public final class DuplicateListDetector {
     for (int ordinal = 1; !taken.add(id); ordinal++) {
       id = numbered(recipient(line), ordinal);
     }
-    return new CreditLine(
-        line.location(), id, line.name(), id, line.address(), line.token(), line.amount());
+    return line.withIdentity(id, id);
   }
 
   /**
@@ -308,13 +383,16 @@ public final class DuplicateListDetector {
     int known = 0;
     for (CreditLine line : fresh) {
       Set<String> batches = new HashSet<>();
-      for (Entry entry : equalTo(line)) {
+      List<Entry> alike = new ArrayList<>(equalTo(line));
+      traces(line).forEach(each -> alike.addAll(equal.getOrDefault(each, List.of())));
+      for (Entry entry : alike) {
         if (entry.batch().equals(batch) || batches.contains(entry.batch()) || !counted.add(entry)) {
           continue;
         }
         batches.add(entry.batch());
         shared.merge(entry.batch(), 1, Integer::sum);
         if (hasOwnId(line)
+            && isSame(line, entry)
             && !Collections.disjoint(
                 RecipientIdentity.keys(entry.id()), RecipientIdentity.keys(line.id()))) {
           certain.add(entry.batch());
@@ -351,6 +429,21 @@ public final class DuplicateListDetector {
     return Stream.of(line.address(), RecipientIdentity.ofCreditName(line.name()))
         .filter(recipient -> !recipient.isEmpty())
         .map(recipient -> new Contents(recipient, line.token(), line.amount()))
+        .toList();
+  }
+
+  private static List<Contents> contents(Credit credit) {
+    String trace = credit.name().isEmpty() ? "" : NameTrace.of(credit.name()).toString();
+    return Stream.of(credit.account(), RecipientIdentity.ofCreditName(credit.name()), trace)
+        .map(recipient -> new Contents(recipient, credit.token(), credit.amount()))
+        .toList();
+  }
+
+  /** No spreadsheet changes an address, so a line that has one needs no trace. */
+  private static List<Contents> traces(CreditLine line) {
+    return NameTrace.of(line.name()).origins().stream()
+        .filter(_ -> line.address().isEmpty())
+        .map(trace -> new Contents(trace.toString(), line.token(), line.amount()))
         .toList();
   }
 

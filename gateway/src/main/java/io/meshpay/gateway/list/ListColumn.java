@@ -48,20 +48,10 @@ enum ListColumn {
           "(\\p{L}++)\\s*+(?:(?:in|en)\\s++)?(?:[(\\[](?:(?:in|en)\\s)?(.+)[)\\]]|([A-Z]{3}|\\p{Sc}|(?i:euros?|cents?)))");
 
   /** A bilingual list has these beside an English or German title, which then counts alone. */
-  private static final Map<String, ListColumn> SECOND_TITLES =
+  private static final Map<ListColumn, Set<String>> SECOND_TITLES =
       Map.of(
-          "produit",
-          PRODUCT,
-          "producto",
-          PRODUCT,
-          "prodotto",
-          PRODUCT,
-          "prix",
-          PRICE,
-          "precio",
-          PRICE,
-          "prezzo",
-          PRICE);
+          PRODUCT, Set.of("produit", "producto", "prodotto"),
+          PRICE, Set.of("prix", "precio", "prezzo"));
 
   private final Set<String> titles;
 
@@ -78,12 +68,14 @@ enum ListColumn {
   }
 
   boolean hasTitle(String title) {
-    return titles.contains(fold(title)) || SECOND_TITLES.get(fold(title)) == this;
+    return titles.contains(fold(title))
+        || SECOND_TITLES.getOrDefault(this, Set.of()).contains(fold(title));
   }
 
   /** Returns whether a title, with or without a unit, yields to another title of its column. */
   static boolean isSecondTitle(String title) {
-    return SECOND_TITLES.containsKey(fold(title).replaceFirst("(?s)\\P{L}.*", ""));
+    String word = fold(title).replaceFirst("(?s)\\P{L}.*", "");
+    return SECOND_TITLES.values().stream().anyMatch(each -> each.contains(word));
   }
 
   /** The column of a credit or payee list with this title; null if the title is unknown. */

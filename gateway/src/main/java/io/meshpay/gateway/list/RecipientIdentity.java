@@ -45,12 +45,16 @@ public final class RecipientIdentity {
   }
 
   /**
-   * Returns keys of which two spellings of a credit's id share one. There are two because 1,010 can
-   * be 1010 or 1.01.
+   * Returns keys of which two spellings of a credit's id share one. There are several because 1,010
+   * can be 1010 or 1.01, and because of {@link #legacyId}.
    */
   static List<String> keys(String id) {
     String unsigned = id.replaceFirst("^\\+(?=[0-9])", "");
-    return Stream.of(of(unsigned, ""), of(withoutPadding(unsigned), "")).distinct().toList();
+    return Stream.concat(
+            Stream.ofNullable(legacyId(id)), Stream.of(unsigned, withoutPadding(unsigned)))
+        .map(each -> of(each, ""))
+        .distinct()
+        .toList();
   }
 
   /** Returns what the spellings of a name in a credit list have in common. It may be a number. */
@@ -73,7 +77,7 @@ public final class RecipientIdentity {
   static Stream<String> spellings(String id) {
     String number = withoutPadding(id);
     return Stream.concat(
-        integerSpellings(id),
+        walletIds(id),
         number.matches("[0-9]+\\.[0-9]+")
             ? Stream.of(number, number + "0", number + "00")
             : Stream.of());

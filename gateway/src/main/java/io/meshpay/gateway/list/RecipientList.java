@@ -1,5 +1,6 @@
 package io.meshpay.gateway.list;
 
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Header;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Row;
 import io.meshpay.protocol.committee.Token;
@@ -72,9 +73,9 @@ public record RecipientList(
    * @param warnings receives what was assumed
    * @throws IllegalArgumentException if the file is not such a list; the message says why
    */
-  public static RecipientList read(byte[] file, Token token, Consumer<String> warnings)
-      throws IOException {
-    List<Row> rows = TABLE.read(file, warnings).stream().map(RecipientList::named).toList();
+  public static RecipientList read(
+      byte[] file, SheetChoice sheet, Token token, Consumer<String> warnings) throws IOException {
+    List<Row> rows = TABLE.read(file, sheet, warnings).stream().map(RecipientList::named).toList();
     if (rows.isEmpty() || rows.size() > RECIPIENTS_MAX) {
       throw new IllegalArgumentException(
           "it must have 1 to " + RECIPIENTS_MAX + " rows below its column titles");

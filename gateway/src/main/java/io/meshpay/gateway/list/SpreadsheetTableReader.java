@@ -2,6 +2,7 @@ package io.meshpay.gateway.list;
 
 import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.MacRoman;
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.document.XlsxWorkbook.Content;
 import io.meshpay.gateway.document.ZipExtractor;
@@ -44,6 +45,16 @@ final class SpreadsheetTableReader {
 
   /** Matches text that looks like an address, even with a typing error. */
   private static final Pattern ADDRESS_LIKE = Pattern.compile("(?i)mp1[a-z0-9]{40}");
+
+  /**
+   * What a prepared form has in its unused rows: the zero of a formula, or an unticked box, which
+   * is saved as "false" in the spreadsheet's language. Text from a chat may end with a Markdown
+   * fence.
+   */
+  private static final Pattern UNUSED =
+      Pattern.compile(
+          "(?iu)[\\h\\p{Sc}]*+0([.,]0++)?[\\h\\p{Sc}]*+|[☐□]|```|false|falsch|faux|falso|onwaar|falskt?|usann"
+              + "|epätosi|fałsz|nepravda|hamis|yanliş|ложь|хибність");
 
   /**
    * The header row.
@@ -129,7 +140,8 @@ final class SpreadsheetTableReader {
       if (header.columns().isEmpty()) {
         header = new Header(cells, columns(cells), header.isCommaSeparated());
         requireUnambiguous(header);
-      } else if (cells.stream().anyMatch(cell -> !cell.isBlank())) {
+      } else if (cells.stream()
+          .anyMatch(cell -> !cell.isBlank() && !UNUSED.matcher(cell.strip()).matches())) {
         Row row = new Row(number, cells, header, isHidden);
         requireNoUnreadAddress(row);
         rows.add(row);
@@ -173,7 +185,7 @@ final class SpreadsheetTableReader {
 
     List<Row> finish(String where) {
       if (header.columns().isEmpty()) {
-        throw missingHeader(where);
+        throw new MissingHeaderException(where, example);
       }
       return rows;
     }
@@ -233,14 +245,15 @@ final class SpreadsheetTableReader {
   /** Reads a table from an XLSX workbook. */
   List<Row> read(XlsxWorkbook workbook) throws IOException {
     RowCollector collector = new RowCollector(false);
-    workbook.forEachRow(collector);
-    return collector.finish(" of the first sheet");
+    String sheet = workbook.forEachRow(collector);
+    return collector.finish(" of the sheet \"" + sheet + "\"");
   }
 
   /** Reads a table from a CSV or XLSX file, and reports to {@code warnings} what it assumes. */
-  List<Row> read(byte[] file, Consumer<String> warnings) throws IOException {
+  List<Row> read(byte[] file, SheetChoice sheet, Consumer<String> warnings) throws IOException {
     FileKind kind = FileKind.of(file);
     if (kind == FileKind.TEXT) {
+      sheet.requireNone();
       return read(text(file, warnings));
     }
     Map<String, byte[]> parts = kind == FileKind.ARCHIVE ? ZipExtractor.unpack(file) : Map.of();
@@ -249,7 +262,7 @@ final class SpreadsheetTableReader {
           "its format is not supported; save it as an Excel workbook (.xlsx) without a password,"
               + " or as CSV");
     }
-    return read(new XlsxWorkbook(parts));
+    return read(new XlsxWorkbook(parts, sheet));
   }
 
   /** Excel's plain "CSV" has the system's code page. */
@@ -276,7 +289,7 @@ final class SpreadsheetTableReader {
             line -> SEPARATORS.chars().filter(each -> !columns(split(line, each)).isEmpty()))
         .mapToObj(each -> (char) each)
         .findFirst()
-        .orElseThrow(() -> missingHeader(""));
+        .orElseThrow(() -> new MissingHeaderException("", example));
   }
 
   private static List<String> split(String line, int separator) {
@@ -328,14 +341,5 @@ final class SpreadsheetTableReader {
                 .formatted(row.number(), row.header().title(i)));
       }
     }
-  }
-
-  private IllegalArgumentException missingHeader(String where) {
-    return new IllegalArgumentException(
-        "no line"
-            + where
-            + " is a header row; start the list with column titles such as \""
-            + example
-            + "\"");
   }
 }

@@ -17,15 +17,15 @@ record ChangeTable(TransactionRunner ledger) {
 
   /** Returns 0 if the ledger is not replicated. */
   long generation() throws LedgerException {
-    return ledger
-        .query("SELECT COALESCE(MAX(generation), 0) FROM ledger_log", row -> row.getLong(1))
-        .getFirst();
+    return ledger.read(each -> number(each, "SELECT COALESCE(MAX(generation), 0) FROM ledger_log"));
   }
 
   static long newest(Connection connection) throws SQLException {
-    return Sql.query(
-            connection, "SELECT COALESCE(MAX(id), 0) FROM ledger_change", row -> row.getLong(1))
-        .getFirst();
+    return number(connection, "SELECT COALESCE(MAX(id), 0) FROM ledger_change");
+  }
+
+  private static long number(Connection connection, String sql) throws SQLException {
+    return Sql.query(connection, sql, row -> row.getLong(1)).getFirst();
   }
 
   long newest() throws LedgerException {
@@ -34,9 +34,7 @@ record ChangeTable(TransactionRunner ledger) {
 
   /** Returns a change that the log has acknowledged, or 0. */
   long oldest() throws LedgerException {
-    return ledger
-        .query("SELECT COALESCE(MIN(id), 0) FROM ledger_change", row -> row.getLong(1))
-        .getFirst();
+    return ledger.read(each -> number(each, "SELECT COALESCE(MIN(id), 0) FROM ledger_change"));
   }
 
   /** Returns whether this position is one of the ledger's latest changes. */

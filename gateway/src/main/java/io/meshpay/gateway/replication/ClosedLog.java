@@ -3,7 +3,6 @@ package io.meshpay.gateway.replication;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -77,8 +76,7 @@ public final class ClosedLog implements LedgerLog, Closeable {
     while (page.size() < PAGE_ENTRIES && in.available() > 0) {
       long at = in.readLong();
       byte[] command = in.readNBytes(Math.max(0, in.readInt()));
-      page.add(
-          new Entry(at, LogCommand.read(new DataInputStream(new ByteArrayInputStream(command)))));
+      page.add(new Entry(at, LogCommand.fromBytes(command)));
     }
     return page;
   }

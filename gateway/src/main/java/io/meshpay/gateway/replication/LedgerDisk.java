@@ -4,6 +4,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** One machine's copy of a replicated ledger. The ledgers that it opens have no barrier. */
@@ -19,6 +20,9 @@ public interface LedgerDisk {
 
   /** Reads the ledger as of one moment, without holding up its other users. */
   <T> T readConsistently(TransactionRunner.Work<T> work) throws LedgerException;
+
+  /** Returns a directory with room for a snapshot. */
+  Path spoolDirectory();
 
   /** Returns this installation's id, which no backup has; 0 if it has none. */
   long writer() throws IOException;

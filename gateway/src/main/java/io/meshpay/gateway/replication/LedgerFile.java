@@ -90,7 +90,17 @@ public record LedgerFile(Path file, Path writerFile, Map<String, Path> siteFiles
     for (String suffix : List.of("-wal", "-shm", "")) {
       Files.deleteIfExists(Path.of(DurableFiles.draftOf(file) + suffix));
     }
-    return LedgerDatabase.createFile(DurableFiles.draftOf(file), schemaVersion);
+    PrimaryLedger draft = LedgerDatabase.createFile(DurableFiles.draftOf(file), schemaVersion);
+    // A draft is fsynced when it is published, and discarded after any failure. These settings end
+    // with its connection (https://www.sqlite.org/pragma.html#pragma_journal_mode).
+    var _ = draft.transactions().query("PRAGMA journal_mode = OFF", _ -> true);
+    var _ = draft.transactions().read(each -> Sql.update(each, "PRAGMA synchronous = OFF"));
+    return draft;
+  }
+
+  @Override
+  public Path spoolDirectory() {
+    return file.toAbsolutePath().resolveSibling("");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.replication;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutput;
@@ -111,6 +112,10 @@ public sealed interface LogCommand {
   default byte[] toBytes() {
     byte[] header = header();
     return ByteBuffer.allocate(header.length + payload().length).put(header).put(payload()).array();
+  }
+
+  static LogCommand fromBytes(byte[] bytes) throws IOException {
+    return read(new DataInputStream(new ByteArrayInputStream(bytes)));
   }
 
   /**

@@ -20,19 +20,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fills an empty ledger from a complete log that nobody writes.
  *
- * <p>The changes that were appended while the snapshot was being sent are kept until it is whole.
- * Every payload is authenticated, and every append must continue the one before it.
+ * <p>The changes that were appended while the snapshot was being sent are spooled until it is
+ * whole. Every payload is authenticated, and every append must continue the one before it.
  */
 final class LogReplay {
   private final LogAccess access;
   private final LogState state;
   private final TransactionRunner ledger;
   private final RowCodec rows;
+  private final Spool spool;
 
-  /** The parts of appends that have not ended yet, by upload and number. */
-  private final Map<List<Long>, Part> parts = new HashMap<>();
+  /**
+   * The parts of appends that have not ended yet and of abandoned snapshots, by upload and number.
+   */
+  private final Map<List<Long>, Spool.Piece> parts = new HashMap<>();
 
-  private final Queue<Append> appends = new ArrayDeque<>();
+  private final Queue<Spool.Piece> appends = new ArrayDeque<>();
   private int snapshotParts;
 
   /** The newest position that an authenticated command has named. */
@@ -41,7 +44,9 @@ final class LogReplay {
   /** The newest change that the ledger has; null until the snapshot is whole. */
   private @Nullable Long change;
 
-  LogReplay(LogAccess access, LogState state, TransactionRunner ledger) throws LedgerException {
+  LogReplay(LogAccess access, LogState state, TransactionRunner ledger, Spool spool)
+      throws LedgerException {
+    this.spool = spool;
     this.access = access;
     this.state = state;
     this.ledger = ledger;
@@ -52,8 +57,9 @@ final class LogReplay {
     CreditIds.clear(ledger);
     long index = state.base().index();
     while (index < state.index()) {
+      long after = index;
       List<Entry> page =
-          access.log().entriesAfter(index).stream()
+          access.retry(LogAccess.TRANSFER_ATTEMPTS_MAX, log -> log.entriesAfter(after)).stream()
               .filter(each -> each.index() <= state.index())
               .toList();
       if (page.isEmpty()) {
@@ -86,8 +92,10 @@ final class LogReplay {
           snapshotParts++;
         }
       }
-      case Part part -> parts.put(List.of(part.upload(), (long) part.number()), part);
-      case Append append -> appends.add(append);
+      case Part part ->
+          parts.put(List.of(part.upload(), (long) part.number()), spool.add(part.toBytes()));
+      case Append append ->
+          appends.add(change == null ? spool.add(append.toBytes()) : append::toBytes);
       case Snapshot snapshot when snapshot.upload() == state.base().upload() -> {
         require(
             snapshot.parts() == snapshotParts && snapshot.schemaVersion() == rows.schemaVersion());
@@ -98,7 +106,7 @@ final class LogReplay {
       default -> {}
     }
     while (change != null && !appends.isEmpty()) {
-      change = apply(appends.remove(), change);
+      change = apply((Append) LogCommand.fromBytes(appends.remove().read()), change);
     }
   }
 
@@ -110,11 +118,13 @@ final class LogReplay {
     for (long number = tail.change() <= known ? append.parts() : 0;
         number <= append.parts();
         number++) {
-      LogCommand piece =
-          number == append.parts() ? append : parts.remove(List.of(append.upload(), number));
+      Spool.Piece piece =
+          number == append.parts()
+              ? append::toBytes
+              : parts.remove(List.of(append.upload(), number));
       require(piece != null);
       write(
-          access.cipher().open(Objects.requireNonNull(piece)).stream()
+          access.cipher().open(LogCommand.fromBytes(Objects.requireNonNull(piece).read())).stream()
               .map(line -> line.split(" ", 2))
               .filter(fields -> Long.parseLong(fields[0]) > known)
               .map(fields -> fields[1])

@@ -169,17 +169,16 @@ final class LogShipper implements CommitBarrier {
       }
       return;
     }
-    Upload upload = new Upload();
+    Upload upload = new Upload(access, null);
     pending
         .subList(1, pending.size())
         .forEach(each -> upload.add(each.position().change() + " " + each.line()));
     long id = access.newId();
     LogState state =
         upload.send(
-            access.log(),
-            access.cipher(),
             generation,
             id,
+            /* attemptsMax= */ 1,
             (parts, payload) ->
                 new LogCommand.Append(generation, id, parts, previous, next, payload));
     lastState = state;

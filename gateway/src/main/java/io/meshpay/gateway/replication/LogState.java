@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A refused or repeated command changes nothing but the index and the size.
  * </ul>
  *
- * @param index that of the last command; it increases, but may skip values
+ * @param index that of the last command; it increases, and its lower 32 bits count the entries
  * @param generation a random number; 0 in an empty log
  * @param writer the id of the installation that has opened the generation
  * @param origin the tag of the first change, which identifies the log
@@ -64,6 +64,11 @@ public record LogState(
     return base.upload() != 0;
   }
 
+  /** Returns how many entries the witnesses must keep. */
+  public int entriesSinceBase() {
+    return (int) (index - base.index());
+  }
+
   /** Returns whether a generation may still write. */
   public boolean isCurrent(long writing) {
     return writing == generation && isBegun() && !isClosed;
@@ -96,37 +101,20 @@ public record LogState(
   public LogState after(long at, LogCommand command) {
     long total = bytes + ENTRY_OVERHEAD_BYTES + command.payload().length;
     return switch (accepts(command) ? command : new Read()) {
-      case Read _ -> new LogState(at, generation, writer, origin, tail, total, base, isClosed);
+      case Read _, Part _ ->
+          new LogState(at, generation, writer, origin, tail, total, base, isClosed);
       case Open open when open.origin().equals(LogPosition.NONE) ->
           new LogState(at, open.generation(), open.writer(), origin, tail, total, base, false);
-      case Open open ->
-          new LogState(
-              at,
-              open.generation(),
-              open.writer(),
-              open.origin().tag(),
-              open.origin(),
-              total,
-              base,
-              false);
-      case Part _ -> new LogState(at, generation, writer, origin, tail, total, base, false);
+      case Open(_, long opened, long opener, LogPosition first) ->
+          new LogState(at, opened, opener, first.tag(), first, total, base, false);
       case Append append ->
           new LogState(at, generation, writer, origin, append.next(), total, base, false);
-      case Snapshot snapshot ->
-          new LogState(
-              at,
-              generation,
-              writer,
-              origin,
-              tail,
-              total,
-              new Base(
-                  snapshot.upload(),
-                  snapshot.start().index(),
-                  snapshot.schemaVersion(),
-                  snapshot.start().bytes(),
-                  total),
-              false);
+      case Snapshot snapshot -> {
+        LogState start = snapshot.start();
+        Base next =
+            new Base(snapshot.upload(), start.index, snapshot.schemaVersion(), start.bytes, total);
+        yield new LogState(at, generation, writer, origin, tail, total, next, false);
+      }
       case Close _ -> new LogState(at, generation, writer, origin, tail, total, base, true);
     };
   }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +26,12 @@ import org.slf4j.LoggerFactory;
  *       one that started last can therefore write.
  *   <li>A ledger that has the log's tail is current, and its further changes are sent. Any other is
  *       replaced from the log, and nobody has been told of what it had beyond that.
- *   <li>A ledger that has never been replicated works alone until a majority of witnesses answers.
+ *   <li>Silence does not show that there is no log. A ledger that has never been replicated works
+ *       alone, and a backup is restored, only if the {@link LogPresence} allows it.
  * </ul>
  */
 public record LogWriter(LedgerDisk disk, LogAccess access) {
-  /** What a restore says after it has taken over. */
+  /** What a restore says after it has taken over, and has found nothing more on the mesh. */
   public static final String TAKEN_OVER =
       "This machine has the whole ledger, and no other desk machine can pay. This restore has lost nothing, and has put nothing on hold.";
 
@@ -49,7 +51,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
     try (PrimaryLedger ledger = disk.openIfIntact()) {
       ChangeTable changes = ledger == null ? null : new ChangeTable(ledger.transactions());
       boolean isReplicated = changes != null && changes.generation() != 0;
-      LogState state = readIfNeeded(isReplicated);
+      LogState state = readIfNeeded(changes, LogPresence::allowsWorkingAlone);
       if (state == null) {
         return false;
       }
@@ -79,7 +81,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
     LogState opened;
     try (PrimaryLedger ledger = disk.openIfIntact()) {
       ChangeTable changes = ledger == null ? null : new ChangeTable(ledger.transactions());
-      LogState state = readIfNeeded(changes != null && changes.generation() != 0);
+      LogState state = readIfNeeded(changes, LogPresence::allowsBackup);
       if (state == null) {
         return false;
       }
@@ -145,7 +147,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
    */
   public void rebuildFrom(Path closedLog) throws IOException, LedgerException {
     try (ClosedLog log = new ClosedLog(closedLog)) {
-      LogWriter reader = new LogWriter(disk, LogAccess.of(log, access.cipher()));
+      LogWriter reader = new LogWriter(disk, LogAccess.of(log, access.presence(), access.cipher()));
       reader.rebuild(reader.read());
     }
   }
@@ -154,7 +156,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
   private @Nullable LogState requireCurrent(ChangeTable changes)
       throws IOException, LedgerException {
     long oldest = changes.oldest();
-    LogState state = readIfNeeded(changes.generation() != 0);
+    LogState state = readIfNeeded(changes, LogPresence::allowsWorkingAlone);
     if (state == null) {
       return null;
     }
@@ -180,19 +182,25 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
     return access.log().submit(new LogCommand.Read());
   }
 
-  /** Returns null if the log cannot be reached, and nothing shows that it has ever been begun. */
-  @Nullable LogState readIfNeeded(boolean isReplicated) throws IOException {
-    if (isReplicated || disk.writer() != 0) {
-      return read();
+  /** Returns null if nothing shows a log, and the machines' answers allow doing without one. */
+  private @Nullable LogState readIfNeeded(
+      @Nullable ChangeTable changes, Predicate<LogPresence> allowsNoLog)
+      throws IOException, LedgerException {
+    boolean isKnown = (changes != null && changes.generation() != 0) || seesLog();
+    return isKnown || !allowsNoLog.test(access.presence().get()) ? read() : null;
+  }
+
+  /**
+   * Returns whether this machine or a witness has used the log, or a majority is ready for it.
+   * Unlike a read, this does not wait for an election.
+   */
+  boolean seesLog() throws IOException {
+    if (disk.writer() != 0) {
+      return true;
     }
     List<LedgerLog.Copy> copies = access.log().copies();
-    if (copies.stream().anyMatch(each -> each.state() != null && each.state().isBegun())) {
-      return read();
-    }
-    // Asking a log that has no majority would delay every start of a site without one.
-    return 2 * copies.stream().filter(each -> each.problem().isEmpty()).count() > copies.size()
-        ? read()
-        : null;
+    return copies.stream().anyMatch(each -> each.state() != null && each.state().isBegun())
+        || 2 * copies.stream().filter(each -> each.problem().isEmpty()).count() > copies.size();
   }
 
   void requireOwn(LogState state) throws IOException {
@@ -253,8 +261,9 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
   private void rebuild(LogState opened) throws IOException, LedgerException {
     LOG.warn(
         "the ledger on this machine is missing, corrupt or out of date; fetching it from the other machines");
-    try (PrimaryLedger draft = disk.openDraft(opened.base().schemaVersion())) {
-      new LogReplay(access, opened, draft.transactions()).run();
+    try (PrimaryLedger draft = disk.openDraft(opened.base().schemaVersion());
+        Spool spool = new Spool(disk.spoolDirectory())) {
+      new LogReplay(access, opened, draft.transactions(), spool).run();
     }
     disk.publishDraft();
   }

@@ -4,6 +4,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RowCodec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,9 @@ public final class ReplicatedLedger {
 
   /** A snapshot is due once the log has grown by this much, and by the size of the last one. */
   private static final long GROWTH_BYTES_MIN = 32 << 20;
+
+  /** It is also due after this many entries, each of which takes room on a witness's heap. */
+  private static final int ENTRIES_MAX = 100_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLedger.class);
 
@@ -104,6 +108,7 @@ public final class ReplicatedLedger {
     LogState state = shipper.lastState();
     LogState.Base base = state.base();
     if (!state.isComplete()
+        || state.entriesSinceBase() > ENTRIES_MAX
         || state.bytes() - base.endBytes()
             > Math.max(GROWTH_BYTES_MIN, base.endBytes() - base.startBytes())) {
       snapshot();
@@ -119,10 +124,10 @@ public final class ReplicatedLedger {
    * never lacks a change that a caller was told of.
    */
   private boolean begin() throws IOException, LedgerException {
-    LogState state = writer.readIfNeeded(false);
-    if (state == null) {
+    if (!writer.seesLog()) {
       return false;
     }
+    LogState state = writer.read();
     writer.requireOwn(state);
     if (state.isComplete()) {
       throw new WriterRefusal.RefusedException(WriterRefusal.OUTDATED);
@@ -149,9 +154,17 @@ public final class ReplicatedLedger {
 
   /** Sends all rows, after which the log drops its earlier entries. Changes go on meanwhile. */
   public void snapshot() throws IOException, LedgerException {
+    // Sending while reading would let SQLite's WAL grow for as long as the transfer takes.
+    try (Spool spool = new Spool(writer.disk().spoolDirectory())) {
+      sendRows(new Upload(access, spool));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private void sendRows(Upload upload) throws IOException, LedgerException {
     long generation = changes.generation();
     LogState start = writer.read();
-    Upload upload = new Upload();
     long change =
         writer
             .disk()
@@ -165,10 +178,9 @@ public final class ReplicatedLedger {
     long id = access.newId();
     var _ =
         upload.send(
-            access.log(),
-            access.cipher(),
             generation,
             id,
+            LogAccess.TRANSFER_ATTEMPTS_MAX,
             (parts, payload) ->
                 new LogCommand.Snapshot(
                     generation, id, parts, rows.schemaVersion(), change, start, payload));

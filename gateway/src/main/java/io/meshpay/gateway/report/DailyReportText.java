@@ -33,8 +33,8 @@ public final class DailyReportText {
     Turnover booked = day.closing().turnover();
     line(token.symbol() + " on the mesh, per the ledger", "", "");
     line("  opening balance", "", format(day.closing().opening().max(BigInteger.ZERO)));
-    line("  + top-ups", booked.deposits(), format(booked.issued()));
-    line("  - refunds", booked.refunds(), format(booked.returned()));
+    line("  + top-ups", booked.topUps(), format(booked.issued()));
+    line("  - refunds", booked.redemptions(), format(booked.returned()));
     line("  - withdrawals", booked.withdrawals(), format(booked.withdrawn()));
     // The ledger knows only the money that gateways issued. A balance below zero means that money
     // from the committee's genesis balances has left the mesh.
@@ -52,7 +52,7 @@ public final class DailyReportText {
     }
     line(token.symbol() + " at the desk", "", "");
     line("  + received", booked.credits(), format(booked.received()));
-    line("  - refunds", booked.refunds(), format(booked.returned()));
+    line("  - refunds", booked.redemptions(), format(booked.returned()));
     line("  - withdrawals", booked.withdrawals(), format(booked.withdrawn()));
     line("  net for the day", "", format(booked.left()));
   }

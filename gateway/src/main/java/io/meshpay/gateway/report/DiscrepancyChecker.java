@@ -13,12 +13,7 @@ import java.util.TreeMap;
  * Checks the end-of-day report for inconsistent totals and incomplete data, and describes each
  * finding.
  */
-public final class DiscrepancyChecker {
-  private final Committee committee;
-
-  public DiscrepancyChecker(Committee committee) {
-    this.committee = committee;
-  }
+public record DiscrepancyChecker(Committee committee) {
 
   /** Checks that a token's postings match its ledger entries; returns an empty list if they do. */
   public List<String> checkLedger(Token token, PeriodClosing closing) {

@@ -11,12 +11,12 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.CreditWorker;
+import io.meshpay.gateway.credit.IssuerAccount;
+import io.meshpay.gateway.credit.LedgerGuard;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.http.ApiTokens;
-import io.meshpay.gateway.http.DepositWorker;
 import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LedgerSchema;
@@ -177,13 +177,13 @@ public final class RunningGateway implements AutoCloseable {
             dependencies.marker(),
             dependencies.wallet().address(),
             System::nanoTime);
-    DepositWorker worker =
-        DepositWorker.start(
-            new DepositProcessor(
+    CreditWorker worker =
+        CreditWorker.start(
+            new CreditIssuer(
                 ledger, IssuerAccount.of(dependencies.wallet()), client::committee, guard),
             withdrawalModule::deliverReceipts,
             metrics);
-    shutdown.add("payouts", _ -> worker.close());
+    shutdown.add("credits", _ -> worker.close());
     ClientCalls probeCalls = calls(client);
     GatewayHealthMonitor monitor =
         GatewayHealthMonitor.start(
@@ -264,7 +264,7 @@ public final class RunningGateway implements AutoCloseable {
     LOG.info("{} has started: MeshPay {}", dependencies.self().name(), BuildVersion.number());
   }
 
-  private SiteOperations startSite(CommitteeClient client, DepositWorker worker, ApiTokens tokens)
+  private SiteOperations startSite(CommitteeClient client, CreditWorker worker, ApiTokens tokens)
       throws OperatorException, IOException, LedgerException {
     GatewaySite.Host host =
         new GatewaySite.Host(
@@ -287,7 +287,7 @@ public final class RunningGateway implements AutoCloseable {
   }
 
   /** A ledger that was rolled back may also have lost revocations and payouts. */
-  private record WorkerCheck(DepositWorker worker) implements GatewaySite.LedgerCheck {
+  private record WorkerCheck(CreditWorker worker) implements GatewaySite.LedgerCheck {
     @Override
     public void requireVerified() throws IOException {
       if (!worker.isLedgerVerified()) {
@@ -306,7 +306,7 @@ public final class RunningGateway implements AutoCloseable {
   }
 
   private static GatewayHealthMonitor.Health view(
-      GatewayHealthMonitor monitor, DepositWorker worker, CommitteeReadiness members) {
+      GatewayHealthMonitor monitor, CreditWorker worker, CommitteeReadiness members) {
     GatewayHealthMonitor.Health seen = monitor.view();
     if (seen.state() != GatewayState.SERVING) {
       return seen;

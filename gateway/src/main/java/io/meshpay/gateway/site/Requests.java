@@ -255,14 +255,10 @@ public final class Requests {
   }
 
   private @Nullable Row find(String key) throws LedgerException {
-    return transactions
-        .query(
-            "SELECT fingerprint, refusal, response FROM request WHERE request_key = ?",
-            row -> new Row(row.getString(1), row.getString(2), row.getString(3)),
-            key)
-        .stream()
-        .findFirst()
-        .orElse(null);
+    return transactions.first(
+        "SELECT fingerprint, refusal, response FROM request WHERE request_key = ?",
+        row -> new Row(row.getString(1), row.getString(2), row.getString(3)),
+        key);
   }
 
   private void store(Key key, @Nullable String refusal, @Nullable String response)

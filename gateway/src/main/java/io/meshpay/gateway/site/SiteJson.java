@@ -56,7 +56,6 @@ import tools.jackson.databind.type.LogicalType;
  * </ul>
  */
 public final class SiteJson {
-  private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
   private static final Pattern ORDER_ID =
       Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){4}[0-9a-f]{8}");
   private static final JsonMapper REQUESTS = mapper(Pattern.compile("0|[1-9][0-9]{0,18}"));
@@ -80,13 +79,6 @@ public final class SiteJson {
 
   public static ObjectNode toTree(Object record) {
     return REPLIES.valueToTree(record);
-  }
-
-  /** Checks a field that has the form of an idempotency key, unless it is absent. */
-  public static void requireKey(String field, @Nullable String value) {
-    if (value != null && !KEY.matcher(value).matches()) {
-      throw new IllegalArgumentException(field + " must be 32 lower-case hexadecimal digits");
-    }
   }
 
   public static void requirePositive(String field, long value) {

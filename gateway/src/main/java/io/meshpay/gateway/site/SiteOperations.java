@@ -47,8 +47,8 @@ public final class SiteOperations {
 
   /** Serves an operation at the path that its request declares. */
   public <R, Q extends Request<R>> SiteOperations serve(Class<Q> type, Handler<Q, R> handler) {
-    return add(
-        new Operation(type).path(),
+    String path = new Operation(type).path();
+    SiteOperation operation =
         (caller, body) -> {
           TransactionRunner.Task confirmation = confirmations.get();
           R reply;
@@ -60,18 +60,15 @@ public final class SiteOperations {
           }
           confirmation.run();
           return SiteJson.toTree(reply);
-        });
+        };
+    if (byPath.putIfAbsent(path, operation) != null) {
+      throw new IllegalStateException(path + " is registered twice");
+    }
+    return this;
   }
 
   /** Returns the operation at this path, or null. */
   public @Nullable SiteOperation at(String path) {
     return byPath.get(path);
-  }
-
-  private SiteOperations add(String path, SiteOperation operation) {
-    if (byPath.putIfAbsent(path, operation) != null) {
-      throw new IllegalStateException(path + " is registered twice");
-    }
-    return this;
   }
 }

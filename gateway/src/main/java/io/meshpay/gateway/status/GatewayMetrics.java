@@ -18,12 +18,12 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The gateway's Prometheus metrics, {@code meshpay_gateway_…}: counters since the start, and the
@@ -37,6 +37,8 @@ public final class GatewayMetrics {
     REFUSED
   }
 
+  private static final String PREFIX = "meshpay.gateway.";
+
   /** From 1 ms to 10 s in steps of 1, 2 and 5. */
   private static final Duration[] BOUNDS =
       LongStream.of(1, 10, 100, 1_000)
@@ -48,8 +50,8 @@ public final class GatewayMetrics {
   private final Map<CreditResult, Counter> credits = new EnumMap<>(CreditResult.class);
   private final Map<ErrorCode, Counter> refusals = new EnumMap<>(ErrorCode.class);
   private final Map<String, AmountCounters> money = new ConcurrentHashMap<>();
-  private final Counter payoutFailures;
-  private final Counter paidOut;
+  private final Counter creditFailures;
+  private final Counter creditPaid;
   private final Counter settled;
   private final Counter voided;
   private final Timer settlements;
@@ -65,30 +67,22 @@ public final class GatewayMetrics {
     this.registry = registry;
     for (CreditResult result : CreditResult.values()) {
       credits.put(
-          result, counter("credits", "Credits posted over HTTP, by result.", "result", result));
+          result,
+          counter("credits", "Credits posted over HTTP, by result.", "result", label(result)));
     }
     for (ErrorCode code : ErrorCode.values()) {
       refusals.put(
           code,
-          Counter.builder("meshpay.gateway.refusals")
-              .description("Refused wallet requests, by error code.")
-              .tag("code", code.name())
-              .register(registry));
+          counter("refusals", "Refused wallet requests, by error code.", "code", code.name()));
     }
     addTokens(committee);
-    paidOut =
-        Counter.builder("meshpay.gateway.paid.out")
-            .description("Credits that this gateway has paid on the mesh.")
-            .register(registry);
-    payoutFailures =
-        Counter.builder("meshpay.gateway.payout.failures")
-            .description("Failed attempts to pay outstanding credits.")
-            .register(registry);
+    creditPaid = counter("paid.out", "Credits that this gateway has paid on the mesh.");
+    creditFailures = counter("payout.failures", "Failed attempts to pay outstanding credits.");
     String withdrawalHelp = "Withdrawals settled or voided by this gateway, each counted once.";
-    settled = counter("withdrawals", withdrawalHelp, "outcome", Outcome.SETTLED);
-    voided = counter("withdrawals", withdrawalHelp, "outcome", Outcome.VOIDED);
+    settled = counter("withdrawals", withdrawalHelp, "outcome", label(Outcome.SETTLED));
+    voided = counter("withdrawals", withdrawalHelp, "outcome", label(Outcome.VOIDED));
     settlements =
-        Timer.builder("meshpay.gateway.settlement")
+        Timer.builder(PREFIX + "settlement")
             .description("Time from a withdrawal's arrival to its receipt.")
             .serviceLevelObjectives(BOUNDS)
             .register(registry);
@@ -103,32 +97,35 @@ public final class GatewayMetrics {
     }
   }
 
-  private Counter counter(String name, String help, String label, Enum<?> value) {
-    return Counter.builder("meshpay.gateway." + name)
-        .description(help)
-        .tag(label, value.name().toLowerCase(Locale.ROOT))
-        .register(registry);
+  /** The tags are pairs of a name and a value. */
+  private Counter counter(String name, String help, String... tags) {
+    return Counter.builder(PREFIX + name).description(help).tags(tags).register(registry);
+  }
+
+  private void gauge(String name, String help, Supplier<Number> value) {
+    Gauge.builder(PREFIX + name, value).description(help).register(registry);
+  }
+
+  private static String label(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
   }
 
   private Counter money(Token token, String direction) {
-    return Counter.builder("meshpay.gateway.money")
-        .description("Money that this gateway has moved into and out of the mesh, in whole tokens.")
-        .tag("token", token.symbol())
-        .tag("direction", direction)
-        .register(registry);
+    String help = "Money that this gateway has moved into and out of the mesh, in whole tokens.";
+    return counter("money", help, "token", token.symbol(), "direction", direction);
   }
 
   /** Registers the gauges for the gateway's identity, state and backlog. */
   public void add(String name, Supplier<GatewayHealthMonitor.Health> view) {
-    Gauge.builder("meshpay.gateway.info", () -> 1)
+    Gauge.builder(PREFIX + "info", () -> 1)
         .tag("name", name)
         .tag("version", BuildVersion.number())
         .tag("java", Runtime.version().toString())
         .description("Always 1; the labels give the gateway's name and software versions.")
         .register(registry);
     for (GatewayState state : GatewayState.values()) {
-      Gauge.builder("meshpay.gateway.state", () -> view.get().state() == state ? 1 : 0)
-          .tag("state", state.name().toLowerCase(Locale.ROOT))
+      Gauge.builder(PREFIX + "state", () -> view.get().state() == state ? 1 : 0)
+          .tag("state", label(state))
           .description("1 for the gateway's current state, otherwise 0.")
           .register(registry);
     }
@@ -161,16 +158,12 @@ public final class GatewayMetrics {
       String what,
       Function<LedgerBacklog, LedgerBacklog.PendingEntries> kind) {
     Supplier<LedgerBacklog.PendingEntries> entries =
-        () -> {
-          LedgerBacklog backlog = view.get().backlog();
-          return kind.apply(backlog == null ? LedgerBacklog.NONE : backlog);
-        };
-    Gauge.builder("meshpay.gateway." + name, () -> entries.get().count())
-        .description(what + ", according to the ledger.")
-        .register(registry);
-    Gauge.builder("meshpay.gateway." + name + ".age.seconds", () -> ageSeconds(entries.get()))
-        .description(what + ": the age of the oldest; 0 if there is none.")
-        .register(registry);
+        () -> kind.apply(Objects.requireNonNullElse(view.get().backlog(), LedgerBacklog.NONE));
+    gauge(name, what + ", according to the ledger.", () -> entries.get().count());
+    gauge(
+        name + ".age.seconds",
+        what + ": the age of the oldest; 0 if there is none.",
+        () -> ageSeconds(entries.get()));
   }
 
   /** An entry that is dated ahead of a clock that was set back must still raise alerts. */
@@ -181,29 +174,26 @@ public final class GatewayMetrics {
 
   /** Registers the gauges of the ledger's copies on other machines. */
   public void addCopies(Supplier<LedgerCopies> copies) {
-    Gauge.builder("meshpay.gateway.ledger.copies", () -> copies.get().current())
-        .description("Witnesses that have the whole ledger.")
-        .register(registry);
-    Gauge.builder("meshpay.gateway.ledger.copies.expected", () -> copies.get().expected())
-        .description("Witnesses that should have the ledger; 0 if it is not replicated.")
-        .register(registry);
+    gauge("ledger.copies", "Witnesses that have the whole ledger.", () -> copies.get().current());
+    gauge(
+        "ledger.copies.expected",
+        "Witnesses that should have the ledger; 0 if it is not replicated.",
+        () -> copies.get().expected());
   }
 
   /** Registers the gauge of wallet requests waiting for the ledger database. */
   public void addQueue(Supplier<Number> size) {
-    Gauge.builder("meshpay.gateway.requests.waiting", size)
-        .description("Wallet requests waiting for the ledger database.")
-        .register(registry);
+    gauge("requests.waiting", "Wallet requests waiting for the ledger database.", size);
   }
 
   /** Counts a credit posted over HTTP. */
   public void posted(CreditResult result) {
-    increment(credits.get(result));
+    Objects.requireNonNull(credits.get(result)).increment();
   }
 
   /** Counts a credit paid on the mesh. */
-  public void paidOut(Credit credit) {
-    paidOut.increment();
+  public void creditPaid(Credit credit) {
+    creditPaid.increment();
     AmountCounters token = money.get(credit.token());
     if (token != null) {
       AmountCounters.add(token.in(), credit.amount(), token.decimals());
@@ -211,8 +201,8 @@ public final class GatewayMetrics {
   }
 
   /** Counts a failed attempt to pay outstanding credits. */
-  public void payoutFailed() {
-    payoutFailures.increment();
+  public void creditFailed() {
+    creditFailures.increment();
   }
 
   /** Counts a withdrawal that this gateway settled or voided. */
@@ -226,17 +216,11 @@ public final class GatewayMetrics {
 
   /** Counts a refused wallet request. */
   public void refused(ErrorCode code) {
-    increment(refusals.get(code));
+    Objects.requireNonNull(refusals.get(code)).increment();
   }
 
   /** Records the latency of a withdrawal request that was answered with a receipt. */
   public void receiptSent(long nanos) {
     settlements.record(nanos, TimeUnit.NANOSECONDS);
-  }
-
-  private static void increment(@Nullable Counter counter) {
-    if (counter != null) {
-      counter.increment();
-    }
   }
 }

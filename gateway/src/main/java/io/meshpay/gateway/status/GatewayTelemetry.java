@@ -24,7 +24,7 @@ public final class GatewayTelemetry {
   private final PrometheusMeterRegistry registry;
   private final Supplier<Identity> identity;
   private final Supplier<GatewayHealthMonitor.Health> view;
-  private final Supplier<String> payoutProblem;
+  private final Supplier<String> creditProblem;
   private final Supplier<LedgerCopies> copies;
   private final WorkerExecutor scrapes;
   private final long startedNanos = System.nanoTime();
@@ -43,20 +43,20 @@ public final class GatewayTelemetry {
       FormatLevel formatLevel) {}
 
   /**
-   * @param payoutProblem supplies why credits cannot be paid at present; empty if they can
+   * @param creditProblem supplies why credits cannot be paid at present; empty if they can
    */
   public GatewayTelemetry(
       Vertx vertx,
       PrometheusMeterRegistry registry,
       Supplier<Identity> identity,
       Supplier<GatewayHealthMonitor.Health> view,
-      Supplier<String> payoutProblem,
+      Supplier<String> creditProblem,
       Supplier<LedgerCopies> copies) {
     this.copies = copies;
     this.registry = registry;
     this.identity = identity;
     this.view = view;
-    this.payoutProblem = payoutProblem;
+    this.creditProblem = creditProblem;
     // A separate executor, because all ordinary workers may be blocked on the database.
     scrapes = vertx.createSharedWorkerExecutor("scrapes", 1);
   }
@@ -84,7 +84,7 @@ public final class GatewayTelemetry {
   private Future<ObjectNode> status() {
     long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
     return Future.succeededFuture(
-        status(identity.get(), view.get(), payoutProblem.get(), copies.get(), uptimeSeconds));
+        status(identity.get(), view.get(), creditProblem.get(), copies.get(), uptimeSeconds));
   }
 
   static ObjectNode status(

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.withdrawal;
 
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
@@ -9,17 +10,12 @@ import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A second copy of the payout details, in an append-only file beside the gateway's wallet. The mesh
@@ -28,14 +24,8 @@ import java.util.Set;
  * <p>Each line has a payout code and the URL-encoded text. It needs no checksum: a damaged line
  * matches no withdrawal's hash.
  */
-public final class PayoutDetailsLog {
+public record PayoutDetailsLog(Path file) {
   private static final int PAGE = 1_000;
-
-  private final Path file;
-
-  private PayoutDetailsLog(Path file) {
-    this.file = file;
-  }
 
   /** The log of the gateway with this wallet. */
   public static PayoutDetailsLog beside(Path wallet) {
@@ -49,17 +39,7 @@ public final class PayoutDetailsLog {
     // The line break comes first, so that a torn line does not spoil the next one.
     String line =
         "\n" + details.code() + " " + URLEncoder.encode(details.text(), StandardCharsets.UTF_8);
-    boolean isNew = !Files.exists(file);
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-      DurableFiles.writeAndForce(channel, ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)));
-    }
-    if (isNew) {
-      DurableFiles.forceFolderOf(file);
-    }
+    PrivateFiles.append(file, line);
   }
 
   /** Enters the logged details of the withdrawals for which a ledger has only the hash. */

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>It does no network I/O. The caller first tries {@link #answerFromLedger}. If that gives no
  * answer, the caller queries a quorum of authorities for a receipt and passes the result to {@link
  * #answer(Message.Request, Settlement)}. A receipt is sent only after the transaction that books it
- * has committed. Not thread-safe.
+ * has committed. It handles one request at a time.
  */
 public final class WithdrawalDecider {
   private static final Logger LOG = LoggerFactory.getLogger(WithdrawalDecider.class);
@@ -99,7 +99,7 @@ public final class WithdrawalDecider {
   }
 
   /** Returns the newest committee, and uses it from now on. */
-  Committee committee() {
+  synchronized Committee committee() {
     Committee newest = committees.get();
     if (newest.epoch() != committee.epoch()) {
       committee = newest;
@@ -114,7 +114,7 @@ public final class WithdrawalDecider {
    * caller must know that a quorum of a committee that has revoked that gateway has no receipt: the
    * old one can then never be acknowledged.
    */
-  void takeOver(BookedWithdrawal booked) throws LedgerException {
+  synchronized void takeOver(BookedWithdrawal booked) throws LedgerException {
     if (committee().isRetired(gateway)) {
       return;
     }
@@ -148,7 +148,7 @@ public final class WithdrawalDecider {
    *
    * @return null if the request is valid and the ledger does not have the withdrawal
    */
-  public Message.@Nullable Response answerFromLedger(Message.Request request) {
+  public synchronized Message.@Nullable Response answerFromLedger(Message.Request request) {
     if (committee().isRetired(gateway)) {
       return refused(request, ErrorCode.UNKNOWN_GATEWAY, gateway);
     }
@@ -170,7 +170,8 @@ public final class WithdrawalDecider {
    *
    * @param onMesh the withdrawal's verified receipt, which is adopted; null if a quorum has none
    */
-  public Message.Response answer(Message.Request request, @Nullable Settlement onMesh) {
+  public synchronized Message.Response answer(
+      Message.Request request, @Nullable Settlement onMesh) {
     Message.Response stored = answerFromLedger(request);
     if (stored != null) {
       return stored;

@@ -25,8 +25,11 @@ import org.slf4j.LoggerFactory;
  * signed its receipt, and only after a quorum has acknowledged that receipt. Any two quorums share
  * an honest authority, and an honest authority acknowledges and stores only one receipt per
  * withdrawal. If the receipt was obtained from the mesh instead, the withdrawal is booked on hold.
+ *
+ * @param committee supplies the newest committee that {@code mesh} knows
  */
-public final class WithdrawalReconciler {
+public record WithdrawalReconciler(
+    Supplier<Committee> committee, WithdrawalRepository withdrawals, MeshReceipts mesh) {
   private static final Logger LOG = LoggerFactory.getLogger(WithdrawalReconciler.class);
   private static final int PAGE = 100;
 
@@ -36,20 +39,6 @@ public final class WithdrawalReconciler {
    * @param unanswered how many were not compared because no quorum answered
    */
   public record Report(long compared, List<BookedWithdrawal> contradicted, long unanswered) {}
-
-  private final Supplier<Committee> committee;
-  private final WithdrawalRepository withdrawals;
-  private final MeshReceipts mesh;
-
-  /**
-   * @param committee supplies the newest committee that {@code mesh} knows
-   */
-  public WithdrawalReconciler(
-      Supplier<Committee> committee, WithdrawalRepository withdrawals, MeshReceipts mesh) {
-    this.committee = committee;
-    this.withdrawals = withdrawals;
-    this.mesh = mesh;
-  }
 
   /**
    * Delivers a booked receipt, and records it as acknowledged or contradicted.

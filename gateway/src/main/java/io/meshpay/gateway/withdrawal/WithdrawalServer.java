@@ -162,21 +162,18 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
     if (response instanceof ErrorMessage refusal) {
       metrics.refused(refusal.code());
     }
-    MutableDirectBuffer bytes = Buffers.expandable();
-    int length = MessageCodec.encode(response, bytes, 0);
-    link.send(bytes, 0, length);
-    link.flush();
+    send(link, response);
     link.completed(1);
   }
 
   @Override
   public void onUnframed(Link link, long claimedBytes) {
-    answerUnframed(link);
+    send(link, new ErrorMessage(0, ErrorCode.MALFORMED, 0, 0));
   }
 
-  private static void answerUnframed(Link link) {
+  private static void send(Link link, Message.Response response) {
     MutableDirectBuffer bytes = Buffers.expandable();
-    int length = MessageCodec.encode(new ErrorMessage(0, ErrorCode.MALFORMED, 0, 0), bytes, 0);
+    int length = MessageCodec.encode(response, bytes, 0);
     link.send(bytes, 0, length);
     link.flush();
   }

@@ -5,7 +5,6 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.Message;
@@ -66,13 +65,10 @@ public final class WithdrawalService {
 
   /** Handles any request; may block until the authorities respond. */
   public Message.Response answer(Message.Request request) {
-    Message.Response known;
-    synchronized (decider) {
-      known = decider.answerFromLedger(request);
-    }
+    Message.Response known = decider.answerFromLedger(request);
     try {
       if (known instanceof SettlementResponse(Settlement receipt)
-          && committee().isRetired(receipt.gateway())) {
+          && decider.committee().isRetired(receipt.gateway())) {
         return answerForRevoked(request, receipt);
       }
       if (known != null) {
@@ -98,9 +94,7 @@ public final class WithdrawalService {
       }
       takeOver(booked);
     }
-    synchronized (decider) {
-      return decider.answer(request);
-    }
+    return decider.answer(request);
   }
 
   /**
@@ -110,7 +104,7 @@ public final class WithdrawalService {
    * @throws IOException if too few authorities responded
    */
   public void takeOverFromRevoked() throws LedgerException, IOException {
-    if (committee().retiredGateways().isEmpty()) {
+    if (decider.committee().retiredGateways().isEmpty()) {
       return;
     }
     for (BookedWithdrawal each : withdrawals.unacknowledged(TAKEOVERS_LISTED_MAX)) {
@@ -123,17 +117,9 @@ public final class WithdrawalService {
   private void takeOver(BookedWithdrawal booked) throws LedgerException, IOException {
     WithdrawalCertificate certificate = WithdrawalEntryMapper.certificate(booked);
     if (mesh.find(certificate) == null) {
-      synchronized (decider) {
-        decider.takeOver(booked);
-      }
+      decider.takeOver(booked);
     }
     confirm(certificate.order());
-  }
-
-  private Committee committee() {
-    synchronized (decider) {
-      return decider.committee();
-    }
   }
 
   private boolean mayDecide() throws LedgerException {
@@ -151,22 +137,19 @@ public final class WithdrawalService {
   private Message.Response decide(Message.Request request) throws LedgerException, IOException {
     WithdrawalCertificate certificate = WithdrawalDecider.certificate(request);
     Settlement found = reconciler.findAndDeliver(certificate);
-    if (found == null && certificate.epoch() < committee().epoch() && !mesh.isOpen(certificate)) {
+    if (found == null
+        && certificate.epoch() < decider.committee().epoch()
+        && !mesh.isOpen(certificate)) {
       // Retired keys may have leaked, so the certificate alone proves nothing.
       return WithdrawalDecider.refused(request, ErrorCode.UNKNOWN_WITHDRAWAL, 0);
     }
-    Message.Response response;
-    synchronized (decider) {
-      response = decider.answer(request, found);
-    }
+    Message.Response response = decider.answer(request, found);
     if (!(response instanceof SettlementResponse)) {
       return response;
     }
     confirm(certificate.order());
     // The receipt may have turned out to be contradicted, and then it is withheld.
-    synchronized (decider) {
-      return decider.answer(request, found);
-    }
+    return decider.answer(request, found);
   }
 
   /**

@@ -31,7 +31,7 @@ final class BankRecipientTest {
         "DE02 1203 0000 0000 2020 51 Ben | Ben"
       })
   void findsIbanAndNameInFreeText(String text, String name) {
-    assertEquals(new BankRecipient(IBAN, name), BankRecipient.find(text));
+    assertEquals(new BankRecipient(IBAN, name, ""), BankRecipient.find(text));
   }
 
   @ParameterizedTest

@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import javax.xml.XMLConstants;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
@@ -39,7 +38,7 @@ final class CreditTransferTest {
   }
 
   private static Payment payment(long id, Token token, long amount, String to) {
-    return Objects.requireNonNull(Payment.of(withdrawal(id, token, amount, to), token));
+    return Payment.of(withdrawal(id, token, amount, to), token);
   }
 
   private static String write(Debtor debtor, Payment... payments) throws Exception {
@@ -132,7 +131,8 @@ final class CreditTransferTest {
           },
           {"TR330006100519786457841326 Deniz", "the IBAN is outside SEPA"}
         }) {
-      assertNull(Payment.of(withdrawal(1, EUR, 1, each[0]), EUR));
+      assertThrows(
+          IllegalArgumentException.class, () -> Payment.of(withdrawal(1, EUR, 1, each[0]), EUR));
       assertEquals(each[1], Payment.obstacle(withdrawal(1, EUR, 1, each[0]), EUR));
     }
   }
@@ -141,11 +141,19 @@ final class CreditTransferTest {
   void payoutUnsupportedByBanksIsManual() {
     String iban = "DE02120300000000202051";
     Token beans = new Token(3, "BEANS", 0);
-    assertNull(Payment.of(withdrawal(1, EUR, 1, "cash desk"), EUR));
-    assertNull(Payment.of(withdrawal(1, beans, 1, iban), beans));
-    assertNull(Payment.of(withdrawal(1, CHF, 1, iban), CHF), "a hundredth of a Rappen");
-    assertNull(Payment.of(withdrawal(1, EUR, 100_000_000_000L, iban), EUR));
-    assertNull(Payment.of(withdrawal(1, EUR, 1, iban), null));
+    assertThrows(
+        IllegalArgumentException.class, () -> Payment.of(withdrawal(1, EUR, 1, "cash desk"), EUR));
+    assertThrows(
+        IllegalArgumentException.class, () -> Payment.of(withdrawal(1, beans, 1, iban), beans));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Payment.of(withdrawal(1, CHF, 1, iban), CHF),
+        "a hundredth of a Rappen");
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Payment.of(withdrawal(1, EUR, 100_000_000_000L, iban), EUR));
+    assertThrows(
+        IllegalArgumentException.class, () -> Payment.of(withdrawal(1, EUR, 1, iban), null));
   }
 
   @Test

@@ -119,7 +119,9 @@ final class ReconciliationTest {
     String tuesday = file(53, credit(11, 15, "H1", transaction("festival")));
     creditAsAdvised(assertProblem(tuesday, "names no address"), BEN, 15);
     assertClean(monday, tuesday);
-    assertProblem(file(54, credit(11, 15, "H1", transaction(BEN))), "credited manually");
+    assertClean(file(54, credit(11, 15, "H1", transaction(BEN))));
+    creditAsAdvised(assertProblem(file(53, credit(12, 15, "H2"))), ANNA, 15);
+    assertProblem(file(54, credit(12, 15, "", transaction(BEN))), "credited manually");
     assertEquals(15, importer.credited(BEN));
   }
 
@@ -266,7 +268,7 @@ final class ReconciliationTest {
     String paid = debit(10, 25, "A", transaction("", name));
     String returned = credit(12, 25, "B", transaction("", name, RETURN));
     assertEquals(1, importer.read(file(53, paid)).paid().size());
-    assertProblem(file(53, credit(11, 1, "C", transaction("", name))), "not booked as a return");
+    assertProblem(file(53, credit(11, 1, "C", transaction("", name))), "does not call it a return");
     assertEquals(List.of(), withdrawals.payable(9));
     assertEquals(1, importer.read(file(54, returned)).returned().size());
     long second = importer.ledger().payouts().order(withdrawal, "second order", "treasurer");
@@ -293,7 +295,7 @@ final class ReconciliationTest {
     assertEquals(1, withdrawals.payable(9).size());
     assertEquals(preview, List.of(assertProblem(twice, "paid twice", "D1", "D2")));
     assertProblem(twice, "paid twice", "D1", "D2");
-    assertClean(twice, file(53, credit(12, 25, "R", payout)));
+    assertClean(twice, file(53, reversed(credit(12, 25, "R", payout))));
     assertEquals(List.of(), withdrawals.payable(9));
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -13,7 +14,11 @@ import java.util.stream.Stream;
 
 /** Reads bank files into a ledger as {@code gateway credit} does, without paying on the mesh. */
 public record TestBankImporter(PrimaryLedger ledger) {
-  private static final Committee COMMITTEE = TestCommittee.of(1, 1, 1, 1).committee();
+  /** The number of the gateway's {@link #address}. */
+  static final int GATEWAY = 60_000;
+
+  static final Committee COMMITTEE =
+      TestCommittee.of(1, 1, 1, 1).withGateways(TestCommittee.key(GATEWAY).publicKey()).committee();
 
   public static String address(int person) {
     return Address.format(TestCommittee.key(person).publicKey());
@@ -38,7 +43,8 @@ public record TestBankImporter(PrimaryLedger ledger) {
                         each.token(),
                         each.amount(),
                         each.name()))
-            .toList());
+            .toList(),
+        Channel.BANK);
     return result;
   }
 

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.bank.CamtFixtures;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
+import io.meshpay.gateway.bank.TestBankImporter;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -169,17 +171,17 @@ final class BankFilesTest {
                 + entry("DBIT", "20.00", PayoutEndToEndId.of(paid), "")
                 + entry("DBIT", "4.99", PayoutEndToEndId.of(other), "")
                 + entry("CRDT", "7.00", "NOTPROVIDED", "for Ben")
-                + entry("CRDT", "5.00", PayoutEndToEndId.of(other), ANNA));
+                + entry("CRDT", "5.00", PayoutEndToEndId.of(other), ANNA)
+                    .replace("<Sts>", "<RvslInd>true</RvslInd><Sts>"));
     JsonNode trial = run(1, "credit", "--file", file, "--dry-run");
     assertEquals("12.50", trial.path("amount").asString());
     assertEquals(1, trial.path("paidWithdrawals").size());
     assertEquals("1", trial.path("paidWithdrawals").path(0).asString());
     assertEquals(
         List.of(
+            "entry 3: 4.99 USD, reference B4.99: it names a payout of another amount",
             "entry 4: 7.00 USD, reference B7.00: it names no address (mp1...). If it is a top-up,"
-                + " credit it with --to, --amount and --id ID",
-            "entry 3: 4.99 USD, reference B4.99: withdrawal 2 is for 5.00 USD, so it is"
-                + " not marked as paid"),
+                + " credit it with --to, --amount and --id ID"),
         trial
             .path("problems")
             .valueStream()
@@ -191,6 +193,59 @@ final class BankFilesTest {
       assertEquals(List.of(paid, other), ledger.withdrawals().payable(10));
     }
     run(2, "credit", "--file", file, "--dry-run", "--batch", "again");
+  }
+
+  @Test
+  void booksAndUndoesAFailedPayout() throws Exception {
+    String id = PayoutEndToEndId.of(withdraw(0, 2_000, IBAN));
+    try (PrimaryLedger ledger = ledger()) {
+      new TestBankImporter(ledger)
+          .read(
+              Files.readString(
+                  statement(entry("DBIT", "20.00", id, "") + entry("CRDT", "17.00", "", ""))));
+    }
+    String entry = run(1, "bank").at("/entries/0/entry").asString();
+    run(2, "bank", "--book", entry, "--as=gift");
+    run(1, "bank", "--book", entry, "--as=failed-payout", "--transfer", id);
+    run(0, "bank", "--book", entry, "--as=failed-payout", "--transfer", id, "--charge=3");
+    assertEquals("FAILED", run(0, "bank", "--all").at("/transfers/0/state").asString());
+    try (PrimaryLedger ledger = ledger()) {
+      TestBankImporter importer = new TestBankImporter(ledger);
+      String proven =
+          Files.readString(
+              statement(
+                  CamtFixtures.reversed(entry("CRDT", "17.00", id.replace("MP-1-", "MP-9-"), ""))));
+      assertTrue(importer.problems(proven).contains("it was booked otherwise"));
+    }
+    for (String step : List.of("--undo=" + entry, "--failed=" + id, "--not-failed=" + id)) {
+      assertEquals(
+          step.startsWith("--failed") ? "FAILED" : "DONE",
+          run(0, "bank", "--all", step).at("/transfers/0/state").asString());
+    }
+  }
+
+  @Test
+  void aReturnAndItsTransferNameTheRecipientOfThatTime() throws Exception {
+    BookedWithdrawal withdrawal = withdraw(0, 2_000, IBAN);
+    order(0, "one.xml");
+    run(0, "bank", "--failed", PayoutEndToEndId.of(withdrawal));
+    String parties =
+        "<RltdPties><Dbtr><Nm>Market</Nm></Dbtr><DbtrAcct><Id><IBAN>DE1</IBAN></Id></DbtrAcct><Cdtr><Nm>Anna</Nm></Cdtr></RltdPties>";
+    try (PrimaryLedger ledger = ledger()) {
+      ledger.payouts().order(withdrawal.withRecipient("corrected"), "second", "olga");
+      new TestBankImporter(ledger)
+          .read(
+              Files.readString(
+                  statement(
+                      CamtFixtures.credit(
+                          12,
+                          20,
+                          "R",
+                          CamtFixtures.transaction("", parties, CamtFixtures.RETURN)))));
+    }
+    JsonNode listed = run(1, "bank", "--all");
+    assertEquals("Anna", listed.at("/entries/0/party").asString());
+    assertEquals(IBAN, listed.at("/transfers/1/to").asString());
   }
 
   @Test

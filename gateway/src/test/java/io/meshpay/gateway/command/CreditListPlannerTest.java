@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.CreditOrderId;
@@ -19,11 +21,14 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.list.CreditList;
 import io.meshpay.gateway.list.DerivedWallets;
+import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.gateway.list.WalletDirectory;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.testing.TestCommittee;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -55,6 +60,9 @@ final class CreditListPlannerTest {
   @TempDir private Path folder;
   private PrimaryLedger ledger;
   private String wallets = "wallets";
+  private @Nullable String confirmation;
+  private @Nullable String sheet;
+  private ListDifference difference = new ListDifference("", List.of(), false);
 
   @BeforeEach
   void open() throws Exception {
@@ -77,17 +85,19 @@ final class CreditListPlannerTest {
     CreditInputOptions options = new CreditInputOptions();
     options.file = Path.of(file);
     options.batch = batch;
+    options.sheet = sheet;
+    options.confirmation = confirmation;
     options.newWallets = folder.resolve(wallets);
     CreditList list =
         CreditList.read(text.replace(' ', '\n').replace("@A", A).replace("@B", B), EUR);
     assertEquals(List.of(), list.problems());
-    long newestId = CreditListPlanner.newestCreditId(ledger);
+    CreditListPlanner planner = new CreditListPlanner(ledger, options, derived());
     List<Credit> credits =
-        CreditListPlanner.of(ledger, options, derived(), list.lines(), false).stream()
+        planner.plan(list, false, each -> difference = each).stream()
             .map(PlannedCredit::credit)
             .toList();
     return () ->
-        CreditListPlanner.book(ledger, options, credits, newestId).stream()
+        planner.book(credits).stream()
             .filter(CreditBooking::isNew)
             .map(each -> each.credit().amount())
             .toList();
@@ -133,6 +143,15 @@ final class CreditListPlannerTest {
     String edited = "name,address,amount Anna,,7 Anna,,6 Anna,,5 ,@A,40 ,@A,30 ,@A,20 ,@A,10";
     assertEquals(List.of(7L, 40L, 20L), credit("a.csv", "a.csv", edited));
     assertEquals(List.of(), credit("a.csv", null, edited));
+  }
+
+  @Test
+  void anotherSheetOfACreditedWorkbookNeedsItsBatch() throws Exception {
+    credit("a.xlsx", null, "name,amount Anna,5");
+    sheet = "May";
+    assertRefused("a.xlsx", "name,amount Anne,6", "continue it with --batch \"a.xlsx\"");
+    assertEquals(List.of(6L), credit("a.xlsx", "a.xlsx[May]", "name,amount Anne,6"));
+    assertEquals(List.of(7L), credit("a.xlsx", null, "name,amount Anne,6 Ben,7"));
   }
 
   @Test
@@ -203,7 +222,8 @@ final class CreditListPlannerTest {
   void aNumberIsTheSameWithoutTheZerosThatAWorkbookDropsOrAdds() throws Exception {
     credit("a", null, "id,name,amount 1.10,Anna,5 ,0001.101,6 ,2.50,9");
     assertEquals(List.of(), credit("a", null, "id,name,amount 1.1,Anna,5 ,1.101,6 ,2.5,9"));
-    assertEquals(List.of(5L), credit("a", null, "id,name,amount 1.1,Anna,5 1.10,Anna,5"));
+    assertEquals(
+        List.of(5L), credit("a", null, "id,name,amount 1.1,Anna,5 1.10,Anna,5 ,1.101,6 ,2.5,9"));
   }
 
   @Test
@@ -253,13 +273,23 @@ final class CreditListPlannerTest {
     "1.2.27,2.1.27,Anna",
     "06035123456789123,6035123456789120,Anna",
     "6035123456789237,6035123456789240,Anna",
+    "73928e03,73928000,Anna",
+    "HH-007,7,Anna",
+    "MAR-01,03/01/27,Anna",
+    "Mar-01,Mar-27,Anna",
+    "Okt-01,Okt-27,Anna",
+    "June-01,June-27,Anna",
+    "2027-01-01,01Jan2027,Anna",
+    "7,HH-007,Anna",
+    "123456789012,123457000000,Anna",
+    "01/02/27,02/01/27,Anna",
     "007,7,Anne"
   })
   void aLineThatMayBeAReformattedCreditIsRefused(String id, String saved, String name)
       throws Exception {
     String credited = "id,name,amount " + id + ",Anna,5";
     credit("a", null, credited);
-    assertRefused("a", "id,name,amount " + saved + "," + name + ",5", "under the id " + id);
+    assertRefused("a", "id,name,amount " + saved + "," + name + ",5", "--confirm 1-new-1-missing-");
     assertEquals(List.of(5L), credit("a", null, credited + " " + saved + "," + name + ",5"));
   }
 
@@ -271,11 +301,99 @@ final class CreditListPlannerTest {
     "27,2027",
     "1.2.27,1.3.27",
     "12345678,1234abcd",
-    "A-9,B.10"
+    "A-9,B.10",
+    "order-99,order-100",
+    "0b6f1c1e-7a52-4d0c-9d3e-2f6a8c4b1e07,5c1d9e20-33ab-4f6e-8a41-7d0e6b2c9f58"
   })
   void aFileThatHoldsOnlyNewIdsIsNewMoney(String id, String next) throws Exception {
     credit("a", null, "id,name,amount " + id + ",Anna,5");
     assertEquals(List.of(5L), credit("a", null, "id,name,amount " + next + ",Anna,5"));
+  }
+
+  @Test
+  void aConfirmationCoversOneDifference() throws Exception {
+    credit("a", null, "id,name,amount 1,Anna,5 2,Bert,6 3,Cara,7");
+    String edited = "id,name,amount 1,Anna,5 2,Bert,8 4,Dirk,9";
+    assertRefused("a", edited, "--confirm 1-new-1-missing-");
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    difference.print(new Output(out, out, false), EUR, Output.object());
+    assertEquals(
+        List.of(
+            "Compared with earlier credits: 1 new, 1 already paid, 1 changed, 1 missing.",
+            "  new: Dirk (4), 9",
+            "  changed: Bert (2), 8",
+            "  missing: Cara (3), 7"),
+        text.toString().lines().toList());
+
+    confirmation = difference.code();
+    assertRefused("a", edited.replace("Dirk,9", "Dirk,90"), "another difference");
+    assertRefused("a", edited.replace("Dirk", "Dora"), "another difference");
+    assertEquals(List.of(9L), credit("a", null, "id,name,amount 4,Dirk,9 2,Bert,8 1,Anna,5"));
+    assertEquals(List.of(), credit("a", null, edited));
+    assertEquals(List.of(4L), credit("a", null, edited + " 5,Eve,4"), "it has only grown");
+    assertRefused("a", edited + " 6,Finn,3", "another difference");
+    assertRefused("a", edited + " 5,Eve,4 X,Cara,7", "another difference");
+  }
+
+  @Test
+  void aListHasNotOnlyGrownIfALaterVersionHasPaidOtherLines() throws Exception {
+    credit("a", null, "name,amount Anna,5 Bert,6");
+    assertEquals(List.of(7L), credit("a", null, "name,amount Jörg,7"));
+    assertRefused("a", "name,amount Anna,5 Bert,6 Joerg,7", "--confirm 1-new-1-missing-");
+    assertEquals(List.of(8L), credit("a", null, "name,amount Anna,5 Bert,6 Jörg,7 Dirk,8"));
+  }
+
+  @Test
+  void oneBatchTakesSeveralFilesAndSingleCredits() throws Exception {
+    String crew = "id,name,amount 1,Anna,5 2,Bert,5";
+    String guests = "id,name,amount 3,Cara,5 4,Anna,6";
+    credit("crew", "all", crew);
+    var _ = ledger.book(List.of(new Credit("all: slip", A, "EUR", 5, "")), Channel.OTHER);
+    assertEquals(List.of(5L, 6L), credit("guests", "all", guests));
+    assertEquals(List.of(5L), credit("crew", "all", crew + " 5,Dirk,5"));
+    assertEquals(List.of(5L), credit("guests", "all", guests + " 6,Eve,5"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Zoë,Zo?", "Zoë,ZoÃ«", "Анна,????", "Анна,Àííà", "MAR-01,03/01/27", "HH-007,7"})
+  void aListWhoseNamesHaveAllChangedIsKnownUnderAnyName(String name, String saved)
+      throws Exception {
+    credit("a", null, "name,amount " + name + ",5");
+    assertRefused("a", "name,amount " + saved + ",5", "--confirm");
+    assertRefused("b", "name,amount " + saved + ",5", "--batch \"a\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Zoë,Zo?", "12E4,120000", "Jörg,Joerg"})
+  void aRespelledLineIsKnownInAnotherFileThatHasGrown(String name, String saved) throws Exception {
+    credit("crew", "guests", "name,amount Anna,4 " + name + ",5");
+    credit("guests", null, "name,amount Cara,7");
+    assertRefused("guests", "name,amount Cara,7 " + saved + ",5", "--confirm 1-new-2-missing-");
+  }
+
+  @Test
+  void otherNamesAreOtherPeopleUnlessAllAmountsRecur() throws Exception {
+    credit("a", null, "name,amount Анна,5 1001,5 Zoë,5");
+    assertEquals(3, credit("a", null, "name,amount Иван,5 1002,5 René,5").size());
+    assertEquals(3, credit("b", null, "name,amount Олег,5 1003,5 Jörg,6").size());
+    assertRefused("b", "name,amount Oleg,5 Guest,5 Joerg,6", "--confirm 3-new-3-missing-");
+  }
+
+  @Test
+  void anIdThatCollapsesIntoAnotherIsReportedAndPaysNothing() throws Exception {
+    credit("a", null, "id,name,amount 12E4,Anna,5 120000,Bert,6");
+    assertRefused("a", "id,name,amount 120000,Anna,5 3,Cara,7", "--confirm 1-new-1-missing-");
+    assertRefused("a", "id,name,amount 4,Anna,5 120000,Bert,6", "--confirm 1-new-1-missing-");
+  }
+
+  @Test
+  void anIdThatChangedBeforeARestoreIsNotPaidAgain() throws Exception {
+    credit("a", null, "id,name,amount 1,Anna,5 12E4,Bert,5");
+    restore(ledger.after(0, 100));
+    assertRefused("a", "id,name,amount 1,Anna,5 120000,Bert,5", "--confirm 1-new-1-missing-");
+    assertRefused("a", "id,name,amount 1,Zoe,5 12E4,Bert,5 3,Anna,5", "--confirm");
+    assertEquals(List.of(5L), credit("a", null, "id,name,amount 1,Anna,5 12E4,Bert,5 3,Cara,5"));
   }
 
   @Test
@@ -301,9 +419,27 @@ final class CreditListPlannerTest {
   }
 
   @Test
+  void aSumOfPaidLinesNeedsAConfirmation() throws Exception {
+    // Version 1.1.0 booked a list without recording it.
+    var _ =
+        ledger.book(
+            List.of(
+                new Credit("a: 1", A, "EUR", 5, "Anna"), new Credit("a: 2", B, "EUR", 6, "Bert")));
+    String list = "id,name,amount 1,Anna,5 2,Bert,6 3,Crew,11 4,Dirk,8";
+    assertRefused("a", list, "Delete line 4 if it is a total");
+    confirmation = difference.code();
+    assertEquals(List.of(11L, 8L), credit("a", null, list));
+    confirmation = null;
+    assertRefused("a", list + " 5,Eve,19", "Delete line 6");
+    assertEquals(List.of(19L, 1L), credit("a", null, list + " 5,Eve,19 6,Finn,1"));
+    assertEquals(List.of(), credit("a", null, list));
+    assertEquals(4, credit("b", "b", list).size());
+  }
+
+  @Test
   void twoThousandIsNotTwo() throws Exception {
     credit("a", null, "id;name;amount 2;Guest;10");
-    assertRefused("a", "id;name;amount 2,000;Guest;10", "under the id 2;");
+    assertRefused("a", "id;name;amount 2,000;Guest;10", "--confirm 1-new-1-missing-");
     assertEquals(List.of(15L), credit("b", null, "id;name;amount 2,000;Guest;15"));
     assertEquals(2, Set.copyOf(accounts()).size());
   }

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.export.ExportTable;
 import io.meshpay.gateway.list.CreditLine;
 import io.meshpay.gateway.list.CreditList;
 import io.meshpay.protocol.committee.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.dhatim.fastexcel.Workbook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +31,13 @@ final class XlsxWorkbookTest {
       "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
   private static List<String> rows(Map<String, byte[]> parts) throws Exception {
+    return rows(parts, SheetChoice.NONE);
+  }
+
+  private static List<String> rows(Map<String, byte[]> parts, SheetChoice sheet) throws Exception {
     assertTrue(XlsxWorkbook.isWorkbook(parts));
     List<String> rows = new ArrayList<>();
-    new XlsxWorkbook(parts)
+    new XlsxWorkbook(parts, sheet)
         .forEachRow(
             (cells, number, isHidden) ->
                 rows.add(number + (isHidden ? " hidden: " : ": ") + String.join("|", cells)));
@@ -113,7 +121,7 @@ final class XlsxWorkbookTest {
         "xl/worksheets/sheet1.xml",
         "<worksheet><sheetData/><mergeCells><mergeCell ref=\"A4:A9\"/></mergeCells></worksheet>"
             .getBytes(StandardCharsets.UTF_8));
-    return new XlsxWorkbook(parts);
+    return new XlsxWorkbook(parts, SheetChoice.NONE);
   }
 
   @Test
@@ -149,6 +157,92 @@ final class XlsxWorkbookTest {
         assertThrows(
                 IllegalArgumentException.class, () -> CreditList.read(table("B5:B7", rows), euro))
             .getMessage());
+  }
+
+  private static void edit(Map<String, byte[]> parts, String part, String from, String to) {
+    parts.computeIfPresent(
+        part,
+        (_, bytes) ->
+            new String(bytes, StandardCharsets.UTF_8)
+                .replace(from, to)
+                .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void severalSheetsWithDataNeedAChoice() throws Exception {
+    Map<String, byte[]> parts = excel("<c><v>1</v></c><c><v>25</v></c>");
+    edit(parts, "xl/workbook.xml", "hidden", "visible");
+    edit(
+        parts,
+        "xl/worksheets/sheet1.xml",
+        "<sheetData/>",
+        "<sheetData><row r='1'><c t='s'><v>1</v></c></row></sheetData>");
+    assertEquals(List.of("3: 1|25"), rows(parts), "a note is no data");
+
+    edit(parts, "xl/worksheets/sheet1.xml", "</row>", "<c><v>40</v></c></row>");
+    assertEquals(
+        "several sheets have data; choose \"Lists\" or \"Visitors\" with --sheet",
+        assertThrows(IllegalArgumentException.class, () -> rows(parts)).getMessage());
+    assertEquals(List.of("3: 1|25"), rows(parts, SheetChoice.option("Visitors")));
+    assertEquals(List.of("1: Ben, the cook|40"), rows(parts, SheetChoice.option("Lists")));
+    assertThrows(IllegalArgumentException.class, () -> rows(parts, SheetChoice.option("March")));
+
+    edit(parts, "xl/workbook.xml", "visible", "hidden");
+    assertEquals(List.of("3: 1|25"), rows(parts));
+    assertThrows(IllegalArgumentException.class, () -> rows(parts, SheetChoice.option("Lists")));
+  }
+
+  @Test
+  void readsAStrictWorkbookWithItsDates() throws Exception {
+    Map<String, byte[]> parts =
+        excel(
+            """
+    <c s="1" t="d"><v>2026-12-21</v></c><c t="d" s="1"><v>2026-12-21T00:00:00Z</v></c>
+    <c s="1" t="d"><v>2026-12-21T12:00:00.000</v></c><c t="d"/><c><v>12.5</v></c>""");
+    edit(
+        parts,
+        "xl/workbook.xml",
+        RELATIONS,
+        "http://purl.oclc.org/ooxml/officeDocument/relationships");
+    assertEquals(List.of("3: 2026-12-21|2026-12-21|2026-12-21T12:00||12.5"), rows(parts));
+  }
+
+  @Test
+  void unusedRowsOfAFormAreEmpty() throws Exception {
+    CreditList list =
+        CreditList.read(
+            table(
+                "A1:C1",
+                "name,amount,done",
+                "Anna,5@0,false",
+                ",,false",
+                ",0@0,FALSCH",
+                ",,true",
+                "Bert,,false",
+                "```"),
+            new Token(1, "EUR", 2));
+    assertEquals(List.of("Anna"), list.lines().stream().map(CreditLine::name).toList());
+    assertEquals(
+        List.of("line 7", "line 8"),
+        list.problems().stream().map(each -> each.substring(0, 6)).toList());
+  }
+
+  @Test
+  void readsAZip64Stream() throws Exception {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try (Workbook book = new Workbook(file, "test", null)) {
+      book.newWorksheet("List").value(0, 0, "Anna");
+    }
+    assertEquals(List.of("1: Anna"), rows(ZipExtractor.unpack(file.toByteArray())));
+  }
+
+  @Test
+  void readsAnExportedWorkbook() throws Exception {
+    ExportTable table = new ExportTable(ExportTable.Dialect.MINIMAL, "id,name,amount,day");
+    table.row("007", "=Zoë & <Ben>", new BigDecimal("-3.05"), LocalDate.of(2027, 7, 16));
+    assertEquals(
+        List.of("1: id|name|amount|day", "2: 007|=Zoë & <Ben>|-3.05|2027-07-16"),
+        rows(ZipExtractor.unpack(table.xlsx())));
   }
 
   @Test
@@ -241,7 +335,7 @@ final class XlsxWorkbookTest {
     assertEquals(FileKind.XML, FileKind.of("\ufeff\r\n<?xml?>".getBytes(StandardCharsets.UTF_8)));
     assertEquals(FileKind.XML, FileKind.of("<Document/>".getBytes(StandardCharsets.UTF_16)));
     assertEquals(FileKind.TEXT, FileKind.of("name,amount".getBytes(StandardCharsets.UTF_16)));
-    assertEquals(FileKind.TEXT, FileKind.of(new byte[0]));
+    assertThrows(IllegalArgumentException.class, () -> FileKind.of(new byte[0]));
     assertEquals(FileKind.PDF, FileKind.of("%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -280,10 +374,32 @@ final class XlsxWorkbookTest {
                 + cells.formatted(5, "Bert", "6")
                 + "</row><row r=\"6\" hidden=\"false\">"
                 + cells.formatted(6, "Cara", "7"));
-    CreditList list = CreditList.read(new XlsxWorkbook(parts), new Token(1, "EUR", 2));
+    CreditList list =
+        CreditList.read(new XlsxWorkbook(parts, SheetChoice.NONE), new Token(1, "EUR", 2));
     assertEquals(List.of("Cara"), list.lines().stream().map(CreditLine::name).toList());
     assertEquals(2, list.problems().size());
     assertTrue(list.problems().getFirst().startsWith("line 4: the row is hidden"));
+  }
+
+  @Test
+  void aDamagedArchiveIsRefusedOrUnchanged() throws Exception {
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    try (ZipOutputStream out = new ZipOutputStream(zip)) {
+      out.putNextEntry(new ZipEntry("a"));
+      out.write('5');
+    }
+    for (int i = 0; i < zip.size(); i++) {
+      byte[] damaged = zip.toByteArray();
+      damaged[i] ^= 8;
+      try {
+        ZipExtractor.unpack(damaged)
+            .values()
+            .forEach(each -> assertEquals("5", new String(each, StandardCharsets.UTF_8)));
+      } catch (IllegalArgumentException e) {
+        assertTrue(
+            String.valueOf(e.getMessage()).matches("(?s).*(corrupt|unpack it).*"), e::toString);
+      }
+    }
   }
 
   @Test

@@ -10,9 +10,10 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.config.GatewayConfig.Tls;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.FakeIssuerAccount;
-import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.CreditWorker;
+import io.meshpay.gateway.credit.FakeIssuerAccount;
+import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.Payees;
@@ -79,7 +80,7 @@ final class HttpApiTest {
 
   @TempDir private Path folder;
   private PrimaryLedger ledger;
-  private DepositWorker payouts;
+  private CreditWorker worker;
   private GatewayHealthMonitor watch;
   private HttpApi api;
   private int port;
@@ -90,16 +91,16 @@ final class HttpApiTest {
   void open() throws Exception {
     ledger =
         LedgerDatabase.openFile(folder.resolve("bank.books"), System::currentTimeMillis, registry);
-    payouts =
-        DepositWorker.start(
-            new DepositProcessor(ledger, issuance, committee::committee, this::guard),
+    worker =
+        CreditWorker.start(
+            new CreditIssuer(ledger, issuance, committee::committee, this::guard),
             () -> {},
             metrics);
-    watch = GatewayHealthMonitor.start(ledger, () -> "", _ -> payouts.booked());
+    watch = GatewayHealthMonitor.start(ledger, () -> "", _ -> worker.booked());
     metrics.add("gateway-1", watch::view);
     api = api(Map.of(TOKEN, ApiScope.CONSOLE, "till", ApiScope.TILL, "desk", ApiScope.DESK));
     port = api.open("127.0.0.1", 0);
-    Await.until(payouts::isLedgerVerified);
+    Await.until(worker::isLedgerVerified);
   }
 
   private void guard(long walletNextNumber) throws NotPaidException {
@@ -114,8 +115,8 @@ final class HttpApiTest {
   @Test
   void nothingIsBookedWhileTheLedgerIsBehind() throws Exception {
     isLedgerBehind = true;
-    payouts.booked();
-    Await.until(payouts::isLedgerBehind);
+    worker.booked();
+    Await.until(worker::isLedgerBehind);
     assertEquals(503, credit("first", "1.00").statusCode());
     assertEquals(List.of(), ledger.after(0, 1));
   }
@@ -133,13 +134,13 @@ final class HttpApiTest {
                     null,
                     FormatLevel.LATEST),
             watch::view,
-            payouts::problem,
+            worker::problem,
             () -> LedgerCopies.NONE);
     return new HttpApi(
         vertx,
         committee::committee,
         ledger,
-        payouts,
+        worker,
         new SiteOperations()
             .serve(Till.Login.class, (_, request) -> request)
             .serve(Cashier.Balance.class, (_, _) -> new Request.Done())
@@ -162,7 +163,7 @@ final class HttpApiTest {
     http.close();
     api.close();
     watch.close();
-    payouts.close();
+    worker.close();
     ledger.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
   }
@@ -286,8 +287,8 @@ final class HttpApiTest {
         .withdrawals()
         .markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal(0, false)).id());
     isLedgerBehind = true;
-    payouts.booked();
-    Await.until(payouts::isLedgerBehind);
+    worker.booked();
+    Await.until(worker::isLedgerBehind);
     assertEquals(503, claim(1, "desk 1"), "the ledger may have lost an earlier payout");
     assertTrue(ledger.withdrawals().after(0, 1).getFirst().isUnpaid());
   }
@@ -298,14 +299,14 @@ final class HttpApiTest {
         .withdrawals()
         .markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal(0, false)).id());
     isQuorumLost = true;
-    payouts.booked();
-    Await.until(() -> !payouts.isLedgerVerified());
+    worker.booked();
+    Await.until(() -> !worker.isLedgerVerified());
     assertEquals(503, claim(1, "desk 1"));
     assertTrue(ledger.withdrawals().after(0, 1).getFirst().isUnpaid());
 
     isQuorumLost = false;
-    payouts.booked();
-    Await.until(payouts::isLedgerVerified);
+    worker.booked();
+    Await.until(worker::isLedgerVerified);
     assertEquals(201, claim(1, "desk 1"));
   }
 

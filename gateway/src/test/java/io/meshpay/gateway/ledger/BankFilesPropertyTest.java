@@ -82,7 +82,11 @@ final class BankFilesPropertyTest {
             // The payout and its return alternate.
             for (int type = 52; type <= 54; type++) {
               String entry = entry(type, day, 7, number, "", name);
-              add(type, isPaid ? entry : entry.replace("CRDT", "DBIT"), statement, intraday);
+              add(
+                  type,
+                  isPaid ? CamtFixtures.reversed(entry) : entry.replace("CRDT", "DBIT"),
+                  statement,
+                  intraday);
             }
             isPaid = !isPaid;
           } else if (random.nextInt(5) == 0) {

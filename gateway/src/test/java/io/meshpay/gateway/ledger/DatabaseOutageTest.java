@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.FakeIssuerAccount;
-import io.meshpay.gateway.http.DepositWorker;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.CreditWorker;
+import io.meshpay.gateway.credit.FakeIssuerAccount;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
@@ -68,11 +68,11 @@ final class DatabaseOutageTest {
   private void paidOutAcrossAnOutage(BreakableTcpProxy cable, PrimaryLedger ledger)
       throws Exception {
     GatewayMetrics metrics = new GatewayMetrics(new SimpleMeterRegistry(), committee.committee());
-    DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
+    CreditIssuer issuer = new CreditIssuer(ledger, issuance, committee::committee);
     List<CreditBooking> _ = ledger.book(credits());
-    try (DepositWorker payouts = DepositWorker.start(depositor, () -> {}, metrics);
+    try (CreditWorker worker = CreditWorker.start(issuer, () -> {}, metrics);
         GatewayHealthMonitor watch =
-            GatewayHealthMonitor.start(ledger, () -> "", state -> changed(state, payouts))) {
+            GatewayHealthMonitor.start(ledger, () -> "", state -> changed(state, worker))) {
       Await.until(() -> issuance.payments.size() >= CREDITS / 10);
       cable.cut();
       await(GatewayState.BOOKS_AWAY);
@@ -94,9 +94,9 @@ final class DatabaseOutageTest {
     }
   }
 
-  private void changed(GatewayState state, DepositWorker payouts) {
+  private void changed(GatewayState state, CreditWorker worker) {
     if (state == GatewayState.SERVING) {
-      payouts.booked();
+      worker.booked();
     }
     states.add(state);
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.gateway.bank.TreasurerScenario;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.testing.Await;
 import java.nio.charset.StandardCharsets;
@@ -139,5 +140,10 @@ final class PostgresLedgerTest extends PrimaryLedgerContract {
     String message = String.valueOf(failure.getMessage());
     assertTrue(message.contains("127.0.0.1:1/books cannot be opened"), message);
     assertTrue(!message.contains("secret"), message);
+  }
+
+  @Test
+  void aTreasurerReconcilesTheLedgerWithTheBank() throws Exception {
+    new TreasurerScenario(ledger()).run();
   }
 }

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract tests that every ledger implementation must pass. */
-abstract class PrimaryLedgerContract
-    implements WithdrawalRepositoryContract, RecoveryContract, SalesContract {
+abstract class PrimaryLedgerContract implements WithdrawalRepositoryContract, RecoveryContract {
   private static final String DESK = "mp1desk";
   private static final String OTHER_DESK = "mp1other";
   private static final Credit ANNA = new Credit("a", "mp1anna", "USD", 1_000, "Anna");
@@ -138,7 +137,7 @@ abstract class PrimaryLedgerContract
     assertEquals(List.of("b"), owedTo(DESK));
     Turnover sum = ledger.turnover(0, Long.MAX_VALUE).getFirst();
     assertEquals(BigInteger.valueOf(500), sum.owed());
-    assertEquals(1, sum.deposits());
+    assertEquals(1, sum.topUps());
     assertEquals(BigInteger.valueOf(1_000), ledger.turnoverOf(DESK).getFirst().issued());
     assertEquals(List.of(), ledger.turnoverOf(OTHER_DESK));
   }
@@ -164,14 +163,14 @@ abstract class PrimaryLedgerContract
 
   @Test
   void refundIsBookedOnce() throws Exception {
-    Refund back = new Refund("ab", "mp1anna", "USD", 300);
-    ledger.recordRefunds(DESK, List.of(back));
+    Redemption back = new Redemption("ab", "mp1anna", "USD", 300);
+    ledger.recordRedemptions(DESK, List.of(back));
     nowMillis.addAndGet(1_000);
-    ledger.recordRefunds(DESK, List.of(back, new Refund("cd", "mp1ben", "EUR", 1)));
+    ledger.recordRedemptions(DESK, List.of(back, new Redemption("cd", "mp1ben", "EUR", 1)));
     List<Turnover> sums = ledger.turnover(0, Long.MAX_VALUE);
     assertEquals(List.of("EUR", "USD"), sums.stream().map(Turnover::token).toList());
     assertEquals(BigInteger.valueOf(300), sums.getLast().returned());
-    assertEquals(1, sums.getLast().refunds());
+    assertEquals(1, sums.getLast().redemptions());
     assertEquals(1, ledger.turnover(nowMillis.get(), Long.MAX_VALUE).size());
   }
 
@@ -204,7 +203,7 @@ abstract class PrimaryLedgerContract
       ledger.paid(each.id(), "receipt");
     }
     long secondMillis = nowMillis.addAndGet(1_000);
-    ledger.recordRefunds(DESK, List.of(new Refund("ab", "mp1anna", "USD", 300)));
+    ledger.recordRedemptions(DESK, List.of(new Redemption("ab", "mp1anna", "USD", 300)));
     ledger
         .withdrawals()
         .recordOutcome(

@@ -50,6 +50,9 @@ interface RecoveryContract {
     recovery.adopt(onMesh);
     recovery.adopt(onMesh);
     assertEquals(0, recovery.countUnknown(GATEWAY, 0, 1));
+    assertEquals(1_000, recovery.paidUnitsFrom(GATEWAY, 0, "USD"));
+    assertEquals(0, recovery.paidUnitsFrom(GATEWAY, 1, "USD"));
+    assertEquals(0, recovery.paidUnitsFrom(GATEWAY, 0, "EUR"));
     assertEquals(List.of(true, false), areNew(ledger().preview(List.of(EQUAL, FIRST))));
     assertEquals(1, recovery.unmatched().size(), "a preview changes nothing");
     assertEquals(
@@ -206,8 +209,11 @@ interface RecoveryContract {
         .transactions()
         .commit(
             connection ->
-                JdbcLedger.insert(
-                    connection, largest, new JdbcLedger.Origin(Channel.OTHER, "assets:other"), 1));
+                PrimaryLedger.insert(
+                    connection,
+                    largest,
+                    new PrimaryLedger.Origin(Channel.OTHER, "assets:other"),
+                    1));
     ledger().book(List.of(FIRST));
     assertEquals(
         BigInteger.valueOf(Long.MAX_VALUE).add(BigInteger.valueOf(1_000)),

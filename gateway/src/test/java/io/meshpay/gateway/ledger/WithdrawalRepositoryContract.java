@@ -11,6 +11,7 @@ import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.bank.ManualPayouts.Recording;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -396,5 +397,57 @@ interface WithdrawalRepositoryContract {
     repository.markAcknowledged(booked.id());
     assertFalse(repository.replaceUnacknowledged(replaced, withdrawal(0, false, "mp1three")));
     assertEquals(replaced.withdrawal(), repository.payable(10).getFirst().withdrawal());
+  }
+
+  @Test
+  default void theCashFlowNamesTheChannelOfEveryCreditAndPayout() throws Exception {
+    // Fault L5: the keys are chosen by users, and say nothing about the channel.
+    List<String> ids = List.of("bank: 1", "voucher: 1", "aid:1", "Bank: 1", "desk:1");
+    List<Channel> channels =
+        List.of(Channel.VOUCHER, Channel.DESK, Channel.BANK, Channel.OTHER, Channel.RECOVERED);
+    for (int i = 0; i < ids.size(); i++) {
+      ledger().book(List.of(new Credit(ids.get(i), "mp1a", "USD", 100L << i, "")), channels.get(i));
+    }
+    ledger().book(List.of(new Credit("desk:2", "mp1a", "BEANS", 1, "")));
+    ledger().assign(1, "g", 0);
+    ledger().paid(1, "receipt");
+    ledger().assign(2, "g", 1);
+    WithdrawalRepository withdrawals = ledger().withdrawals();
+    List<Channel> payouts = List.of(Channel.DESK, Channel.SAFE, Channel.BANK);
+    new Payees(ledger().transactions())
+        .set("mp1payer1", new Payees.Payee("tea", Channel.SAFE, "", false));
+    for (int i = 0; i <= payouts.size(); i++) {
+      long id =
+          withdrawals
+              .recordOutcome(
+                  new WithdrawalRecord("mp1payer" + i, i, "USD", 1L << i, "to", false, "g", "", ""))
+              .id();
+      if (i < payouts.size()) {
+        withdrawals.markAcknowledged(id);
+        ledger().payouts().record(id, new Payout.Payer(payouts.get(i), "treasurer", "safe:1"));
+      }
+    }
+
+    CashFlow flow = CashFlow.read(ledger(), "USD");
+    assertEquals(
+        List.of(100L, 200L, 400L, 800L, 1_600L, 1L, 2L, 4L, 8L, 8L, 200L, 100L),
+        List.of(
+                Item.VOUCHERS_IN,
+                Item.CASH_IN,
+                Item.BANK_IN,
+                Item.OTHER_IN,
+                Item.RECOVERED_IN,
+                Item.VISITORS_CASH_OUT,
+                Item.STALLS_CASH_OUT,
+                Item.VISITORS_BANK_OUT,
+                Item.UNPAID,
+                Item.UNACKNOWLEDGED,
+                Item.IN_FLIGHT,
+                Item.ISSUED)
+            .stream()
+            .map(flow::units)
+            .toList());
+    assertEquals(Map.of("mp1a", 100L), CashFlow.vouchers(ledger(), "USD"));
+    assertEquals(3_000, CashFlow.unpaidCreditUnits(ledger(), "mp1a", "USD"));
   }
 }

@@ -105,6 +105,18 @@ final class AmountParserTest {
         "PEN|2|S/.3.50|350",
         "PAB|2|B/. 3|300",
         "INR|2|₹3|300",
+        "INR|2|Rs 500/-|50000",
+        "KES|2|Kshs 1,200.50/=|120050",
+        "SEK|2|30:-|3000",
+        "UAH|2|12,50 грн.|1250",
+        "RUB|2|3 руб.|300",
+        "RSD|2|3 дин|300",
+        "CNY|2|3元|300",
+        "KRW|0|3,000원|3000",
+        "VND|0|20.000đ|20000",
+        "XOF|0|500 FCFA|500",
+        "ILS|2|3 ש״ח|300",
+        "EGP|2|L.E. 3|300",
         "JPY|0|￥1,200|1200",
         "JPY|0|300円|300",
         "IQD|3|1,250,000|1250000000",
@@ -184,7 +196,8 @@ final class AmountParserTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"$20", "20 USD", "20 cents", "20k", "EUR 20 CHF", "ca 20", "£ 20"})
+  @ValueSource(
+      strings = {"$20", "20 USD", "20 cents", "20k", "EUR 20 CHF", "ca 20", "£ 20", "20 грн"})
   void aUnitOtherThanTheTokensIsRefused(String text) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> AmountParser.parse(text, EUR))

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.list.RecipientList.Recipient;
 import io.meshpay.protocol.committee.Token;
@@ -23,7 +24,7 @@ final class RecipientListTest {
 
   private static RecipientList read(String... lines) throws IOException {
     byte[] file = String.join("\r\n", lines).getBytes(StandardCharsets.UTF_8);
-    return RecipientList.read(file, EUR, _ -> {});
+    return RecipientList.read(file, SheetChoice.NONE, EUR, _ -> {});
   }
 
   private static List<String> payments(RecipientList list) {
@@ -75,7 +76,7 @@ final class RecipientListTest {
           List.of(
               new Recipient("line 4", "4711", "Zoë", 1250),
               new Recipient("line 5", "4712", "Ben, the cook", 250)),
-          RecipientList.read(file.readAllBytes(), EUR, _ -> {}).recipients());
+          RecipientList.read(file.readAllBytes(), SheetChoice.NONE, EUR, _ -> {}).recipients());
     }
   }
 

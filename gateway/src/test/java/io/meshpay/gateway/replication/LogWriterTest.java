@@ -28,8 +28,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -52,10 +54,11 @@ final class LogWriterTest {
   private final List<PrimaryLedger> opened = new ArrayList<>();
   private Runnable whileWaiting = () -> {};
   private LedgerLog served = log;
+  private LogPresence presence = LogPresence.POSSIBLE;
 
   private class ForwardingLog implements LedgerLog {
     @Override
-    public LogState submit(LogCommand command) {
+    public LogState submit(LogCommand command) throws IOException {
       return log.submit(command);
     }
 
@@ -89,6 +92,7 @@ final class LogWriterTest {
         disk(machine),
         new LogAccess(
             served,
+            () -> presence,
             new PayloadCipher(new byte[32]),
             (_, _) -> whileWaiting.run(),
             System::nanoTime,
@@ -179,7 +183,7 @@ final class LogWriterTest {
     served =
         new ForwardingLog() {
           @Override
-          public LogState submit(LogCommand command) {
+          public LogState submit(LogCommand command) throws IOException {
             if (command instanceof LogCommand.Append append && append.parts() > 0) {
               Thread.ofPlatform().start(snapshot);
               assertDoesNotThrow(() -> hasStarted.await());
@@ -197,6 +201,101 @@ final class LogWriterTest {
 
     assertTrue(writer("spare").takeOver());
     assertEquals(rows("desk"), rows("spare"));
+  }
+
+  @Test
+  void silentWitnessesStopEveryMachineUnlessTheLogIsAbsent() throws Exception {
+    book(open("backup"), "before the log", 1);
+    List<String> before = rows("backup");
+    var _ = start("desk");
+    served =
+        new ForwardingLog() {
+          @Override
+          public LogState submit(LogCommand command) throws IOException {
+            throw new LogUnavailableException("no answer");
+          }
+
+          @Override
+          public List<Copy> copies() {
+            return List.of(new Copy("north", null, "does not answer"));
+          }
+        };
+
+    for (String machine : List.of("bundle", "backup")) {
+      assertThrows(LogUnavailableException.class, () -> writer(machine).takeOver());
+      assertThrows(LogUnavailableException.class, () -> writer(machine).start());
+      assertEquals(0, disk(machine).writer());
+    }
+    assertThrows(LogUnavailableException.class, () -> writer("backup").join(open("backup")));
+    assertFalse(Files.exists(disk("bundle").file()));
+    assertEquals(before, rows("backup"));
+
+    presence = LogPresence.UNSEEN_AT_TRIAL;
+    assertFalse(writer("backup").start());
+    assertThrows(LogUnavailableException.class, () -> writer("backup").takeOver());
+
+    presence = LogPresence.ABSENT;
+    assertFalse(writer("bundle").start());
+    assertFalse(writer("backup").takeOver());
+    assertThrows(LogUnavailableException.class, () -> writer("desk").start());
+    assertThrows(LogUnavailableException.class, () -> writer("desk").takeOver());
+  }
+
+  @Test
+  void transfersResumeAfterEachFailedPiece() throws Exception {
+    List<Integer> sentParts = new ArrayList<>();
+    Set<Long> failedPages = new HashSet<>();
+    served =
+        new ForwardingLog() {
+          @Override
+          public LogState submit(LogCommand command) throws IOException {
+            if (command instanceof LogCommand.Snapshot && log.state().isComplete()) {
+              throw new IOException("the second snapshot is abandoned");
+            }
+            LogState state = super.submit(command);
+            if (command instanceof LogCommand.Part part && !state.isComplete()) {
+              sentParts.add(part.number());
+              if (sentParts.size() % 2 == 1) {
+                throw new LogUnavailableException("the reply is lost");
+              }
+            }
+            return state;
+          }
+
+          @Override
+          public List<Entry> entriesAfter(long index) throws IOException {
+            if (failedPages.add(index)) {
+              throw new LogUnavailableException("the page is lost");
+            }
+            return super.entriesAfter(index);
+          }
+        };
+    // Each row is a part, and together they exceed what a spool keeps on the heap.
+    TransactionRunner sql = open("desk").transactions();
+    for (int i = 0; i < 12; i++) {
+      sql.update("INSERT INTO site_file VALUES (?, randomblob(100000))", "file " + i);
+    }
+    ReplicatedLedger desk = start("desk");
+    assertTrue(sentParts.size() >= 22);
+    assertEquals(IntStream.range(0, sentParts.size()).mapToObj(i -> i / 2).toList(), sentParts);
+    assertThrows(IOException.class, desk::snapshot);
+    book(desk.ledger(), "one long transaction", 1_500);
+
+    assertTrue(writer("spare").takeOver());
+    assertEquals(rows("desk"), rows("spare"));
+  }
+
+  @Test
+  void manyShortEntriesCauseASnapshot() throws Exception {
+    ReplicatedLedger desk = start("desk");
+    for (int i = 0; i < 100_000; i++) {
+      var _ = log.submit(new LogCommand.Read());
+    }
+    book(desk.ledger(), "paid", 1);
+
+    desk.runRound();
+
+    assertTrue(log.state().entriesSinceBase() < 10);
   }
 
   @Test
@@ -292,7 +391,7 @@ final class LogWriterTest {
     served =
         new ForwardingLog() {
           @Override
-          public LogState submit(LogCommand command) {
+          public LogState submit(LogCommand command) throws IOException {
             if (!image.state().isComplete()) {
               var _ = image.submit(command);
             }

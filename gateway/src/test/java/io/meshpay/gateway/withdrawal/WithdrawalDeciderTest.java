@@ -9,10 +9,12 @@ import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.InMemoryLedger.KilledError;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.AccountInfoRequest;
@@ -28,8 +30,12 @@ import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,17 +43,20 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class WithdrawalDeciderTest {
   private static final SigningKey ALICE = TestCommittee.key(1);
   private static final SigningKey GATEWAY = TestCommittee.key(50);
+  private static final SigningKey SECOND_GATEWAY = TestCommittee.key(51);
   private static final long REQUEST = 42;
 
-  private final TestCommittee committee =
-      TestCommittee.of(1, 1, 1, 1).withGateways(GATEWAY.publicKey());
+  private TestCommittee committee =
+      TestCommittee.of(1, 1, 1, 1).withGateways(GATEWAY.publicKey(), SECOND_GATEWAY.publicKey());
   private final WithdrawalCertificate withdrawal = certificate(0);
   @AutoClose private final InMemoryLedger database = new InMemoryLedger(() -> 0);
   private int stepsUntilKill = Integer.MAX_VALUE;
@@ -62,17 +71,23 @@ final class WithdrawalDeciderTest {
               })
           .withdrawals();
   private long nowMicros = TestCommittee.NOW_MICROS;
-  private final WithdrawalDecider decider = decider(GATEWAY);
+  private final List<WithdrawalRecord> announced = new ArrayList<>();
+  private WithdrawalDecider decider = decider(GATEWAY);
 
   private WithdrawalDecider decider(SigningKey key) {
+    return decider(key, () -> nowMicros, null);
+  }
+
+  private WithdrawalDecider decider(
+      Signer key, LongSupplier clock, @Nullable PayoutDetailsLog log) {
     return new WithdrawalDecider(
-        committee::committee,
+        () -> committee.committee(),
         key,
         SignatureVerifiers.best(),
         withdrawals,
-        () -> nowMicros,
-        _ -> {},
-        null);
+        clock,
+        announced::add,
+        log);
   }
 
   private WithdrawalCertificate certificate(long number) {
@@ -100,11 +115,11 @@ final class WithdrawalDeciderTest {
   /** Asserts that a request is refused and that the ledger is unchanged. */
   private void assertRefused(ErrorCode code, long detail, Message.Request request)
       throws Exception {
-    int before = withdrawals.after(0, 10).size();
+    List<BookedWithdrawal> before = withdrawals.after(0, 10);
     assertEquals(
         new ErrorMessage(request.requestId(), code, request.templateId(), detail),
         decider.answer(request));
-    assertEquals(before, withdrawals.after(0, 10).size());
+    assertEquals(before, withdrawals.after(0, 10));
   }
 
   @Test
@@ -256,5 +271,118 @@ final class WithdrawalDeciderTest {
     assertEquals(Outcome.SETTLED, outcome(withDetails(DETAILS)));
     assertEquals(DETAILS.text(), booked().withdrawal().recipient());
     assertEquals(endToEndId, PayoutEndToEndId.of(booked()));
+  }
+
+  @Test
+  void withdrawalIsValidUntilItsLastMicrosecond() {
+    nowMicros = withdrawal.order().expiryMicros();
+
+    assertEquals(Outcome.SETTLED, outcome(payOut(withdrawal)));
+  }
+
+  @Test
+  void firstGatewayToCommitDecides() throws Exception {
+    WithdrawalDecider other = decider(SECOND_GATEWAY);
+    decider =
+        decider(
+            GATEWAY,
+            () -> {
+              other.answer(cancel(ALICE));
+              return nowMicros;
+            },
+            null);
+
+    assertEquals(Outcome.VOIDED, outcome(payOut(withdrawal)));
+    assertEquals(List.of(booked().withdrawal()), announced);
+  }
+
+  @Test
+  void receiptOfAnotherOrderOrCommitteeIsNotSent() throws Exception {
+    ended(payOut(withdrawal));
+    assertRefused(ErrorCode.UNKNOWN_WITHDRAWAL, 0, payOut(toBank()));
+    committee = committee.inEpoch(2);
+
+    assertRefused(
+        ErrorCode.UNKNOWN_WITHDRAWAL, 0, new SettlementRequest(REQUEST, ALICE.publicKey(), 0));
+  }
+
+  @Test
+  void contradictedReceiptIsNotSent() throws Exception {
+    ended(payOut(withdrawal));
+    withdrawals.contradicted(booked().id());
+
+    assertRefused(ErrorCode.UNKNOWN_WITHDRAWAL, 0, payOut(withdrawal));
+    assertRefused(
+        ErrorCode.UNKNOWN_WITHDRAWAL, 0, new SettlementRequest(REQUEST, ALICE.publicKey(), 0));
+  }
+
+  @Test
+  void revokedGatewayDecidesNothing() throws Exception {
+    decider(SECOND_GATEWAY).answer(cancel(ALICE));
+    committee =
+        committee.next(committee.committee().gateways(), Set.of(0), committee.committee().tokens());
+    BookedWithdrawal before = booked();
+    assertRefused(ErrorCode.UNKNOWN_GATEWAY, 0, payOut(certificate(1)));
+    decider.takeOver(before);
+
+    assertEquals(before, booked());
+  }
+
+  @Test
+  void takeOverKeepsTheOutcomeAndItsTime() throws Exception {
+    decider(SECOND_GATEWAY).answer(cancel(ALICE));
+    committee =
+        committee.next(committee.committee().gateways(), Set.of(1), committee.committee().tokens());
+    nowMicros++;
+    decider.takeOver(booked());
+
+    assertEquals(
+        Settlement.sign(
+            GATEWAY, committee.context(), 0, Outcome.VOIDED, withdrawal, TestCommittee.NOW_MICROS),
+        WithdrawalEntryMapper.receipt(booked()));
+  }
+
+  @Test
+  void nothingIsSettledBeforeItsDetailsAreLogged(@TempDir Path folder) throws Exception {
+    decider =
+        decider(
+            GATEWAY, () -> nowMicros, PayoutDetailsLog.beside(folder.resolve("gateway.wallet")));
+    Files.createDirectory(folder.resolve("gateway.payout-details"));
+
+    assertRefused(ErrorCode.NOT_VOTING, 0, withDetails(DETAILS));
+  }
+
+  @Test
+  void unreadableLedgerIsNotTakenForAnEmptyOne() throws Exception {
+    database.restore(database.backup()); // Other tests must not get this database.
+    database.open().transactions().update("DROP TABLE withdrawal");
+
+    assertEquals(
+        ErrorCode.NOT_VOTING,
+        assertInstanceOf(ErrorMessage.class, decider.answerFromLedger(payOut(withdrawal))).code());
+  }
+
+  @Test
+  void systemClockCountsMicroseconds() {
+    assertEquals(System.currentTimeMillis() / 1e3, WithdrawalDecider.nowMicros() / 1e6, 3_600);
+  }
+
+  @Test
+  void signerThatCannotOpenTheDetailsSettlesNothing() throws Exception {
+    Signer external =
+        new Signer() {
+          @Override
+          public PublicKey publicKey() {
+            return GATEWAY.publicKey();
+          }
+
+          @Override
+          public Signature sign(byte[] message) {
+            return GATEWAY.sign(message);
+          }
+        };
+    decider = decider(external, () -> nowMicros, null);
+
+    assertRefused(ErrorCode.OVERLOADED, 0, withDetails(DETAILS));
   }
 }

@@ -89,16 +89,20 @@ public record PayoutDetails(String code, String text) {
    * zeros, because anyone could decrypt for it.
    */
   public byte[] seal(WithdrawalOrder order, PublicKey gateway) {
+    return seal(order.digest(), gateway);
+  }
+
+  /** Encrypts the details for an order or another request, which has this digest. */
+  public byte[] seal(Digest subject, PublicKey gateway) {
     byte[] plaintext = plaintext();
-    byte[] secret =
-        hash("MeshPay payout key\0", plaintext, gateway.toBytes(), order.digest().toBytes());
+    byte[] secret = hash("MeshPay payout key\0", plaintext, gateway.toBytes(), subject.toBytes());
     byte[] ephemeral = KeyAgreement.publicKey(secret);
     byte[] shared = KeyAgreement.withRecipient(secret, gateway);
     return shared == null
         ? new byte[SEALED_BYTES]
         : ByteBuffer.allocate(SEALED_BYTES)
             .put(ephemeral)
-            .put(Bytes.xor(plaintext, keyStream(shared, ephemeral, gateway, order)))
+            .put(Bytes.xor(plaintext, keyStream(shared, ephemeral, gateway, subject)))
             .array();
   }
 
@@ -109,16 +113,22 @@ public record PayoutDetails(String code, String text) {
    */
   public static @Nullable PayoutDetails open(
       byte[] sealed, WithdrawalOrder order, SigningKey gateway) {
+    return open(sealed, order.digest(), order.externalRecipient(), gateway);
+  }
+
+  /** Decrypts the details of any request; null unless they have this commitment. */
+  public static @Nullable PayoutDetails open(
+      byte[] sealed, Digest subject, String commitment, SigningKey gateway) {
     byte[] ephemeral = Arrays.copyOf(sealed, KeyAgreement.BYTES);
     byte[] shared = KeyAgreement.withSender(gateway, ephemeral);
-    if (shared == null) {
+    if (shared == null || sealed.length != SEALED_BYTES) {
       return null;
     }
     byte[] plaintext =
         Bytes.xor(
             Arrays.copyOfRange(sealed, KeyAgreement.BYTES, SEALED_BYTES),
-            keyStream(shared, ephemeral, gateway.publicKey(), order));
-    if (!commitment(plaintext).equals(order.externalRecipient())) {
+            keyStream(shared, ephemeral, gateway.publicKey(), subject));
+    if (!commitment(plaintext).equals(commitment)) {
       return null;
     }
     try {
@@ -134,9 +144,8 @@ public record PayoutDetails(String code, String text) {
   }
 
   private static byte[] keyStream(
-      byte[] shared, byte[] ephemeral, PublicKey gateway, WithdrawalOrder order) {
-    byte[] info =
-        hash("MeshPay payout stream\0", ephemeral, gateway.toBytes(), order.digest().toBytes());
+      byte[] shared, byte[] ephemeral, PublicKey gateway, Digest subject) {
+    byte[] info = hash("MeshPay payout stream\0", ephemeral, gateway.toBytes(), subject.toBytes());
     try {
       return Hkdf.computeHkdf("HmacSha256", shared, new byte[0], info, PLAIN_BYTES);
     } catch (GeneralSecurityException e) {

@@ -80,9 +80,7 @@ final class Cashier {
   }
 
   private JsonNode console(String operation, @Nullable Object... fields) {
-    Call call = Call.console(ORGANISER, operation, fields);
-    call.body().put("key", world.site.key());
-    return world.site.change(call).required();
+    return world.site.changeInConsole(ORGANISER, operation, fields).required();
   }
 
   private void moveCash(String direction, long units) {
@@ -137,6 +135,10 @@ final class Cashier {
     if (!world.site.change(request).isDone()) {
       return;
     }
+    world
+        .claim(
+            request.body().required("address").asString(), units(request.body(), "sequenceNumber"))
+        .payInCash();
     if (terminalTopUps.contains(request.body().path("topUp").asString(""))) {
       terminalUnits -= units;
       visitor.receiveOnBankCard(units);

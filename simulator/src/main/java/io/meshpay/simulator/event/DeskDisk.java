@@ -13,8 +13,9 @@ import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.replication.LedgerDisk;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.LogCopy;
+import io.meshpay.site.accounts.action.LogCopy;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -48,6 +49,10 @@ final class DeskDisk implements LedgerDisk, AutoCloseable {
 
   private final EventWorld world;
   private final SplittableRandom random;
+
+  /** A command that has opened a ledger keeps reading it after the file has been renamed. */
+  private final List<InMemoryLedger> replaced = new ArrayList<>();
+
   private InMemoryLedger ledger;
   private @Nullable InMemoryLedger draft;
   private boolean isCorrupt;
@@ -122,7 +127,7 @@ final class DeskDisk implements LedgerDisk, AutoCloseable {
   @Override
   public void publishDraft() {
     world.log("gateway", "has fetched its ledger from the log");
-    ledger.close();
+    replaced.add(ledger);
     ledger = requireNonNull(draft);
     draft = null;
     isCorrupt = false;
@@ -131,6 +136,12 @@ final class DeskDisk implements LedgerDisk, AutoCloseable {
   @Override
   public <T> T readConsistently(TransactionRunner.Work<T> work) throws LedgerException {
     return ledger.open().transactions().read(work);
+  }
+
+  /** A simulated ledger is too small to need it. */
+  @Override
+  public Path spoolDirectory() {
+    return Path.of(System.getProperty("java.io.tmpdir"));
   }
 
   @Override
@@ -153,5 +164,6 @@ final class DeskDisk implements LedgerDisk, AutoCloseable {
   public void close() {
     closeDraft();
     ledger.close();
+    replaced.forEach(InMemoryLedger::close);
   }
 }

@@ -10,10 +10,10 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.SimulatedWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.IssuerAccount;
+import io.meshpay.gateway.credit.LedgerGuard;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.InMemoryLedger.KilledError;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -36,7 +36,7 @@ import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.site.accounts.SiteAccounts;
 import io.meshpay.site.accounts.custody.SiteFiles;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -83,7 +83,7 @@ final class DeskProcess {
     this.random = random;
     this.disk = disk;
     this.onFailure = onFailure;
-    client = new MeshClient(world, random.split());
+    client = new MeshClient(world, random.split(), world.gateway.paths::reachesAuthority);
   }
 
   boolean isServing() {
@@ -139,6 +139,8 @@ final class DeskProcess {
                 body.run();
               } catch (KilledError | SimulatedWalletStorage.KilledError _) {
                 // The thread ends with its process.
+              } catch (Invariant.ViolationException e) {
+                throw e;
               } catch (Exception e) {
                 throw Invariant.NO_EXCEPTION.violation("gateway: " + e, e);
               }
@@ -164,8 +166,8 @@ final class DeskProcess {
             calls,
             world.signatures.verifier(),
             wallMicros);
-    DepositProcessor deposits =
-        new DepositProcessor(
+    CreditIssuer creditIssuer =
+        new CreditIssuer(
             ledger,
             IssuerAccount.of(issuer),
             calls::committee,
@@ -198,6 +200,7 @@ final class DeskProcess {
                 client::calls,
                 task -> spawn(task::run),
                 signer,
+                key,
                 marker,
                 this::requireVerified,
                 credits::wake));
@@ -205,7 +208,7 @@ final class DeskProcess {
     service = opened;
     operations = assembly.operations();
     withdrawals.start(this::answerWallets);
-    credits.start(() -> payCredits(deposits));
+    credits.start(() -> payCredits(creditIssuer));
     site.start(
         notifier::runRound,
         assembly.custody()::finishOrders,
@@ -213,11 +216,11 @@ final class DeskProcess {
         assembly.refunds()::runRound);
   }
 
-  private void payCredits(DepositProcessor deposits)
+  private void payCredits(CreditIssuer creditIssuer)
       throws LedgerException, NotPaidException, IOException, WalletException {
     boolean hasSucceeded = false;
     try {
-      var _ = deposits.payOut((_, _) -> {});
+      var _ = creditIssuer.issue((_, _) -> {});
       hasSucceeded = true;
     } finally {
       isLedgerVerified = hasSucceeded;

@@ -5,7 +5,7 @@ import static io.meshpay.simulator.event.SiteClient.units;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.ledger.DepositReturnId;
+import io.meshpay.gateway.ledger.CupDepositId;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.order.Order;
@@ -14,7 +14,8 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.invariant.Invariant;
-import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.plan.StallSettings;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -57,7 +58,7 @@ record EventAudit(EventWorld world) {
         .filter(
             each ->
                 each instanceof TransferOrder order
-                    && DepositReturnId.marks(order)
+                    && CupDepositId.marks(order)
                     && filter.test(order))
         .mapToLong(Order::amount)
         .sum();
@@ -126,6 +127,7 @@ record EventAudit(EventWorld world) {
     counted.put("fees/fees", world.stalls.stream().mapToLong(each -> each.party.feeUnits()).sum());
     requireSame(rows(report.required("sections")), counted);
     checkClosing(rows(report.required("closing")));
+    checkBank(report.required("bank"));
     for (int i = 0; i < world.stalls.size(); i++) {
       JsonNode figures = report.required("stalls").required(i);
       Party stall = world.stalls.get(i).party;
@@ -139,6 +141,44 @@ record EventAudit(EventWorld world) {
     if (SeededRandom.oneIn(4, world.random("audit"))) {
       checkConsole();
     }
+  }
+
+  private void checkBank(JsonNode reported) {
+    List<Long> balances = world.bank.main.lastBalances();
+    String status = reported.required("status").asString();
+    boolean isTrue =
+        balances.isEmpty()
+            ? status.equals("UNKNOWN")
+            : status.equals("AGREES")
+                && balances.contains(units(reported.required("statements"), "closingUnits"));
+    if (!isTrue) {
+      throw Invariant.BOOKS_BALANCE.violation(
+          "the bank has closed at " + balances + ", but the final report says " + reported);
+    }
+  }
+
+  /** Checks, at any time, that the final report says "balanced" only if the statements agree. */
+  void checkVerdict(boolean isAnyListedAsWaiting) {
+    List<ModelEntry> imported =
+        world.bank.entries.values().stream().filter(each -> each.isImported).toList();
+    JsonNode report = world.site.query(Call.console("organiser", "final-report")).required();
+    if (!report.required("moneyStatus").asString().equals("balanced")
+        && !report.required("problems").isEmpty()) {
+      return;
+    }
+    if (isAnyListedAsWaiting) {
+      throw Invariant.NO_GUESS.violation("the final report is balanced while an entry waits");
+    }
+    if (imported.stream().noneMatch(each -> each.iban.equals(world.bank.main.iban))) {
+      return; // There is no balance to compare yet.
+    }
+    requireEqual(
+        "the bank account of a balanced report",
+        rows(report.required("closing")).getOrDefault("holdings/bank", 0L),
+        imported.stream()
+            .filter(each -> each.bookedAs != ModelEntry.Meaning.NOT_OURS)
+            .mapToLong(each -> each.units)
+            .sum());
   }
 
   private static Map<String, Long> rows(JsonNode sections) {
@@ -165,7 +205,11 @@ record EventAudit(EventWorld world) {
             "differences/drawers",
             Posting.CASH_DIFFERENCES,
             "differences/terminal",
-            Posting.TERMINAL_DIFFERENCES)
+            Posting.TERMINAL_DIFFERENCES,
+            "differences/bankCharges",
+            Posting.BANK_CHARGES,
+            "differences/terminalCharges",
+            Posting.TERMINAL_CHARGES)
         .forEach(
             (row, account) ->
                 requireEqual(

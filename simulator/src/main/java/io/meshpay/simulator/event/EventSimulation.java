@@ -102,9 +102,8 @@ public final class EventSimulation {
             .required();
     if (!SeededRandom.oneIn(4, random)) {
       close();
-      for (int i = 0; i < 2 && !world.bank.statements.isEmpty(); i++) {
-        treasurer.orderTransfers();
-        treasurer.importStatements();
+      for (int i = 0; i < 2 && !world.bank.entries.isEmpty(); i++) {
+        repeatTransfers();
       }
     }
     if (random.nextBoolean()) {
@@ -119,9 +118,12 @@ public final class EventSimulation {
     world.stopFaults();
     world.site.deliverCopies();
     for (int round = 0; ; round++) {
+      treasurer.collectDeposits();
       treasurer.importStatements();
       world.gateway.finishWork();
       audit.checkJournal();
+      treasurer.releaseHolds();
+      world.visitors.forEach(each -> each.followWithdrawals(/* isAllBooked= */ true));
       if (round == CLOSING_ROUNDS_MAX
           || (world.parties().stream().allMatch(each -> each.owedUnits() == 0)
               && audit.areStallsEmpty())) {
@@ -142,6 +144,19 @@ public final class EventSimulation {
             world.threads.sleep(random.nextLong(200_000));
             treasurer.work();
           }
+        });
+    world.threads.runAll(people);
+  }
+
+  /** Visitors correct their accounts while the treasurer pays and books. */
+  private void repeatTransfers() {
+    List<Runnable> people = new ArrayList<>();
+    world.visitors.forEach(
+        each -> people.add(() -> each.followWithdrawals(/* isAllBooked= */ false)));
+    people.add(
+        () -> {
+          world.threads.sleep(random.nextLong(20_000));
+          treasurer.followUp();
         });
     world.threads.runAll(people);
   }

@@ -1,10 +1,13 @@
 package io.meshpay.simulator.event;
 
 import io.meshpay.gateway.bank.DebtorDetails;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SignatureMode;
@@ -12,10 +15,10 @@ import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.Scenario;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CardLimits;
-import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.CardLimits;
+import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,6 +73,7 @@ final class EventWorld {
 
   boolean haveReturnsEnded;
 
+  private final Map<String, Claim> claims = new HashMap<>();
   private final EventTrace trace;
   private final SplittableRandom faultRandom;
   private final EventScheduler.Clock clock = scheduler.new Clock();
@@ -93,8 +97,7 @@ final class EventWorld {
             bytes ->
                 mode.signer(
                     DERIVED.computeIfAbsent(
-                        ByteBuffer.wrap(bytes), _ -> SigningKey.fromSeed(bytes))),
-            mode::verifier);
+                        ByteBuffer.wrap(bytes), _ -> SigningKey.fromSeed(bytes))));
     SplittableRandom random = random("plan");
     int authorities =
         SeededRandom.oneIn(WHOLE_COMMITTEE_ONE_IN, random) ? scenario.authorities() : 1;
@@ -119,7 +122,7 @@ final class EventWorld {
             ZoneOffset.UTC,
             LocalTime.of(5, 0),
             "Organiser",
-            bank.newIban(),
+            bank.main.iban,
             keys.fingerprint(),
             stalls.stream().map(Stall::planned).toList(),
             new CardLimits(20_00, random.nextBoolean() ? 20_00 : 150_00),
@@ -170,6 +173,21 @@ final class EventWorld {
     return Stream.concat(
             stalls.stream().map(each -> each.party), visitors.stream().map(each -> each.party))
         .toList();
+  }
+
+  Party ownerOf(PublicKey account) {
+    return parties().stream()
+        .filter(each -> each.accounts.contains(account))
+        .findAny()
+        .orElseThrow();
+  }
+
+  Claim claim(String address, long sequenceNumber) {
+    return claims.computeIfAbsent(address + " #" + sequenceNumber, Claim::new);
+  }
+
+  Claim claim(Order withdrawal) {
+    return claim(Address.format(withdrawal.payer()), withdrawal.sequenceNumber());
   }
 
   /** Returns true one in so many times, if the run has this fault and has not stopped it. */

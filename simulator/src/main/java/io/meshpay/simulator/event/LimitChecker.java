@@ -4,7 +4,7 @@ import static io.meshpay.simulator.event.SiteClient.units;
 
 import io.meshpay.simulator.event.SiteClient.Reply;
 import io.meshpay.simulator.invariant.Invariant;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.sales.BusinessDays;
 import java.time.LocalDate;
 import java.util.ArrayList;

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -39,6 +40,7 @@ final class MeshClient implements Waiting {
 
   private final EventWorld world;
   private final SplittableRandom random;
+  private final IntPredicate reachesAuthority;
   private final FlowRunner runner;
   private final Queue<Runnable> arrived = new ArrayDeque<>();
   private final Set<Runnable> waiters = new LinkedHashSet<>();
@@ -47,6 +49,11 @@ final class MeshClient implements Waiting {
   private boolean isKilled;
 
   MeshClient(EventWorld world, SplittableRandom random) {
+    this(world, random, _ -> true);
+  }
+
+  MeshClient(EventWorld world, SplittableRandom random, IntPredicate reachesAuthority) {
+    this.reachesAuthority = reachesAuthority;
     this.world = world;
     this.random = random;
     Committee committee = world.mesh.committee();
@@ -108,12 +115,13 @@ final class MeshClient implements Waiting {
   }
 
   private void send(int node, DirectBuffer buffer, int length, boolean overStream) {
-    if (isKilled) {
+    boolean isAuthority = node < runner.committee().members().size();
+    if (isKilled || (isAuthority && !reachesAuthority.test(node))) {
       return;
     }
     byte[] request = new byte[length];
     buffer.getBytes(0, request);
-    if (node < runner.committee().members().size()) {
+    if (isAuthority) {
       transmit(() -> world.mesh.call(node, request).forEach(each -> respond(node, each)));
     } else {
       transmit(

@@ -1,7 +1,6 @@
 package io.meshpay.simulator.event;
 
-import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.ledger.DepositReturnId;
+import io.meshpay.gateway.ledger.CupDepositId;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -15,8 +14,12 @@ import java.util.function.Predicate;
 /** A visitor or a stall, and what the replies and payments that it has seen entitle it to. */
 final class Party {
   final String name;
+  final boolean isStall;
   final Set<PublicKey> accounts = new HashSet<>();
   String iban = "";
+
+  /** Whether another IBAN awaits its confirmation, so that no transfer may be made. */
+  boolean isSuspended;
 
   /** What it has paid in or earned, less what it has spent. A stall's fees are not deducted. */
   long creditUnits;
@@ -25,7 +28,6 @@ final class Party {
   private long receivedUnits;
 
   private final EventWorld world;
-  private final boolean isStall;
 
   Party(EventWorld world, String name, boolean isStall) {
     this.world = world;
@@ -50,7 +52,6 @@ final class Party {
   /** Takes a bank transfer, or gives one back. */
   void receiveTransfer(long units) {
     receive(units);
-    world.count.add(Channel.BANK.account(), -units);
     world.count.report(isStall ? "out/stallsBank" : "out/visitorsBank", units);
   }
 
@@ -79,7 +80,7 @@ final class Party {
         each ->
             each instanceof TransferOrder order
                 && order.recipient().equals(fees)
-                && !DepositReturnId.marks(order));
+                && !CupDepositId.marks(order));
   }
 
   long owedUnits() {

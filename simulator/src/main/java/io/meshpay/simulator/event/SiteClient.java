@@ -89,7 +89,7 @@ final class SiteClient {
         case null -> {}
         case Integer number -> json.put(name, number);
         case Boolean flag -> json.put(name, flag);
-        case ObjectNode nested -> json.set(name, nested);
+        case JsonNode nested -> json.set(name, nested);
         case PublicKey account -> json.put(name, Address.format(account));
         case List<?> list -> {
           ArrayNode array = json.putArray(name);
@@ -130,6 +130,13 @@ final class SiteClient {
       throw Invariant.REPLY_STAYS_TRUE.violation(
           "%s %s is accepted".formatted(call.path(), call.body()));
     }
+  }
+
+  /** Sends an organiser's request with a new idempotency key. */
+  Reply changeInConsole(String who, String operation, @Nullable Object... fields) {
+    Call call = Call.console(who, operation, fields);
+    call.body().put("key", key());
+    return change(call);
   }
 
   Reply change(Call call) {

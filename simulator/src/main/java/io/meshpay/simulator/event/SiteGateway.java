@@ -3,7 +3,11 @@ package io.meshpay.simulator.event;
 import static io.meshpay.simulator.event.SiteClient.units;
 import static java.util.Objects.requireNonNull;
 
+import io.meshpay.client.NotPaidException;
+import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.credit.LedgerRestore;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.Credit;
@@ -22,8 +26,9 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.event.SiteClient.Reply;
+import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -51,6 +56,7 @@ final class SiteGateway {
   }
 
   final SitePlan plan;
+  final DeskPaths paths;
 
   private final EventWorld world;
   private final SplittableRandom random;
@@ -83,9 +89,10 @@ final class SiteGateway {
     random = world.random("gateway");
     creditIds = EventWorld.any(List.of(CreditIds.values()), world.random("credit ids"));
     commitsPerFault = (int) SeededRandom.logUniform(10, 100, random);
+    paths = new DeskPaths(world);
     log =
         world.strikes(Fault.DESK_LOSS, 1, random) || world.strikes(Fault.LOG_OUTAGE, 1, random)
-            ? new SimulatedLog(world)
+            ? new SimulatedLog(world, paths)
             : null;
     machines.add(new Machine(keep(DeskDisk.installed(world, random))));
   }
@@ -140,9 +147,10 @@ final class SiteGateway {
     switch (way) {
       case 0, 1 -> {
         world.log(machine.name, way == 0 ? "is destroyed" : "is believed to be lost, but runs on");
-        Machine spare = new Machine(keep(DeskDisk.installed(world, random)));
-        spare.isToTakeOver = true;
-        add(spare);
+        add(new Machine(keep(DeskDisk.installed(world, random))));
+        if (SeededRandom.oneIn(3, random)) {
+          requireNonNull(log).beginOutage();
+        }
         if (way == 0) {
           machine.switchOff();
         }
@@ -166,6 +174,8 @@ final class SiteGateway {
   }
 
   private void add(Machine machine) {
+    // The gateway's unit does not start on a spare, or on its image, before a restore.
+    machine.isToTakeOver = machine.disk.writer() == 0;
     machines.add(machine);
     machine.restart();
   }
@@ -405,7 +415,7 @@ final class SiteGateway {
                   e.reason() == WriterRefusal.REPLACED
                       && (machines.size() == 1 || commands.contains(this));
               onRefusal();
-            } catch (IOException | LedgerException e) {
+            } catch (IOException | LedgerException | NotPaidException e) {
               onFailure(name, e);
               restart();
             }
@@ -413,7 +423,7 @@ final class SiteGateway {
     }
 
     private void open(DeskProcess started)
-        throws IOException, LedgerException, WalletException, OperatorException {
+        throws IOException, LedgerException, WalletException, OperatorException, NotPaidException {
       LogWriter writer =
           log == null ? null : new LogWriter(disk, log.access(number, started.client));
       if (writer != null) {
@@ -423,9 +433,15 @@ final class SiteGateway {
         isStarting = true;
         if (isToTakeOver) {
           world.log(name, "takes over");
-          isToTakeOver = !writer.takeOver();
+          if (writer.takeOver()) {
+            requireNothingLost(started, writer);
+          }
+          isToTakeOver = false;
         }
-        var _ = writer.start();
+        boolean hasLog = requireNonNull(log).isComplete();
+        if (!writer.start() && hasLog) {
+          throw Invariant.ONE_WRITER.violation(name + " serves without the site's log");
+        }
       }
       PrimaryLedger ledger = disk.ledger().open(() -> interleave(started.client), this::atCommit);
       if (writer != null) {
@@ -438,6 +454,17 @@ final class SiteGateway {
       started.serve(ledger, plan);
       startedMillis = world.trueMillis();
       world.log(name, "has started");
+    }
+
+    /** Compares the ledger with the mesh, as a restore does. A difference would cause holds. */
+    private void requireNothingLost(DeskProcess started, LogWriter writer)
+        throws IOException, LedgerException, NotPaidException {
+      PrimaryLedger ledger = disk.ledger().open();
+      MeshAccountReader mesh = new MeshAccountReader(started.client.calls(FlowSettings.DEFAULT));
+      if (LedgerRestore.isNeeded(ledger, mesh, world.genesis.gatewayKey(0).publicKey())) {
+        var _ = writer.join(ledger); // This fails if another machine has taken over meanwhile.
+        throw Invariant.REPLY_STAYS_TRUE.violation(name + " finds payments that the log lacks");
+      }
     }
 
     /** The gateway has exited. It may be started again before the operator notices. */

@@ -2,7 +2,6 @@ package io.meshpay.simulator.event;
 
 import static io.meshpay.simulator.event.SiteClient.units;
 
-import io.meshpay.gateway.ledger.SaleId;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -12,10 +11,11 @@ import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.event.SiteClient.Reply;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.site.accounts.custody.SitePlan;
-import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.SitePlan;
+import io.meshpay.site.accounts.plan.StallSettings;
+import io.meshpay.site.accounts.sales.index.SaleId;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,6 +59,10 @@ final class Stall {
       this.payment = payment;
       unrefundedUnits = payment.amount();
     }
+
+    private long cashDepositUnits() {
+      return Math.max(0, basket.depositUnits(payment.amount(), unrefundedUnits) - unrefundedUnits);
+    }
   }
 
   final Party party;
@@ -73,6 +77,9 @@ final class Stall {
   long surplusUnits;
 
   long tipUnits;
+
+  /** The deposits that it holds only in cash, after refunding most of a sale's cashless part. */
+  long cashDepositUnits;
 
   private final Map<UUID, Basket> baskets = new HashMap<>();
   private boolean isReturnLimitLow;
@@ -92,6 +99,9 @@ final class Stall {
     party = new Party(world, id, true);
     party.accounts.add(account);
     party.iban = SeededRandom.oneIn(3, random) ? "" : world.bank.newIban();
+    if (world.strikes(Fault.SECOND_ACCOUNT, 2, random)) {
+      party.iban = world.bank.second.iban;
+    }
   }
 
   SitePlan.PlannedStall planned() {
@@ -311,7 +321,9 @@ final class Stall {
           -units,
           sale.basket.depositUnits(paidUnits, sale.unrefundedUnits - units)
               - sale.basket.depositUnits(paidUnits, sale.unrefundedUnits));
+      cashDepositUnits -= sale.cashDepositUnits();
       sale.unrefundedUnits -= units;
+      cashDepositUnits += sale.cashDepositUnits();
     }
     if (sale.unrefundedUnits < 0) {
       throw Invariant.NO_OVERPAYMENT.violation(
@@ -351,7 +363,10 @@ final class Stall {
   }
 
   /** Gives the stall another bank account, which a second person confirms. */
-  void changeIban(String treasurer) {
+  void changeIban(String treasurer, Runnable whileUnconfirmed) {
+    if (party.isSuspended) {
+      return;
+    }
     if (world.strikes(Fault.MISTAKES, 3, random)) {
       String mistyped = world.bank.newIban();
       var _ = enterIban(treasurer, mistyped);
@@ -367,7 +382,10 @@ final class Stall {
                 "confirm-payee", "key", world.site.key(), "payeeName", id, "iban", iban, "pin", PIN)
             : confirmation("organiser", iban);
     if (edited.has("pendingPayee")) {
+      party.isSuspended = true;
+      whileUnconfirmed.run();
       var _ = world.site.change(confirmation).required();
+      party.isSuspended = false;
     }
     party.iban = iban;
   }

@@ -4,7 +4,6 @@ import static io.meshpay.simulator.event.SiteClient.units;
 
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
-import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
 import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
@@ -12,16 +11,15 @@ import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.event.Claim.Fate;
+import io.meshpay.simulator.event.Claim.Transfer;
 import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.event.SiteClient.Reply;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,16 +32,18 @@ import tools.jackson.databind.JsonNode;
  * withdrawals} and {@code gateway credit}. There is one, who does one thing at a time.
  */
 final class Treasurer {
-  private static final String NAME = "treasurer";
+  static final String NAME = "treasurer";
 
   private final EventWorld world;
   private final SplittableRandom random;
   private final ModelBank bank;
+  private final Bookkeeping bookkeeping;
 
   Treasurer(EventWorld world) {
     this.world = world;
     random = world.random(NAME);
     bank = world.bank;
+    bookkeeping = new Bookkeeping(world);
   }
 
   /** Does something while the visitors are at the event. */
@@ -52,13 +52,14 @@ final class Treasurer {
       case 0, 1 -> settle(EventWorld.any(world.stalls, random).id);
       case 2 -> orderTransfers();
       case 3 -> importStatements();
-      case 4 -> EventWorld.any(world.stalls, random).changeIban(NAME);
+      case 4 -> changeIban(EventWorld.any(world.stalls, random));
       case 5 -> payAnyByHand();
       default -> EventWorld.any(world.cashiers, random).takeBreak();
     }
     if (SeededRandom.oneIn(4, random)) {
       moveToBank();
     }
+    bank.doOtherBusiness();
     if (world.strikes(Fault.LEDGER_RESTORE, 4, random)) {
       holdPayouts();
     }
@@ -67,6 +68,9 @@ final class Treasurer {
   /** Settles all stalls, and pays whatever is due. */
   void payEverybody() {
     settle(null);
+    if (SeededRandom.oneIn(12, random)) {
+      changeIban(EventWorld.any(world.stalls, random));
+    }
     if (world.strikes(Fault.LEDGER_RESTORE, 2, random)) {
       holdPayouts();
     }
@@ -88,28 +92,63 @@ final class Treasurer {
     importStatements();
   }
 
-  private Reply change(String operation, @Nullable Object... fields) {
-    Call call = Call.console(NAME, operation, fields);
-    call.body().put("key", world.site.key());
-    return world.site.change(call);
+  /** Pays what has failed or become due since. */
+  void followUp() {
+    if (world.strikes(Fault.LEDGER_RESTORE, 4, random)) {
+      holdPayouts();
+    }
+    if (SeededRandom.oneIn(4, random)) {
+      due().stream()
+          .filter(each -> !each.isCash() && each.payee() == null)
+          .map(Due::withdrawal)
+          .forEach(this::payReturned);
+    }
+    orderTransfers();
+    importStatements();
   }
 
+  private Reply change(String operation, @Nullable Object... fields) {
+    return world.site.changeInConsole(NAME, operation, fields);
+  }
+
+  /** A bank deposit is recorded now, or booked when its statement comes. */
   private void moveToBank() {
     Channel source = random.nextBoolean() ? Channel.SAFE : Channel.TERMINAL;
-    boolean isReversed = SeededRandom.oneIn(4, random);
-    long units = 1 + random.nextLong(100_00);
+    // A round amount may equal a top-up or a payout.
+    long size =
+        random.nextBoolean() ? 10_00L * (2 + random.nextInt(4)) : 1 + random.nextLong(100_00);
+    long units = size * (SeededRandom.oneIn(4, random) ? -1 : 1);
+    if (world.strikes(Fault.MISTAKES, 4, random)) {
+      recordDeposit(source, 10 * units);
+      recordDeposit(source, -10 * units);
+    }
+    if (!SeededRandom.oneIn(3, random)) {
+      recordDeposit(source, units);
+    }
+    bank.deposit(source, units);
+  }
+
+  private void recordDeposit(Channel source, long units) {
+    String name = source.name().toLowerCase(Locale.ROOT);
     var _ =
-        change(
-                "move-to-bank",
-                "source",
-                source.name().toLowerCase(Locale.ROOT),
-                "units",
-                units,
-                "reversed",
-                isReversed)
+        change("move-to-bank", "source", name, "units", Math.abs(units), "reversed", units < 0)
             .required();
-    world.count.add(source.account(), isReversed ? units : -units);
-    world.count.add(Channel.BANK.account(), isReversed ? -units : units);
+  }
+
+  /** Tries to pay by bank before the new IBAN is confirmed. */
+  private void changeIban(Stall stall) {
+    stall.changeIban(
+        NAME,
+        () -> {
+          if (random.nextBoolean()) {
+            orderTransfers();
+          } else {
+            due().stream()
+                .map(Due::withdrawal)
+                .filter(each -> payerOf(each).isSuspended)
+                .forEach(this::reserveTransfer);
+          }
+        });
   }
 
   private void settle(@Nullable String stallId) {
@@ -142,12 +181,32 @@ final class Treasurer {
     }
   }
 
+  /** Collects the deposits that a stall's account cannot cover because it took them in cash. */
+  void collectDeposits() {
+    for (Stall each : world.stalls) {
+      long units = Math.min(-each.party.owedUnits(), each.cashDepositUnits);
+      if (units > 0) {
+        each.cashDepositUnits -= units;
+        each.grossUnits += units;
+        world.gateway.credit(each.party, each.account, units, Channel.OTHER);
+      }
+    }
+  }
+
   private void payCash(Stall stall, JsonNode period) {
     Reply reply =
         change("pay-cash", "stall", stall.id, "period", period.required("period").asInt());
     if (reply.isDone()) {
       handOut(stall.party, units(reply.body(), "payoutUnits"), false);
     }
+  }
+
+  private void handOut(BookedWithdrawal booked) {
+    claimOf(booked).payInCash();
+    handOut(
+        payerOf(booked),
+        booked.withdrawal().amount(),
+        booked.withdrawal().recipient().startsWith(Visitor.CORRECTION));
   }
 
   private void handOut(Party party, long units, boolean isCorrection) {
@@ -165,11 +224,11 @@ final class Treasurer {
   }
 
   private Party payerOf(BookedWithdrawal booked) {
-    PublicKey account = Address.parse(booked.withdrawal().account());
-    return world.parties().stream()
-        .filter(each -> each.accounts.contains(account))
-        .findAny()
-        .orElseThrow();
+    return world.ownerOf(Address.parse(booked.withdrawal().account()));
+  }
+
+  private Claim claimOf(BookedWithdrawal booked) {
+    return world.claim(booked.withdrawal().account(), booked.withdrawal().number());
   }
 
   /** Runs {@code --pay} or {@code --paid} for a withdrawal of a list that may be out of date. */
@@ -180,12 +239,60 @@ final class Treasurer {
     }
     Due chosen = EventWorld.any(due, random);
     world.threads.sleep(random.nextLong(100_000));
-    if (chosen.isOrderable() && !chosen.isCash() && random.nextBoolean()) {
-      payerOf(chosen.withdrawal()).receiveTransfer(chosen.withdrawal().withdrawal().amount());
-      recordPaid(chosen.withdrawal(), Channel.BANK);
+    BookedWithdrawal booked = chosen.withdrawal();
+    if (chosen.isCash() || SeededRandom.oneIn(3, random)) {
+      payFromSafe(booked);
+    } else if (chosen.isOrderable() && random.nextBoolean()) {
+      transferByHand(booked, () -> recordPaid(booked, Channel.BANK));
     } else {
-      payFromSafe(chosen.withdrawal());
+      reserveTransfer(booked);
     }
+  }
+
+  private void reserveTransfer(BookedWithdrawal booked) {
+    if (reserve(booked, Channel.BANK)) {
+      transferByHand(booked);
+    }
+  }
+
+  private boolean reserve(BookedWithdrawal booked, Channel channel) {
+    Payer payer = new Payer(channel, NAME, "");
+    return world.gateway.command(
+        ledger -> new ManualPayouts(ledger, world::wallMillis).reserve(booked.id(), payer));
+  }
+
+  /** Pays a visitor who has written to the organiser instead of entering another account. */
+  private void payReturned(BookedWithdrawal booked) {
+    Call call = holdRequest("pay-withdrawal", booked);
+    call.body().put("method", "bank");
+    if (world.site.change(call).isDone()) {
+      transferByHand(booked);
+    }
+  }
+
+  private void transferByHand(BookedWithdrawal booked) {
+    transferByHand(booked, () -> {});
+  }
+
+  /** Looks up the console's name for the transfer once it is recorded. */
+  private void transferByHand(BookedWithdrawal booked, Runnable recording) {
+    Transfer made = bank.payByHand(payerOf(booked), claimOf(booked), booked.withdrawal().amount());
+    recording.run();
+    made.id =
+        world
+            .site
+            .query(Call.console(NAME, "transfers"))
+            .required()
+            .required("transfers")
+            .valueStream()
+            .filter(each -> units(each, "withdrawal") == booked.id())
+            .filter(each -> each.required("state").asString().equalsIgnoreCase("done"))
+            .map(each -> each.required("transfer").asString())
+            .findAny()
+            .orElseThrow(
+                () ->
+                    Invariant.REPLY_STAYS_TRUE.violation(
+                        "the transfer for withdrawal " + booked.id() + " is not listed"));
   }
 
   private void payFromSafe(BookedWithdrawal booked) {
@@ -196,17 +303,11 @@ final class Treasurer {
     boolean isGranted =
         (secret != null && random.nextBoolean())
             ? world.site.change(payRequest(booked, secret)).isDone()
-            : world.gateway.command(
-                ledger ->
-                    new ManualPayouts(ledger, world::wallMillis)
-                        .reserve(booked.id(), new Payer(Channel.SAFE, NAME, "")));
+            : reserve(booked, Channel.SAFE);
     world.log(
         NAME, "%s pay withdrawal %d from the safe", isGranted ? "may" : "may not", booked.id());
     if (isGranted) {
-      handOut(
-          payerOf(booked),
-          booked.withdrawal().amount(),
-          booked.withdrawal().recipient().startsWith(Visitor.CORRECTION));
+      handOut(booked);
     }
   }
 
@@ -217,7 +318,7 @@ final class Treasurer {
   }
 
   private void recordPaid(BookedWithdrawal booked, Channel channel) {
-    Payer payer = new Payer(channel, NAME, "by hand " + booked.id());
+    Payer payer = new Payer(channel, NAME, "by hand " + world.site.key());
     ManualPayouts.Recording result =
         world.gateway.command(
             ledger -> new ManualPayouts(ledger, world::wallMillis).record(booked.id(), payer));
@@ -246,19 +347,29 @@ final class Treasurer {
         continue;
       }
       if (each.isCash()) {
-        handOut(
-            payerOf(booked),
-            booked.withdrawal().amount(),
-            booked.withdrawal().recipient().startsWith(Visitor.CORRECTION));
+        handOut(booked);
+        recordHeld(each);
       } else {
-        payerOf(booked).receiveTransfer(booked.withdrawal().amount());
+        transferByHand(booked, () -> recordHeld(each));
       }
-      payFromSafe(booked);
-      if (each.isCash() && each.payee() == null) {
-        recordPaid(booked, Channel.SAFE);
-      } else {
-        endHold("hold-paid", booked);
+    }
+  }
+
+  /** After a restore, a paid withdrawal goes on hold too if its transfer fails. */
+  void releaseHolds() {
+    for (Due each : due()) {
+      if (each.withdrawal().state() == BookedWithdrawal.State.HELD) {
+        endHold("hold-release", each.withdrawal());
       }
+    }
+  }
+
+  private void recordHeld(Due held) {
+    payFromSafe(held.withdrawal());
+    if (held.isCash() && held.payee() == null) {
+      recordPaid(held.withdrawal(), Channel.SAFE);
+    } else {
+      endHold("hold-paid", held.withdrawal());
     }
   }
 
@@ -279,7 +390,7 @@ final class Treasurer {
   }
 
   /** Writes a bank file in the console or with {@code --pain001}, and sends it. */
-  void orderTransfers() {
+  private void orderTransfers() {
     if (random.nextBoolean()) {
       send(change("bank-file").required());
       return;
@@ -307,7 +418,9 @@ final class Treasurer {
   /** Replaces what the bank rejects, and may mark the rest as paid without a statement. */
   private void send(String order, String file) {
     world.log(NAME, "sends a bank file");
-    List<String> rejected = bank.execute(file);
+    List<Transfer> transfers = bank.execute(file);
+    List<String> rejected =
+        transfers.stream().filter(each -> each.fate == Fate.REJECTED).map(each -> each.id).toList();
     if (!rejected.isEmpty()) {
       JsonNode open =
           world
@@ -321,7 +434,7 @@ final class Treasurer {
               .map(each -> each.required("withdrawal").asString())
               .toList();
       if (random.nextBoolean()) {
-        EventWorld.any(world.stalls, random).changeIban(NAME);
+        EventWorld.any(world.stalls, random).changeIban(NAME, () -> {});
       }
       send(
           change(
@@ -332,52 +445,19 @@ final class Treasurer {
                   chosen.size() == open.size() ? null : chosen)
               .required());
     }
-    if (SeededRandom.oneIn(3, random)) {
+    if (SeededRandom.oneIn(3, random)
+        || transfers.stream().anyMatch(each -> each.fate == Fate.REJECTED_LATE)) {
       var _ = world.site.change(Call.console(NAME, "bank-paid", "order", order)).required();
     }
   }
 
-  /** Imports the new statements, unless they are late. Old ones may come again, in any order. */
+  /** Books what the bank has reported, and asks the stalls whose accounts are closed for others. */
   void importStatements() {
-    List<byte[]> files = new ArrayList<>();
-    for (byte[] each : bank.statements) {
-      boolean isNew = bank.unread.contains(each);
-      if (isNew != world.strikes(Fault.LATE_STATEMENTS, 3, random)) {
-        files.add(
-            world.strikes(Fault.LATE_STATEMENTS, 1, random)
-                ? random.nextInt(files.size() + 1)
-                : files.size(),
-            each);
+    bookkeeping.catchUp();
+    for (Stall each : world.stalls) {
+      if (bank.isClosed(each.party.iban) && !world.strikes(Fault.MISTAKES, 2, random)) {
+        each.changeIban(NAME, () -> {});
       }
     }
-    if (random.nextBoolean()) {
-      files.forEach(each -> importFiles(List.of(each)));
-    } else if (!files.isEmpty()) {
-      importFiles(files);
-    }
-  }
-
-  private void importFiles(List<byte[]> files) {
-    world.log(
-        NAME,
-        "imports the statements %s",
-        files.stream().map(each -> bank.statements.indexOf(each) + 1).toList());
-    if (files.size() == 1 && random.nextBoolean()) {
-      String file = Base64.getEncoder().encodeToString(files.getFirst());
-      var _ = world.site.query(Call.console(NAME, "import-statement", "file", file)).required();
-      bank.unread.removeAll(files);
-      return;
-    }
-    BankStatement statement = BankStatement.read(files, null, world.mesh.committee());
-    boolean isDryRunFirst = SeededRandom.oneIn(8, random);
-    world.gateway.bookCredits(
-        ledger -> {
-          if (isDryRunFirst) {
-            var _ = statement.reconcile(ledger, true);
-          }
-          return statement.reconcile(ledger, false).keyedCredits();
-        },
-        Channel.BANK);
-    bank.unread.removeAll(files);
   }
 }

@@ -3,6 +3,7 @@ package io.meshpay.simulator.event;
 import static io.meshpay.simulator.event.SiteClient.units;
 
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -11,7 +12,7 @@ import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.site.accounts.aid.AidCard;
-import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.key.CardCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -34,6 +35,7 @@ final class Visitor {
   final Party party;
   private final EventWorld world;
   private final SplittableRandom random;
+  private final SigningKey wallet;
   private final Phone phone;
   private final boolean getsAid;
   private final List<Stall.Sale> purchases = new ArrayList<>();
@@ -51,7 +53,8 @@ final class Visitor {
     this.world = world;
     party = new Party(world, "visitor-" + number, false);
     random = world.random(party.name);
-    phone = new Phone(world, world.genesis.wallets().get(number));
+    wallet = world.genesis.wallets().get(number);
+    phone = new Phone(world, wallet);
     getsAid = SeededRandom.oneIn(8, random);
     usesCard = getsAid || random.nextBoolean();
     card = getsAid ? AidCard.of(world.keys, party.name, party.name).code() : world.blankCard();
@@ -220,8 +223,8 @@ final class Visitor {
       return;
     }
     Stall.Sale paid = stall.showPaid(party, payment);
-    if (usesCard && world.strikes(Fault.MISTAKES, 4, random)) {
-      stall.failToCharge(sale, units, world.blankCard());
+    if (usesCard && world.strikes(Fault.MISTAKES, 2, random)) {
+      stall.failToCharge(sale, units, otherCard());
     }
 
     if (hasUsedPhone && world.strikes(Fault.MISTAKES, 4, random) && phone.balanceUnits() >= units) {
@@ -231,6 +234,17 @@ final class Visitor {
     } else {
       purchases.add(paid);
     }
+  }
+
+  /**
+   * Prefers a card that could pay, so that only the sale's state can be the reason to refuse it.
+   */
+  private CardCode otherCard() {
+    return world.visitors.stream()
+        .filter(each -> !each.equals(this) && each.usesCard)
+        .map(each -> each.card)
+        .findFirst()
+        .orElseGet(world::blankCard);
   }
 
   private @Nullable TransferOrder pay(Stall stall, UUID sale, long units) {
@@ -402,8 +416,14 @@ final class Visitor {
     }
   }
 
+  /** See {@link WithdrawalPage#visit}. */
+  void followWithdrawals(boolean isAllBooked) {
+    new WithdrawalPage(world, party.name, wallet, card, pin, random).visit(isAllBooked);
+  }
+
   /** Withdraws everything from the card and the phone. */
   void leave() {
+    followWithdrawals(/* isAllBooked= */ false);
     if (SeededRandom.oneIn(4, random)) {
       returnCup();
     }

@@ -53,6 +53,11 @@ public enum Invariant {
   PAID_IN_FULL("after the faults stop, every visitor and stall gets all that it is owed"),
   BOOKS_BALANCE(
       "the postings and reports equal the cash, the bank balance and the signed balances"),
+  RIGHT_PAYEE(
+      "no transfer goes to an account that is replaced, unconfirmed or awaiting correction"),
+  NO_GUESS(
+      "a doubtful statement entry waits for the treasurer, and no report is balanced meanwhile"),
+  TRUE_PROGRESS("a visitor sees whether a withdrawal is waiting, paid or returned"),
   REPLY_STAYS_TRUE("every reply that a cashier, a till or the console has seen stays true"),
   LIMITS("the limits of cashiers and cards hold, and end, whatever the wall clock does"),
   ONE_WRITER("only the desk machine that started last can change the ledger"),

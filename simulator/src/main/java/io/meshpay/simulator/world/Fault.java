@@ -499,6 +499,24 @@ public enum Fault {
   BANK_FAILURE,
   /** Bank statements arrive late, twice and in any order. */
   LATE_STATEMENTS,
+  /** The bank and the terminal's provider deduct charges from entries, or book them separately. */
+  BANK_CHARGES,
+
+  /** Entries lack their EndToEndId, their return reason or the address to top up. */
+  LOST_REFERENCES,
+
+  /** The bank reports the failure of a transfer that the treasurer has marked as executed. */
+  LATE_REJECTIONS(Fault.OCCASIONAL),
+
+  /** A payee's account is closed, and returns every transfer. */
+  CLOSED_ACCOUNTS(Fault.OCCASIONAL),
+
+  /** The treasurer also imports the organiser's other account, to which a stall may be paid. */
+  SECOND_ACCOUNT(Fault.OCCASIONAL),
+
+  /** Statements have other payments, and payees send money with a payout's reference. */
+  UNRELATED_ENTRIES(Fault.OCCASIONAL),
+
   /** The desk machine is destroyed, replaced while it runs, rolled back, or copied. */
   DESK_LOSS,
   /** The ledger's log is unreachable, and loses, delays and repeats commands and replies. */

@@ -9,12 +9,12 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.SimulatedWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.gateway.deposit.LedgerRebuild;
-import io.meshpay.gateway.deposit.LedgerRestore;
-import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.credit.CreditIssuer;
+import io.meshpay.gateway.credit.IssuerAccount;
+import io.meshpay.gateway.credit.LedgerGuard;
+import io.meshpay.gateway.credit.LedgerRebuild;
+import io.meshpay.gateway.credit.LedgerRestore;
+import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.InMemoryLedger.KilledError;
@@ -279,10 +279,10 @@ final class GatewayNode implements Node {
             ? openWallet(calls)
             : null;
     LongSupplier nanoClock = () -> TimeUnit.MILLISECONDS.toNanos(ledger.nowMillis());
-    DepositProcessor deposits =
+    CreditIssuer creditIssuer =
         wallet == null
             ? null
-            : new DepositProcessor(
+            : new CreditIssuer(
                 primary,
                 IssuerAccount.of(wallet),
                 calls::committee,
@@ -337,7 +337,7 @@ final class GatewayNode implements Node {
           Committee current = committee;
           if (ledger.contents().owing().contains(this)
               || (!current.equals(paid) && !ledger.requests.isEmpty())) {
-            var _ = requireNonNull(deposits).payOut((_, _) -> {});
+            var _ = requireNonNull(creditIssuer).issue((_, _) -> {});
             paid = current;
           }
           service.takeOverFromRevoked();

@@ -151,14 +151,15 @@ final class GatewayTreasurer {
         """
       <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts>
       <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
-      <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>"""
+      <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs>%s</TxDtls></NtryDtls></Ntry>"""
             .formatted(
                 token.symbol(),
                 token.format(due.withdrawal().amount()),
                 direction,
                 LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(ledger.nowMillis())),
                 "entry-" + entries.size(),
-                PayoutEndToEndId.of(due.withdrawal(), numberOf(due))));
+                PayoutEndToEndId.of(due.withdrawal(), numberOf(due)),
+                direction.equals("CRDT") ? "<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>" : ""));
   }
 
   private long numberOf(BookedWithdrawal due) {

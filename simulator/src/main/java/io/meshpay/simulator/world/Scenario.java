@@ -60,6 +60,12 @@ public record Scenario(
             Fault.MISTAKES,
             Fault.BANK_FAILURE,
             Fault.LATE_STATEMENTS,
+            Fault.BANK_CHARGES,
+            Fault.LOST_REFERENCES,
+            Fault.LATE_REJECTIONS,
+            Fault.CLOSED_ACCOUNTS,
+            Fault.SECOND_ACCOUNT,
+            Fault.UNRELATED_ENTRIES,
             Fault.DESK_LOSS,
             Fault.LOG_OUTAGE);
       }

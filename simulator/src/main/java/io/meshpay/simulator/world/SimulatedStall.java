@@ -1,16 +1,16 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.SaleItem;
-import io.meshpay.gateway.ledger.SalesIndex;
-import io.meshpay.gateway.ledger.StallPayment;
-import io.meshpay.gateway.ledger.StallTotals;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
+import io.meshpay.site.accounts.sales.index.SaleItem;
+import io.meshpay.site.accounts.sales.index.SalesIndex;
+import io.meshpay.site.accounts.sales.index.StallPayment;
+import io.meshpay.site.accounts.sales.index.StallTotals;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;

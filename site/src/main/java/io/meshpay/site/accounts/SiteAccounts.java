@@ -14,18 +14,23 @@ import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.action.LogCopyFile;
+import io.meshpay.site.accounts.admin.StallOperations;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.card.CardOperations;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.LogCopyFile;
 import io.meshpay.site.accounts.custody.SiteFiles;
-import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.desk.DeskOperations;
 import io.meshpay.site.accounts.payout.PayoutOperations;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.accounts.till.CupDeposits;
+import io.meshpay.site.accounts.till.TillOperations;
+import io.meshpay.site.accounts.withdrawal.VisitorWithdrawals;
+import io.meshpay.site.contract.DeskNodeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -70,7 +75,8 @@ public final class SiteAccounts implements GatewaySite {
               calls(host, CUSTODIAL_FLOWS),
               host.ledgerCheck(),
               host.onCreditBooked(),
-              null));
+              null,
+              /* hasTerminal= */ false));
       return operations;
     }
   }
@@ -79,12 +85,14 @@ public final class SiteAccounts implements GatewaySite {
    * What a site runs on, in a gateway or in the simulator.
    *
    * @param readers runs the reads of the mesh that are made in parallel
+   * @param gatewayKey decrypts payout details, which a simulated signer cannot
    */
   public record Environment(
       SiteLedger ledger,
       Function<FlowSettings, ClientCalls> calls,
       Executor readers,
       Signer gateway,
+      SigningKey gatewayKey,
       RollbackMarker marker,
       LedgerCheck ledgerCheck,
       Runnable onCreditBooked) {}
@@ -122,6 +130,7 @@ public final class SiteAccounts implements GatewaySite {
                 settings -> calls(host, settings),
                 readers,
                 host.key(),
+                host.key(),
                 host.marker(),
                 host.ledgerCheck(),
                 host.onCreditBooked()));
@@ -148,11 +157,14 @@ public final class SiteAccounts implements GatewaySite {
             host.calls().apply(CUSTODIAL_FLOWS),
             host.gateway().publicKey(),
             check::requireVerified);
+    VisitorWithdrawals withdrawals = new VisitorWithdrawals(custody, host.gatewayKey(), check);
+    withdrawals.register(operations);
     CardOperations.register(
         operations,
         custody,
         host.calls().apply(FlowSettings.DEFAULT),
-        host.calls().apply(BRIEF_FLOWS));
+        host.calls().apply(BRIEF_FLOWS),
+        withdrawals);
     SalesSubsystem sales =
         new SalesSubsystem(
             custody.forSales(),
@@ -160,8 +172,10 @@ public final class SiteAccounts implements GatewaySite {
             host.calls().apply(SalesSubsystem.SETTINGS),
             host.readers(),
             host.ledger().waiting());
-    StallDeposits deposits = new StallDeposits(custody, sales, host.onCreditBooked());
-    custody.serve(operations, host.gateway(), deposits);
+    CupDeposits deposits = new CupDeposits(custody, sales, host.onCreditBooked());
+    TillOperations.register(operations, custody, host.gateway(), deposits);
+    new StallOperations(custody).register(operations);
+    operations.serve(DeskNodeRequest.Vouchers.class, (_, request) -> custody.vouchers(request));
     sales.register(
         operations,
         () -> DeskOperations.shifts(custody.ledger(), files.logCopy(), custody.token().symbol()));
@@ -185,7 +199,8 @@ public final class SiteAccounts implements GatewaySite {
             host.calls().apply(CUSTODIAL_FLOWS),
             check,
             host.onCreditBooked(),
-            custody));
+            custody,
+            custody.plan().cardTerminal()));
     return new Assembly(operations, custody, sales, refunds);
   }
 

@@ -91,7 +91,7 @@ public final class ApiServer implements AutoCloseable {
       Response.error(
           503,
           "UNAVAILABLE",
-          "the outcome is unknown because the gateway or the node's disk failed; repeat the same request");
+          "the outcome is unknown because the gateway, the authorities or the node's disk failed; repeat the same request");
 
   private final String name;
   private final Set<String> operations;
@@ -104,8 +104,6 @@ public final class ApiServer implements AutoCloseable {
 
   /** Why each failing operation fails. Pages poll, so only a change is logged. */
   private final Map<String, String> loggedFailures = new ConcurrentHashMap<>();
-
-  private volatile @Nullable String problem;
 
   /**
    * @param name the second segment of the path, such as {@code desk}
@@ -202,10 +200,6 @@ public final class ApiServer implements AutoCloseable {
     try {
       JsonNode result = dispatcher.dispatch(call);
       loggedFailures.remove(call.operation());
-      // A login alone does not show that the gateway or the disk works again.
-      if (!call.operation().equals("login")) {
-        problem = null;
-      }
       return new Response(200, result);
     } catch (ApiRefusal e) {
       return Response.of(e);
@@ -221,7 +215,6 @@ public final class ApiServer implements AutoCloseable {
     if (!reason.equals(loggedFailures.put(operation, reason))) {
       LOG.warn("the {} cannot answer \"{}\": {}", name, operation, reason, bug);
     }
-    problem = reason;
     return UNAVAILABLE;
   }
 
@@ -248,11 +241,6 @@ public final class ApiServer implements AutoCloseable {
         .tag("operation", operation)
         .tag("result", result.name().toLowerCase(Locale.ROOT))
         .register(registry);
-  }
-
-  /** Returns why the API was last unavailable, or null if it has worked since. */
-  public @Nullable String problem() {
-    return problem;
   }
 
   /** Lets running requests finish. The pages repeat any that are cut off. */

@@ -1,6 +1,9 @@
 package io.meshpay.site.command;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.command.export.ExportOptions;
+import io.meshpay.gateway.document.SheetChoice;
+import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.site.contract.AidRequest.Aid;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -8,13 +11,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code site cards} for a list of recipients. */
-final class AidOptions {
+final class AidOptions extends ExportOptions {
   @Option(
       names = "--list",
       required = true,
       paramLabel = "FILE",
       description = "A CSV or XLSX file with the columns id, name and amount.")
   Path list = Path.of("");
+
+  @Option(names = "--sheet", paramLabel = "NAME", description = SheetChoice.HELP)
+  @Nullable String sheet;
 
   @Option(
       names = "--period",
@@ -31,10 +37,13 @@ final class AidOptions {
       description = "Write the cards of all of the list's recipients that the period has credited.")
   boolean isReprinting;
 
+  @Option(names = "--confirm", paramLabel = "CODE", description = ListDifference.CONFIRM_HELP)
+  @Nullable String confirmation;
+
   @Option(
       names = "--additional",
       description =
-          "Confirm that the list's unpaid recipients are not paid under another id or name.")
+          "The period has several lists, and this one is for other people. A line that looks like a paid one still needs --confirm.")
   boolean isAdditional;
 
   @Option(
@@ -52,12 +61,6 @@ final class AidOptions {
       names = "--renamed",
       description = "Confirm that the ids whose names have changed are still the same people.")
   boolean acceptsNewNames;
-
-  @Option(
-      names = "--csv",
-      paramLabel = "FILE",
-      description = "Also write each recipient's card number and result to a CSV file.")
-  @Nullable Path csv;
 
   String period() throws CommandFailure {
     String lowerCase = period.toLowerCase(Locale.ROOT);

@@ -1,14 +1,14 @@
 package io.meshpay.site.command;
 
 import io.meshpay.client.command.Output;
-import io.meshpay.gateway.document.CsvFormulaEscaper;
+import io.meshpay.command.export.ExportTable;
+import io.meshpay.command.export.ExportTable.Code;
 import io.meshpay.gateway.list.RecipientIdentity;
 import io.meshpay.gateway.list.RecipientList.Recipient;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.AidRequest.AidHistory;
 import io.meshpay.site.contract.AidRequest.AidPeriod;
 import io.meshpay.site.contract.AidRequest.AidStatus;
@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,14 +44,13 @@ final class AidReport {
   AidReport(
       AidOptions options,
       String period,
-      Token token,
       AidHistory history,
       List<AidResult> results,
       List<String> unreadable,
       List<String> doubts) {
     this.options = options;
     this.period = period;
-    this.token = token;
+    token = AidRun.tokenOf(history);
     this.history = history;
     this.results = results;
     this.doubts = doubts;
@@ -94,34 +92,36 @@ final class AidReport {
    * may have been killed before it wrote them, or they may be handed out already.
    */
   void printCards(CardPrinter printer, CustodialKeys keys, Path file) throws IOException {
-    Function<Predicate<AidResult>, List<CardPrinter.Entry>> cards =
-        filter ->
-            with(filter.and(each -> each.status().isBooked() && !each.outcome().isBlocked()))
-                .stream()
-                .map(
-                    each ->
-                        new CardPrinter.Entry(
-                            CardCode.of(keys, each.outcome().serial())
-                                .withNonce(each.outcome().nonce()),
-                            each.recipient().label()))
-                .toList();
+
     if (options.isReprinting) {
-      sheets.addAll(printer.write(file, cards.apply(_ -> true)));
+      sheets.addAll(printer.write(file, cards(keys, _ -> true)));
       return;
     }
     Predicate<AidResult> isNew = each -> each.outcome().isNewCard();
     Predicate<AidResult> isFromThisRun = each -> each.status() == AidStatus.CREDITED;
-    earlierSheets.addAll(printer.write(file, cards.apply(isNew.and(isFromThisRun.negate()))));
-    sheets.addAll(printer.write(file, cards.apply(isNew.and(isFromThisRun))));
+    earlierSheets.addAll(printer.write(file, cards(keys, isNew.and(isFromThisRun.negate()))));
+    sheets.addAll(printer.write(file, cards(keys, isNew.and(isFromThisRun))));
+  }
+
+  private List<CardPrinter.Entry> cards(CustodialKeys keys, Predicate<AidResult> filter) {
+    List<CardPrinter.Entry> cards = new ArrayList<>();
+    for (AidResult each : with(filter)) {
+      if (each.status().isBooked() && !each.outcome().isBlocked()) {
+        CardCode code =
+            CardCode.of(keys, each.outcome().serial()).withNonce(each.outcome().nonce());
+        cards.add(new CardPrinter.Entry(code, each.recipient().label()));
+      }
+    }
+    return cards;
   }
 
   /** Prints the report, and returns the exit code. */
-  int print(Output output, long unpaid) {
+  int print(Output output, ObjectNode details, long unpaid) {
     boolean isComplete = problems.isEmpty() && doubts.isEmpty();
     String done = options.isPaying ? "paid" : "preview";
     ObjectNode json =
         Output.object().put("status", unpaid > 0 ? "unpaid" : isComplete ? done : "incomplete");
-    output.printableResult(addDetails(json.put("unpaid", unpaid)), lines(unpaid));
+    output.printableResult(addDetails(json.put("unpaid", unpaid)).setAll(details), lines(unpaid));
     return unpaid > 0 ? ExitCode.NO_QUORUM : isComplete ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -215,30 +215,24 @@ final class AidReport {
   }
 
   /**
-   * Returns a row for each recipient, without any card's secret. The byte order mark makes Excel
-   * read it as UTF-8, and the spaces keep it from rounding a card number.
+   * Returns a row for each recipient, without any card's secret. The spaces keep Excel from
+   * rounding a card number.
    */
-  String csv() {
-    StringBuilder csv = new StringBuilder().append(SavedText.MARK);
-    csv.append("period,id,name,amount,currency,card,result,earlier name\r\n");
+  ExportTable table() {
+    ExportTable table =
+        new ExportTable(
+            ExportTable.Dialect.QUOTED, "period,id,name,amount,currency,card,result,earlier name");
     for (AidResult each : results) {
-      csv.append(
-          String.join(
-                  ",",
-                  period,
-                  quoted(each.recipient().id()),
-                  quoted(each.recipient().name()),
-                  token.format(each.recipient().units()),
-                  token.symbol(),
-                  each.outcome().serial().replaceAll("\\d{4}(?=\\d)", "$0 "),
-                  each.word(),
-                  quoted(each.isRenamed() ? each.earlierName() : ""))
-              + "\r\n");
+      table.row(
+          new Code(period),
+          each.recipient().id(),
+          each.recipient().name(),
+          ExportTable.amount(token, each.recipient().units()),
+          new Code(token.symbol()),
+          new Code(each.outcome().serial().replaceAll("\\d{4}(?=\\d)", "$0 ")),
+          new Code(each.word()),
+          each.isRenamed() ? each.earlierName() : "");
     }
-    return csv.toString();
-  }
-
-  private static String quoted(String text) {
-    return '"' + CsvFormulaEscaper.of(text).replace("\"", "\"\"") + '"';
+    return table;
   }
 }

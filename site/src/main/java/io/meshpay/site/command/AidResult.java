@@ -1,5 +1,7 @@
 package io.meshpay.site.command;
 
+import io.meshpay.gateway.list.ListDifference.Item;
+import io.meshpay.gateway.list.ListDifference.Kind;
 import io.meshpay.gateway.list.RecipientIdentity;
 import io.meshpay.gateway.list.RecipientList.Recipient;
 import io.meshpay.protocol.committee.Token;
@@ -24,6 +26,19 @@ record AidResult(Recipient recipient, AidOutcome outcome) {
     return isName(earlierName())
         && isName(recipient.name())
         && !RecipientIdentity.fold(earlierName()).equals(RecipientIdentity.fold(recipient.name()));
+  }
+
+  /** Whether no period has credited this recipient. */
+  boolean isNewcomer() {
+    return outcome.periods().isEmpty();
+  }
+
+  boolean hasIdAndName() {
+    return !recipient.id().isEmpty() && isName(recipient.name());
+  }
+
+  Item as(Kind kind) {
+    return new Item(kind, recipient.label(), recipient.units());
   }
 
   private boolean isName(String text) {

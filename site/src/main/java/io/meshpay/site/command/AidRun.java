@@ -2,6 +2,8 @@ package io.meshpay.site.command;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.gateway.document.SheetChoice;
+import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.gateway.list.RecipientList;
 import io.meshpay.gateway.list.RecipientList.Recipient;
 import io.meshpay.gateway.site.SiteJson;
@@ -9,6 +11,8 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.contract.AidRequest.Aid;
+import io.meshpay.site.contract.AidRequest.AidCreditList;
+import io.meshpay.site.contract.AidRequest.AidCredits;
 import io.meshpay.site.contract.AidRequest.AidHistory;
 import io.meshpay.site.contract.AidRequest.AidLine;
 import io.meshpay.site.contract.AidRequest.AidPeriod;
@@ -20,7 +24,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Takes a list through the gateway: first as a preview, and then for payment. It keeps no progress,
@@ -56,7 +61,12 @@ final class AidRun {
       if (file.length > LIST_BYTES_MAX) {
         throw new IllegalArgumentException("it is larger than 8 MiB; split it");
       }
-      list = RecipientList.read(file, token, each -> output.warn(options.list + ": " + each));
+      list =
+          RecipientList.read(
+              file,
+              SheetChoice.option(options.sheet),
+              token,
+              each -> output.warn(options.list + ": " + each));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.input(
           "BAD_FILE",
@@ -72,10 +82,17 @@ final class AidRun {
     return new Token(1, history.token().symbol(), history.token().decimals());
   }
 
-  AidReport preview() throws CommandFailure {
+  /** Prints the list's difference, and adds it to {@code details}. */
+  AidReport preview(ObjectNode details) throws CommandFailure {
     List<AidResult> results = send(/* isPaying= */ false);
-    return new AidReport(
-        options, period, token, history, results, list.problems(), doubts(results));
+    AidComparison.Credits credits =
+        wanted -> gateway.call(new AidCredits(wanted), AidCreditList.class);
+    ListDifference difference =
+        new AidComparison(credits, period, results).difference(history, options.isAdditional);
+    difference.print(output, token, details);
+    List<String> doubts = doubts(results);
+    Optional.ofNullable(difference.question(options.confirmation)).ifPresent(doubts::add);
+    return new AidReport(options, period, history, results, list.problems(), doubts);
   }
 
   /** Books the list, unless the preview has left a doubt about who is who. */
@@ -88,7 +105,7 @@ final class AidRun {
     preview.similarPeriods().forEach(each -> output.note("Note: " + each));
     output.note("Crediting %s for %s.".formatted(preview.total(AidStatus.DUE), period));
     return new AidReport(
-        options, period, token, history, send(/* isPaying= */ true), list.problems(), List.of());
+        options, period, history, send(/* isPaying= */ true), list.problems(), List.of());
   }
 
   private List<String> doubts(List<AidResult> results) {
@@ -118,15 +135,6 @@ final class AidRun {
     }
     long recovered = results.stream().filter(each -> each.outcome().isRecovered()).count();
     long booked = results.stream().filter(each -> each.status().isBooked()).count();
-    long absent = count(history, AidPeriod::recipients) + recovered - booked;
-    if (absent > 0 && !options.isAdditional) {
-      doubts.add(
-          ("Credits of this period that match no line of this list: %d. A recipient whose id has"
-                  + " changed, or whose name has in a list without ids, would be paid twice; write"
-                  + " them as before. If the unpaid lines really are other people, add"
-                  + " --additional.")
-              .formatted(absent));
-    }
     // Version 1.1.0 left such lines out, and a repeat of its list must not pay them unasked.
     for (AidResult each : results) {
       String location = each.recipient().location();
@@ -176,7 +184,11 @@ final class AidRun {
     long unpaid = Long.MAX_VALUE;
     long progressNanos = System.nanoTime();
     while (System.nanoTime() - progressNanos < STALL_TIMEOUT.toNanos()) {
-      long now = count(history(gateway), AidPeriod::unpaid);
+      long now =
+          history(gateway).periods().stream()
+              .filter(each -> each.period().equals(period))
+              .mapToLong(AidPeriod::unpaid)
+              .sum();
       if (now == 0) {
         return 0;
       }
@@ -185,12 +197,5 @@ final class AidRun {
       Thread.sleep(POLL_INTERVAL);
     }
     return unpaid;
-  }
-
-  private long count(AidHistory periods, ToLongFunction<AidPeriod> field) {
-    return periods.periods().stream()
-        .filter(each -> each.period().equals(period))
-        .mapToLong(field)
-        .sum();
   }
 }

@@ -2,7 +2,7 @@ package io.meshpay.site.command;
 
 import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.file.InputFile;
-import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.print.CardSheet;
 import io.meshpay.site.setup.build.CardIssuer;
 import java.io.IOException;
@@ -15,20 +15,12 @@ import java.util.List;
 import java.util.stream.Gatherers;
 
 /** Writes sheets of payment cards, and never overwrites a sheet that may not be printed yet. */
-final class CardPrinter {
+record CardPrinter(CardIssuer issuer, CardSheet sheet) {
   /** A browser prints 200 pages without trouble. */
   static final int CARDS_PER_FILE_MAX = 1_000;
 
   /** A card to print, and who gets it; empty for a blank card. */
   record Entry(CardCode code, String recipient) {}
-
-  private final CardIssuer issuer;
-  private final CardSheet sheet;
-
-  CardPrinter(CardIssuer issuer, CardSheet sheet) {
-    this.issuer = issuer;
-    this.sheet = sheet;
-  }
 
   /** Returns the files that hold the cards: this one, or numbered ones beside it. */
   List<Path> write(Path file, List<Entry> cards) throws IOException {

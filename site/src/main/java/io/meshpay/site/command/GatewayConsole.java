@@ -20,7 +20,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -44,9 +43,7 @@ final class GatewayConsole {
   }
 
   static String newKey() {
-    UUID random = UUID.randomUUID();
-    return HexFormat.of().toHexDigits(random.getMostSignificantBits())
-        + HexFormat.of().toHexDigits(random.getLeastSignificantBits());
+    return UUID.randomUUID().toString().replace("-", "");
   }
 
   static Token token(PayoutRequest.Heading heading) {

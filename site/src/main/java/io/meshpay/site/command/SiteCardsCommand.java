@@ -7,14 +7,13 @@ import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FileOwnership;
-import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.print.LanguageOption;
 import io.meshpay.site.setup.build.CardIssuer;
 import io.meshpay.site.setup.build.SiteBuild;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.plan.SiteFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -133,6 +132,7 @@ final class SiteCardsCommand extends JsonCommand {
   private int creditList(AidOptions aid, Output output)
       throws CommandFailure, IOException, InterruptedException {
     requireWritable("--csv", aid.csv);
+    requireWritable("--xlsx", aid.xlsx);
     Path file = Objects.requireNonNullElse(out, Path.of("cards-" + aid.period() + ".html"));
     if (aid.isPaying || aid.isReprinting) {
       requireWritable("--out", file);
@@ -140,7 +140,7 @@ final class SiteCardsCommand extends JsonCommand {
     CardIssuer issuer = CardIssuer.ofMachine(data());
     CardPrinter printer = printer(issuer);
     AidRun run = new AidRun(new GatewayConsole(data()), aid, output);
-    AidReport report = run.preview();
+    AidReport report = run.preview(failureDetails);
     if (aid.isPaying) {
       report = run.pay(report);
     }
@@ -148,11 +148,13 @@ final class SiteCardsCommand extends JsonCommand {
       report.printCards(printer, issuer.keys(), file);
       handBack(file);
     }
-    if (aid.csv != null) {
-      var _ = PrivateFiles.update(aid.csv, report.csv().getBytes(StandardCharsets.UTF_8));
-      handBack(aid.csv);
-    }
-    return report.print(output, aid.isPaying ? run.awaitPayments() : 0);
+    aid.write(
+        report.table(),
+        (path, content) -> {
+          var _ = PrivateFiles.update(path, content);
+          handBack(path);
+        });
+    return report.print(output, failureDetails, aid.isPaying ? run.awaitPayments() : 0);
   }
 
   private Path data() {

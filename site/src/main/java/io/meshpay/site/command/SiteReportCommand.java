@@ -4,25 +4,23 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.JsonCommand;
 import io.meshpay.client.command.Output;
 import io.meshpay.command.Table;
+import io.meshpay.command.export.ExportOptions;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.accounts.payout.FinalReportTable;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.EventReport;
 import io.meshpay.site.contract.PayoutRequest.ReportRow;
 import io.meshpay.site.contract.PayoutRequest.ReportSection;
 import io.meshpay.site.contract.PayoutRequest.StallFigures;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay site report}: prints the final report. */
@@ -35,16 +33,21 @@ import tools.jackson.databind.node.ObjectNode;
 final class SiteReportCommand extends JsonCommand {
   @Mixin GatewayConsole gateway;
 
-  @Option(names = "--csv", paramLabel = "FILE", description = "Also write it to a CSV file.")
-  private @Nullable Path csv;
+  @Mixin ExportOptions export;
 
   @Override
   protected int run(Output output) throws CommandFailure, IOException {
-    requireWritable("--csv", csv);
+    requireWritable("--csv", export.csv);
+    requireWritable("--xlsx", export.xlsx);
     EventReport report = gateway.call(new PayoutRequest.FinalReport(), EventReport.class);
-    if (csv != null) {
-      DurableFiles.replace(csv, report.file().text());
-    }
+    export.write(
+        FinalReportTable.of(
+            GatewayConsole.token(report.heading()),
+            report.sections(),
+            report.stalls(),
+            report.closing(),
+            report.problems(),
+            report.notes()));
     boolean isClean = report.problems().isEmpty();
     ObjectNode json = SiteJson.toTree(report).without("file");
     output.printableResult(json.put("status", isClean ? "ok" : "problems"), lines(report));
@@ -78,6 +81,9 @@ final class SiteReportCommand extends JsonCommand {
     lines.addAll(stalls.lines());
     addSections(lines, report.closing(), token);
     lines.add("");
+    if (report.bank().status().equals("AGREES")) {
+      lines.add("Checked: " + report.bank().text());
+    }
     report.notes().forEach(each -> lines.add("Note: " + each));
     report.problems().forEach(each -> lines.add("Problem: " + each));
     if (report.problems().isEmpty()) {

@@ -4,11 +4,13 @@ import io.meshpay.gateway.site.Operation;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.api.ApiServer;
+import io.meshpay.site.api.ApiServer.Call;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.contract.ClockRequest.RecordClockChange;
 import io.meshpay.site.contract.ClockRequest.SetClock;
 import io.meshpay.site.contract.DrawerRequest;
 import io.meshpay.site.contract.LoginRequest;
+import io.meshpay.site.contract.LoginRequest.RevokeLogin;
 import io.meshpay.site.contract.Operations;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.desk.DeskFiles;
@@ -47,6 +49,9 @@ public final class ConsoleApi implements AutoCloseable {
   /** Shorter than the page's timeout. */
   private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(55);
 
+  /** Longer than the desk's node waits for a slow operation, and shorter than the page does. */
+  private static final Duration REMOTE_TIMEOUT = Duration.ofSeconds(57);
+
   private final Map<String, Operation> operations = Operations.forwarded("console");
   private final Forwarder gateway;
   private final OrganiserLogins logins;
@@ -81,7 +86,8 @@ public final class ConsoleApi implements AutoCloseable {
 
   /** Returns the API of a node that forwards it to the desk's, and knows no login itself. */
   public static LoginApi remote(GatewayConnection desk, MeterRegistry registry) {
-    return LoginApi.ofRemoteConsole(desk, names(), STATEMENT_BYTES_MAX, registry);
+    Forwarder forwarder = new Forwarder(desk, "api/console", REMOTE_TIMEOUT);
+    return new LoginApi("console", names(), STATEMENT_BYTES_MAX, forwarder, Call::body, registry);
   }
 
   private static Set<String> names() {
@@ -106,7 +112,7 @@ public final class ConsoleApi implements AutoCloseable {
     }
   }
 
-  private JsonNode dispatch(ApiServer.Call call) throws Exception {
+  private JsonNode dispatch(Call call) throws Exception {
     Operation operation = operations.get(call.operation());
     boolean isLocal = operation == null || operation.request() == LoginRequest.Login.class;
     Organiser login =
@@ -114,35 +120,31 @@ public final class ConsoleApi implements AutoCloseable {
     return switch (call.operation()) {
       case "login" -> SiteJson.toTree(new LoginRequest.OwnLogin(login.name(), login.isReadOnly()));
       case "logins" -> SiteJson.toTree(logins.list(login));
-      case "revoke-login" -> SiteJson.toTree(logins.revoke(login, call.body()));
+      case "revoke-login" -> SiteJson.toTree(logins.revoke(login, parse(call, RevokeLogin.class)));
       case "health" -> health.call();
-      case "set-clock" -> setClock(login, call.body());
+      case "set-clock" -> setClock(login, parse(call, SetClock.class));
       case "add-cashier" -> forward(call, withLoginCode(call.body()));
       default -> forward(call, call.body());
     };
   }
 
-  private JsonNode setClock(Organiser caller, String body) throws Exception {
-    SetClock request;
+  private static <T> T parse(Call call, Class<T> type) throws ApiRefusal {
     try {
-      request = SiteJson.readRequest(body, SetClock.class);
+      return SiteJson.readRequest(call.body(), type);
     } catch (IllegalArgumentException e) {
       throw ApiRefusal.invalid(e.getMessage());
     }
-    return SiteJson.toTree(
-        clocks.set(
-            request,
-            newMillis -> {
-              var _ =
-                  gateway.forward(
-                      new Operation(RecordClockChange.class).name(),
-                      caller.name(),
-                      SiteJson.write(new RecordClockChange(newMillis)),
-                      GatewayConnection.TIMEOUT);
-            }));
   }
 
-  private JsonNode forward(ApiServer.Call call, String body) throws ApiRefusal, IOException {
+  private JsonNode setClock(Organiser caller, SetClock request) throws Exception {
+    ClockSetter.ChangeLog log =
+        newMillis ->
+            gateway.call(
+                new RecordClockChange(newMillis), caller.name(), GatewayConnection.TIMEOUT);
+    return SiteJson.toTree(clocks.set(request, log));
+  }
+
+  private JsonNode forward(Call call, String body) throws ApiRefusal, IOException {
     Operation operation = Objects.requireNonNull(operations.get(call.operation()));
     try {
       desk.handOver();

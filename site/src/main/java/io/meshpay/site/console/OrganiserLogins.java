@@ -1,6 +1,5 @@
 package io.meshpay.site.console;
 
-import io.meshpay.gateway.site.Operation;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.api.ApiRefusal;
@@ -107,13 +106,7 @@ final class OrganiserLogins {
             .toList());
   }
 
-  Request.Done revoke(Organiser caller, String body) throws ApiRefusal, IOException {
-    RevokeLogin request;
-    try {
-      request = SiteJson.readRequest(body, RevokeLogin.class);
-    } catch (IllegalArgumentException e) {
-      throw ApiRefusal.invalid(e.getMessage());
-    }
+  Request.Done revoke(Organiser caller, RevokeLogin request) throws ApiRefusal, IOException {
     List<Organiser> all = OrganiserFile.read(file);
     Organiser revoked =
         all.stream()
@@ -124,9 +117,9 @@ final class OrganiserLogins {
     List<String> fullIds =
         all.stream().filter(each -> !each.isReadOnly()).map(Organiser::id).distinct().toList();
     var _ =
-        call(
-            caller,
+        gateway.call(
             new RecordRevocation(request.key(), revoked.id(), revoked.name(), fullIds),
+            caller.name(),
             GatewayConnection.TIMEOUT);
     seenRevoked.add(revoked.id());
     return new Request.Done();
@@ -134,14 +127,8 @@ final class OrganiserLogins {
 
   private void learnRevocations(Organiser caller, List<Organiser> logins, Duration timeout)
       throws ApiRefusal, IOException {
-    JsonNode reply =
-        call(caller, new RevokedLogins(logins.stream().map(Organiser::id).toList()), timeout);
+    RevokedLogins query = new RevokedLogins(logins.stream().map(Organiser::id).toList());
+    JsonNode reply = gateway.call(query, caller.name(), timeout);
     seenRevoked.addAll(SiteJson.read(reply.toString(), LoginIds.class).ids());
-  }
-
-  private JsonNode call(Organiser caller, Request<?> request, Duration timeout)
-      throws ApiRefusal, IOException {
-    return gateway.forward(
-        new Operation(request.getClass()).name(), caller.name(), SiteJson.write(request), timeout);
   }
 }

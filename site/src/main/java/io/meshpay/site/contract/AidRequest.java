@@ -31,6 +31,26 @@ public sealed interface AidRequest {
   @Request.Query
   record AidPeriods() implements Request<AidHistory>, AidRequest {}
 
+  @Request.Internal
+  @Request.Query
+  record AidCredits(String period) implements Request<AidCreditList>, AidRequest {}
+
+  /**
+   * What a period has paid.
+   *
+   * @param recovered the unexplained credits from a restore that may belong to it
+   */
+  record AidCreditList(List<AidCredit> credits, List<RecoveredCredit> recovered) {}
+
+  record RecoveredCredit(@Decimal long units) {}
+
+  /**
+   * One recipient's credit.
+   *
+   * @param serial the card that now stands for the recipient
+   */
+  record AidCredit(String period, String serial, String name, @Decimal long units) {}
+
   /**
    * One recipient of a list.
    *

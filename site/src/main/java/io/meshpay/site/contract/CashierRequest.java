@@ -57,7 +57,7 @@ public sealed interface CashierRequest {
    * @param onTerminal true if they have paid by bank card, on the organiser's own terminal
    */
   record TopUp(
-      String key,
+      @HexKey String key,
       PublicKey address,
       @Decimal long units,
       @Nullable String serial,
@@ -66,7 +66,7 @@ public sealed interface CashierRequest {
       @Nullable Boolean onTerminal)
       implements Request<Completed>, CashierRequest {
     public TopUp {
-      requireMoney(key, address, units, serial);
+      requireMoney(address, units, serial);
     }
   }
 
@@ -75,7 +75,7 @@ public sealed interface CashierRequest {
    * withdrawal first.
    */
   record CashOut(
-      String key,
+      @HexKey String key,
       PublicKey address,
       @Decimal long units,
       @Decimal long sequenceNumber,
@@ -85,9 +85,9 @@ public sealed interface CashierRequest {
       @Nullable String recipient,
       @Nullable String pin,
       @Nullable String stubCode)
-      implements Request<Completed>, CashierRequest {
+      implements Request<Completed>, CashierRequest, Shown {
     public CashOut {
-      requireMoney(key, address, units, serial);
+      requireMoney(address, units, serial);
     }
   }
 
@@ -97,8 +97,8 @@ public sealed interface CashierRequest {
    * @param topUp its key
    */
   record Correct(
-      String key,
-      String topUp,
+      @HexKey String key,
+      @HexKey String topUp,
       PublicKey address,
       @Decimal long units,
       @Decimal long sequenceNumber,
@@ -107,10 +107,9 @@ public sealed interface CashierRequest {
       @Nullable String recipient,
       @Nullable String pin,
       @Nullable String stubCode)
-      implements Request<Completed>, CashierRequest {
+      implements Request<Completed>, CashierRequest, Shown {
     public Correct {
-      requireMoney(key, address, units, serial);
-      SiteJson.requireKey("topUp", topUp);
+      requireMoney(address, units, serial);
     }
   }
 
@@ -121,7 +120,7 @@ public sealed interface CashierRequest {
       @Nullable String recipient,
       @Nullable String pin,
       @Nullable String stubCode)
-      implements Request<CardFacts>, CashierRequest {}
+      implements Request<CardFacts>, CashierRequest, Shown {}
 
   /**
    * Changes a card without moving cash.
@@ -130,7 +129,7 @@ public sealed interface CashierRequest {
    * @param address the wallet that the card's money moves to
    */
   record ChangeCard(
-      String key,
+      @HexKey String key,
       EntryKind kind,
       @Nullable String card,
       String serial,
@@ -140,9 +139,8 @@ public sealed interface CashierRequest {
       @Nullable String newPin,
       @Nullable String newCard,
       @Nullable PublicKey address)
-      implements Request<Completed>, CashierRequest {
+      implements Request<Completed>, CashierRequest, Shown {
     public ChangeCard {
-      SiteJson.requireKey("key", key);
       requireSerial(serial);
       Object argument =
           switch (kind) {
@@ -169,18 +167,30 @@ public sealed interface CashierRequest {
    * @param terminalUnits the total that the card terminal reports for it
    */
   record CloseShift(
-      String key, @Decimal @Nullable Long countedUnits, @Decimal @Nullable Long terminalUnits)
+      @HexKey String key,
+      @Decimal @Nullable Long countedUnits,
+      @Decimal @Nullable Long terminalUnits)
       implements Request<Completed>, CashierRequest {
     public CloseShift {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("countedUnits", countedUnits, 0, CASH_UNITS_MAX);
       SiteJson.requireRange("terminalUnits", terminalUnits, 0, CASH_UNITS_MAX);
     }
   }
 
-  private static void requireMoney(
-      String key, PublicKey address, long units, @Nullable String serial) {
-    SiteJson.requireKey("key", key);
+  /** What a visitor has shown to name a card, and to prove that it is theirs. */
+  interface Shown {
+    @Nullable String card();
+
+    @Nullable String serial();
+
+    @Nullable String recipient();
+
+    @Nullable String pin();
+
+    @Nullable String stubCode();
+  }
+
+  private static void requireMoney(PublicKey address, long units, @Nullable String serial) {
     requireAccount(address);
     SiteJson.requirePositive("units", units);
     if (serial != null && !serial.isEmpty()) {

@@ -1,10 +1,10 @@
 package io.meshpay.site.contract;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.contract.WithdrawalRequest.NewAccount;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,38 +40,24 @@ public sealed interface DeskCardRequest {
   record CardAddress(String serial) implements Request<DeskCard>, DeskCardRequest {}
 
   @Request.Internal
-  record CardPin(String key, String serial, String pin)
-      implements Request<DeskCard>, DeskCardRequest {
-    public CardPin {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record CardPin(@HexKey String key, String serial, String pin)
+      implements Request<DeskCard>, DeskCardRequest {}
 
   @Request.Internal
-  record CardBlock(String key, String serial) implements Request<DeskCard>, DeskCardRequest {
-    public CardBlock {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record CardBlock(@HexKey String key, String serial)
+      implements Request<DeskCard>, DeskCardRequest {}
 
   @Request.Internal
-  record CardUnblock(String key, String serial) implements Request<DeskCard>, DeskCardRequest {
-    public CardUnblock {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record CardUnblock(@HexKey String key, String serial)
+      implements Request<DeskCard>, DeskCardRequest {}
 
   /** The two cards are the idempotency key. */
   @Request.Internal
   record CardReplace(String serial, String newCard) implements Request<DeskCard>, DeskCardRequest {}
 
   @Request.Internal
-  record CardMove(String key, String serial, PublicKey address)
-      implements Request<MovedBalance>, DeskCardRequest {
-    public CardMove {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record CardMove(@HexKey String key, String serial, PublicKey address)
+      implements Request<MovedBalance>, DeskCardRequest {}
 
   /**
    * The sequence number is the idempotency key, so two cashiers who have read the same balance
@@ -96,18 +82,13 @@ public sealed interface DeskCardRequest {
     /** An {@code attempt} that has been refused stays refused, as that of a till does. */
     @Request.Internal
     record CardMove(
-        String key,
+        @HexKey String key,
         String card,
         String stubCode,
         @Nullable String pin,
         PublicKey address,
-        @Nullable String attempt)
-        implements Request<MovedBalance>, Holder {
-      public CardMove {
-        SiteJson.requireKey("attempt", attempt);
-        SiteJson.requireKey("key", key);
-      }
-    }
+        @HexKey @Nullable String attempt)
+        implements Request<MovedBalance>, Holder {}
 
     /**
      * Withdraws the whole balance to a bank account, once for its key.
@@ -116,27 +97,18 @@ public sealed interface DeskCardRequest {
      */
     @Request.Internal
     record CardPayout(
-        String key,
+        @HexKey String key,
         String card,
         String stubCode,
         @Nullable String pin,
         String recipient,
-        String attempt)
-        implements Request<MovedBalance>, Holder {
-      public CardPayout {
-        SiteJson.requireKey("attempt", attempt);
-        SiteJson.requireKey("key", key);
-      }
-    }
-  }
+        @HexKey String attempt)
+        implements Request<MovedBalance>, Holder {}
 
-  enum DeskCardState {
-    @JsonProperty("active")
-    ACTIVE,
-    @JsonProperty("blocked")
-    BLOCKED,
-    @JsonProperty("replaced")
-    REPLACED
+    /** Sends a withdrawal whose transfer has come back to another account. */
+    @Request.Internal
+    record CardRedirect(String card, String stubCode, @Nullable String pin, NewAccount to)
+        implements Request<Request.Done>, Holder {}
   }
 
   /**
@@ -146,7 +118,7 @@ public sealed interface DeskCardRequest {
    */
   record DeskCard(
       String serial,
-      DeskCardState state,
+      TillRequest.CardState state,
       boolean hasPin,
       String address,
       String token,

@@ -1,12 +1,13 @@
 package io.meshpay.site.contract;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.contract.CashierRequest.ShiftTotals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.EnumNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.EnumNaming;
 
 /** The console's operations on cashiers and their drawers. */
 @Request.Api("console")
@@ -19,29 +20,24 @@ public sealed interface DrawerRequest {
    *
    * @param code the login code, which the web node derives from the key
    */
-  record AddCashier(String key, String name, @Decimal long limitUnits, @Nullable String code)
+  record AddCashier(
+      @HexKey String key, String name, @Decimal long limitUnits, @HexKey @Nullable String code)
       implements Request<NewCashier>, DrawerRequest {
     public AddCashier {
-      SiteJson.requireKey("key", key);
-      SiteJson.requireKey("code", code);
       DeskNodeRequest.requireName(name);
       SiteJson.requirePositive("limitUnits", limitUnits);
     }
   }
 
-  record LimitCashier(String key, String name, @Decimal long limitUnits)
+  record LimitCashier(@HexKey String key, String name, @Decimal long limitUnits)
       implements Request<ChangedCashier>, DrawerRequest {
     public LimitCashier {
-      SiteJson.requireKey("key", key);
       SiteJson.requirePositive("limitUnits", limitUnits);
     }
   }
 
-  record RevokeCashier(String key, String name) implements Request<ChangedCashier>, DrawerRequest {
-    public RevokeCashier {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record RevokeCashier(@HexKey String key, String name)
+      implements Request<ChangedCashier>, DrawerRequest {}
 
   @Request.Query
   record Drawers() implements Request<DrawerList>, DrawerRequest {}
@@ -52,14 +48,13 @@ public sealed interface DrawerRequest {
    * @param shift a closed shift in which it has moved; by default the open one
    */
   record MoveCash(
-      String key,
+      @HexKey String key,
       String cashier,
       CashDirection direction,
       @Decimal long units,
       @Decimal @Nullable Long shift)
       implements Request<ShiftTotals>, DrawerRequest {
     public MoveCash {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("units", units, 1, CashierRequest.CASH_UNITS_MAX);
       SiteJson.requireRange("shift", shift, 1, Integer.MAX_VALUE);
     }
@@ -67,14 +62,13 @@ public sealed interface DrawerRequest {
 
   /** It names its shift, because the cashier may close that at the same moment. */
   record CountDrawer(
-      String key,
+      @HexKey String key,
       String cashier,
       @Decimal long shift,
       @Decimal long countedUnits,
       @Decimal @Nullable Long terminalUnits)
       implements Request<ShiftTotals>, DrawerRequest {
     public CountDrawer {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("shift", shift, 1, Integer.MAX_VALUE);
       SiteJson.requireRange("countedUnits", countedUnits, 0, CashierRequest.CASH_UNITS_MAX);
       SiteJson.requireRange("terminalUnits", terminalUnits, 0, CashierRequest.CASH_UNITS_MAX);
@@ -85,12 +79,10 @@ public sealed interface DrawerRequest {
   @Request.Slow
   record ReplayDesk() implements Request<DeskReplay>, DrawerRequest {}
 
+  @EnumNaming(LowerCamelCaseStrategy.class)
   enum CashDirection {
-    @JsonProperty("float")
     FLOAT,
-    @JsonProperty("fromSafe")
     FROM_SAFE,
-    @JsonProperty("toSafe")
     TO_SAFE
   }
 

@@ -1,7 +1,6 @@
 package io.meshpay.site.contract;
 
 import io.meshpay.gateway.site.Request;
-import io.meshpay.gateway.site.SiteJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +19,8 @@ public sealed interface LoginRequest {
   record Logins() implements Request<LoginList>, LoginRequest {}
 
   /** The web node turns this into {@link RecordRevocation}. */
-  record RevokeLogin(@Nullable String key, String id)
-      implements Request<Request.Done>, LoginRequest {
-    public RevokeLogin {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record RevokeLogin(@HexKey @Nullable String key, String id)
+      implements Request<Request.Done>, LoginRequest {}
 
   /** Asks which of these logins are revoked. */
   @Request.Query
@@ -38,13 +33,9 @@ public sealed interface LoginRequest {
    * @param fullIds the logins that are not read-only, of which one must remain
    */
   @Request.Internal
-  record RecordRevocation(@Nullable String key, String id, String name, List<String> fullIds)
-      implements Request<Request.Done>, LoginRequest {
-    public RecordRevocation {
-      SiteJson.requireKey("key", key);
-      SiteJson.requireKey("id", id);
-    }
-  }
+  record RecordRevocation(
+      @HexKey @Nullable String key, @HexKey String id, String name, List<String> fullIds)
+      implements Request<Request.Done>, LoginRequest {}
 
   record OwnLogin(String organiser, boolean readOnly) {}
 

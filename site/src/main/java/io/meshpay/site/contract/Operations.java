@@ -12,6 +12,7 @@ public final class Operations {
           // Tills and card holders
           TillRequest.class,
           SaleRequest.class,
+          WithdrawalRequest.class,
 
           // Cashiers
           CashierRequest.class,
@@ -19,6 +20,7 @@ public final class Operations {
           DeskNodeRequest.class,
           DrawerRequest.class,
           PayoutRequest.class,
+          BankRequest.class,
 
           // Stalls, sales, aid, logins and clocks
           AidRequest.class,

@@ -1,7 +1,6 @@
 package io.meshpay.site.contract;
 
 import io.meshpay.gateway.site.Request;
-import io.meshpay.gateway.site.SiteJson;
 import org.jspecify.annotations.Nullable;
 
 /** A till's operations on the bank account that its stall is paid to. */
@@ -11,12 +10,8 @@ public sealed interface PayeeRequest {
   record Payee() implements Request<StallPayee>, PayeeRequest {}
 
   /** Confirms the payee that an organiser has entered, provided that it still is this one. */
-  record ConfirmPayee(String key, String payeeName, String iban, String pin)
-      implements Request<StallPayee>, PayeeRequest {
-    public ConfirmPayee {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record ConfirmPayee(@HexKey String key, String payeeName, String iban, String pin)
+      implements Request<StallPayee>, PayeeRequest {}
 
   /** An empty {@code iban} means cash. */
   record StallPayee(

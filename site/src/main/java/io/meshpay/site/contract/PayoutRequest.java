@@ -1,6 +1,5 @@
 package io.meshpay.site.contract;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Request;
@@ -8,6 +7,8 @@ import io.meshpay.gateway.site.SiteJson;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import tools.jackson.databind.annotation.EnumNaming;
 
 /** The console's operations that pay stalls and visitors. */
 @Request.Api("console")
@@ -22,18 +23,14 @@ public sealed interface PayoutRequest {
 
   /** Settles one stall, or all. A repeated key begins no further period. */
   @Request.Slow
-  record Settle(String key, @Nullable String stall) implements Request<Settlements>, PayoutRequest {
-    public Settle {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record Settle(@HexKey String key, @Nullable String stall)
+      implements Request<Settlements>, PayoutRequest {}
 
   /** Grants the payment of a settled period from the safe. */
   @Request.Slow
-  record PayCash(String key, String stall, long period)
+  record PayCash(@HexKey String key, String stall, long period)
       implements Request<CashPayout>, PayoutRequest {
     public PayCash {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("period", period, 1, Integer.MAX_VALUE);
     }
   }
@@ -48,14 +45,13 @@ public sealed interface PayoutRequest {
    */
   @Request.Slow
   record BankFile(
-      @Nullable String key,
+      @HexKey @Nullable String key,
       @Nullable String order,
       @Nullable String again,
       @Nullable List<String> withdrawals,
       @Nullable Boolean later)
       implements Request<WrittenOrder>, PayoutRequest {
     public BankFile {
-      SiteJson.requireKey("key", key);
       if (key == null && order == null) {
         throw new IllegalArgumentException("key is required");
       }
@@ -69,12 +65,8 @@ public sealed interface PayoutRequest {
   /**
    * Enters the account that bank files debit. It applies until {@code site.toml} has another IBAN.
    */
-  record SetBankAccount(String key, BankAccount account)
-      implements Request<Request.Done>, PayoutRequest {
-    public SetBankAccount {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record SetBankAccount(@HexKey String key, BankAccount account)
+      implements Request<Request.Done>, PayoutRequest {}
 
   /** Lists the transfers of an order that are neither paid nor replaced. */
   @Request.Query
@@ -95,10 +87,10 @@ public sealed interface PayoutRequest {
   }
 
   /** Records money that has moved between the bank account and another place of the organiser's. */
-  record MoveToBank(String key, BankSource source, @Decimal long units, @Nullable Boolean reversed)
+  record MoveToBank(
+      @HexKey String key, BankSource source, @Decimal long units, @Nullable Boolean reversed)
       implements Request<Request.Done>, PayoutRequest {
     public MoveToBank {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("units", units, 1, CashierRequest.CASH_UNITS_MAX);
     }
   }
@@ -111,29 +103,17 @@ public sealed interface PayoutRequest {
    */
   @Request.Slow
   record PayWithdrawal(
-      String key, String account, long number, PayoutMethod method, @Nullable String proof)
-      implements Request<PaidWithdrawal>, PayoutRequest {
-    public PayWithdrawal {
-      SiteJson.requireKey("key", key);
-    }
-  }
+      @HexKey String key, String account, long number, PayoutMethod method, @Nullable String proof)
+      implements Request<PaidWithdrawal>, PayoutRequest {}
 
   /** A restore changes the ledger's ids, so this names the account and its sequence number. */
   @Request.Slow
-  record HoldRelease(String key, String account, long number)
-      implements Request<HeldWithdrawal>, PayoutRequest {
-    public HoldRelease {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record HoldRelease(@HexKey String key, String account, long number)
+      implements Request<HeldWithdrawal>, PayoutRequest {}
 
   @Request.Slow
-  record HoldPaid(String key, String account, long number)
-      implements Request<HeldWithdrawal>, PayoutRequest {
-    public HoldPaid {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record HoldPaid(@HexKey String key, String account, long number)
+      implements Request<HeldWithdrawal>, PayoutRequest {}
 
   @Request.Query
   @Request.Slow
@@ -144,29 +124,21 @@ public sealed interface PayoutRequest {
 
   record Currency(String symbol, int decimals) {}
 
+  @EnumNaming(KebabCaseStrategy.class)
   enum PayoutMethod {
-    @JsonProperty("bank")
     BANK,
-    @JsonProperty("cash")
     CASH
   }
 
+  @EnumNaming(KebabCaseStrategy.class)
   enum PayoutStatus {
-    @JsonProperty("open")
     OPEN,
-    @JsonProperty("pending")
     PENDING,
-    @JsonProperty("payable")
     PAYABLE,
-    @JsonProperty("ordered")
     ORDERED,
-    @JsonProperty("paid")
     PAID,
-    @JsonProperty("held")
     HELD,
-    @JsonProperty("contradicted")
     CONTRADICTED,
-    @JsonProperty("voided")
     VOIDED
   }
 
@@ -268,14 +240,12 @@ public sealed interface PayoutRequest {
       @Nullable Proof proof) {}
 
   /** What shows that a withdrawal is a visitor's own. */
+  @EnumNaming(KebabCaseStrategy.class)
   enum Proof {
-    @JsonProperty("pickup")
     PICKUP,
-    @JsonProperty("card")
     CARD,
 
     /** The withdrawal names its recipient. */
-    @JsonProperty("recipient")
     RECIPIENT
   }
 
@@ -283,10 +253,9 @@ public sealed interface PayoutRequest {
   record PaidWithdrawal(
       @Decimal long units, PayoutMethod method, long paidMillis, boolean repeat) {}
 
+  @EnumNaming(KebabCaseStrategy.class)
   enum BankSource {
-    @JsonProperty("safe")
     SAFE,
-    @JsonProperty("terminal")
     TERMINAL
   }
 
@@ -295,7 +264,9 @@ public sealed interface PayoutRequest {
    *
    * @param units the sum of the new top-ups
    * @param returned the transfers that have come back, and are owed again
-   * @param problems the entries that were not booked, in English
+   * @param problems all that needs attention, in English: {@code waiting}, {@code otherAccounts}
+   *     and {@code warnings}
+   * @param waiting how many entries of all statements wait for the treasurer
    */
   record ImportedStatement(
       int topUps,
@@ -303,7 +274,10 @@ public sealed interface PayoutRequest {
       int paid,
       List<ReturnedTransfer> returned,
       List<String> problems,
-      List<String> notes) {}
+      List<String> notes,
+      int waiting,
+      List<String> otherAccounts,
+      List<String> warnings) {}
 
   record ReturnedTransfer(String withdrawal, String to, @Decimal long units) {}
 
@@ -346,6 +320,7 @@ public sealed interface PayoutRequest {
       List<ReportSection> sections,
       List<StallFigures> stalls,
       List<ReportSection> closing,
+      BankRequest.Balance bank,
       List<String> problems,
       List<String> notes,
       TextFile file) {}

@@ -1,7 +1,6 @@
 package io.meshpay.site.contract;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Request;
@@ -10,6 +9,8 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import tools.jackson.databind.annotation.EnumNaming;
 
 /**
  * The console's reports. A {@code day} is a business day such as {@code 2027-07-17}, or {@code
@@ -38,6 +39,7 @@ public sealed interface SalesRequest {
    * Reads one part of a file.
    *
    * @param language {@code en} (the default) or {@code de}
+   * @param cells whether to return typed cells, from which the console builds a workbook
    * @param after the {@code next} of the part before
    */
   @Request.Query
@@ -46,6 +48,7 @@ public sealed interface SalesRequest {
       ExportKind kind,
       @Nullable String day,
       @Nullable String language,
+      @Nullable Boolean cells,
       @Decimal @Nullable Long after)
       implements Request<ExportPart>, SalesRequest {
     public Export {
@@ -117,14 +120,11 @@ public sealed interface SalesRequest {
   record StallItems(String id, String name, @JsonUnwrapped ItemTotals items) {}
 
   /** Whether the figures add up. */
+  @EnumNaming(KebabCaseStrategy.class)
   enum MoneyStatus {
-    @JsonProperty("balanced")
     BALANCED,
-    @JsonProperty("checking")
     CHECKING,
-    @JsonProperty("unbalanced")
     UNBALANCED,
-    @JsonProperty("unknown")
     UNKNOWN
   }
 
@@ -186,27 +186,31 @@ public sealed interface SalesRequest {
   record AccountBalance(String units, String lockedUnits, @Decimal long pendingUnits) {}
 
   /** The files that the console exports. */
+  @EnumNaming(KebabCaseStrategy.class)
   enum ExportKind {
-    @JsonProperty("sales")
     SALES,
-    @JsonProperty("totals")
     TOTALS,
-    @JsonProperty("products")
     PRODUCTS,
-    @JsonProperty("top-ups")
     TOP_UPS,
-    @JsonProperty("withdrawals")
     WITHDRAWALS,
-    @JsonProperty("drawers")
     DRAWERS,
-    @JsonProperty("journal")
     JOURNAL,
     /** The journal as plain text for the accounting program hledger. */
-    @JsonProperty("hledger")
     HLEDGER
   }
 
   /** A part of a file. {@code next} is null in the last one. */
   record ExportPart(
-      String fileName, String mediaType, String text, @JsonInclude @Decimal @Nullable Long next) {}
+      String fileName,
+      String mediaType,
+      String text,
+      @Nullable ExportCells cells,
+      @JsonInclude @Decimal @Nullable Long next) {}
+
+  /**
+   * The rows of a part. An empty string is an empty cell.
+   *
+   * @param types each column's in this part: {@code text}, {@code number} or {@code date}
+   */
+  record ExportCells(List<String> titles, List<String> types, List<List<String>> rows) {}
 }

@@ -1,6 +1,5 @@
 package io.meshpay.site.contract;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
@@ -8,6 +7,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import tools.jackson.databind.annotation.EnumNaming;
 
 /**
  * The console's operations on stalls, their price lists and tills, and its action log. None needs a
@@ -22,7 +23,7 @@ public sealed interface StallRequest {
   record Stalls() implements Request<StallList>, StallRequest {}
 
   record AddStall(
-      String key,
+      @HexKey String key,
       String name,
       @Nullable Integer feeBasisPoints,
       @Nullable String payeeName,
@@ -32,7 +33,6 @@ public sealed interface StallRequest {
       @Nullable String town)
       implements Request<NewTerminal>, StallRequest {
     public AddStall {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
       SiteJson.requireRange("returnLimitUnits", returnLimitUnits, 0, UNITS_MAX);
     }
@@ -43,7 +43,7 @@ public sealed interface StallRequest {
    * pending until {@link ConfirmPayee}, and naming the current one cancels that.
    */
   record EditStall(
-      @Nullable String key,
+      @HexKey @Nullable String key,
       String stallId,
       @Nullable String name,
       @Nullable Integer feeBasisPoints,
@@ -54,25 +54,17 @@ public sealed interface StallRequest {
       @Nullable String town)
       implements Request<Stall>, StallRequest {
     public EditStall {
-      SiteJson.requireKey("key", key);
       SiteJson.requireRange("refundLimitUnits", refundLimitUnits, 0, UNITS_MAX);
       SiteJson.requireRange("returnLimitUnits", returnLimitUnits, 0, UNITS_MAX);
     }
   }
 
   /** Confirms the payee that another login has entered, provided that it still is this one. */
-  record ConfirmPayee(@Nullable String key, String stallId, String payeeName, String iban)
-      implements Request<Stall>, StallRequest {
-    public ConfirmPayee {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record ConfirmPayee(@HexKey @Nullable String key, String stallId, String payeeName, String iban)
+      implements Request<Stall>, StallRequest {}
 
-  record RevokeStall(@Nullable String key, String stallId) implements Request<Stall>, StallRequest {
-    public RevokeStall {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record RevokeStall(@HexKey @Nullable String key, String stallId)
+      implements Request<Stall>, StallRequest {}
 
   @Request.Query
   record PriceList(String stallId) implements Request<Prices>, StallRequest {}
@@ -85,52 +77,29 @@ public sealed interface StallRequest {
    * @param position where it goes, from 0; null to keep its place, or to add it at the end
    */
   record EditProduct(
-      @Nullable String key,
+      @HexKey @Nullable String key,
       String stallId,
       @Nullable Product before,
       @Nullable Product after,
       @Nullable Integer position)
-      implements Request<Prices>, StallRequest {
-    public EditProduct {
-      SiteJson.requireKey("key", key);
-    }
-  }
+      implements Request<Prices>, StallRequest {}
 
-  record AddTerminal(String key, String stallId, @Nullable String name)
-      implements Request<NewTerminal>, StallRequest {
-    public AddTerminal {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record AddTerminal(@HexKey String key, String stallId, @Nullable String name)
+      implements Request<NewTerminal>, StallRequest {}
 
-  record RevokeTerminal(@Nullable String key, String terminalId)
-      implements Request<Stall>, StallRequest {
-    public RevokeTerminal {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record RevokeTerminal(@HexKey @Nullable String key, String terminalId)
+      implements Request<Stall>, StallRequest {}
 
   /** Ends sales, or resumes them and returns if {@code ended} is false. */
-  record EndSales(@Nullable String key, @Nullable Boolean ended)
-      implements Request<SalesState>, StallRequest {
-    public EndSales {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record EndSales(@HexKey @Nullable String key, @Nullable Boolean ended)
+      implements Request<SalesState>, StallRequest {}
 
   /** Ends the return of cup deposits, or resumes it if {@code ended} is false. */
-  record EndReturns(@Nullable String key, @Nullable Boolean ended)
-      implements Request<Request.Done>, StallRequest {
-    public EndReturns {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record EndReturns(@HexKey @Nullable String key, @Nullable Boolean ended)
+      implements Request<Request.Done>, StallRequest {}
 
-  record ConfirmRestore(@Nullable String key) implements Request<RestoreState>, StallRequest {
-    public ConfirmRestore {
-      SiteJson.requireKey("key", key);
-    }
-  }
+  record ConfirmRestore(@HexKey @Nullable String key)
+      implements Request<RestoreState>, StallRequest {}
 
   /**
    * Reads the action log, newest first.
@@ -174,14 +143,11 @@ public sealed interface StallRequest {
       List<Stall> stalls) {}
 
   /** Only an open stall has a published name and working tills. */
+  @EnumNaming(KebabCaseStrategy.class)
   enum StallStatus {
-    @JsonProperty("open")
     OPEN,
-    @JsonProperty("removed")
     REMOVED,
-    @JsonProperty("revoked")
     REVOKED,
-    @JsonProperty("recovered")
     RECOVERED
   }
 

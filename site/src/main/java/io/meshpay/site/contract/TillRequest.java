@@ -1,16 +1,18 @@
 package io.meshpay.site.contract;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.contract.WithdrawalRequest.Progress;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import tools.jackson.databind.annotation.EnumNaming;
 
 /**
  * The operations of tills, whose caller is a till's login code. A request with an {@code attempt}
@@ -38,12 +40,11 @@ public sealed interface TillRequest {
       @Decimal long units,
       int number,
       String pin,
-      @Nullable String attempt)
+      @HexKey @Nullable String attempt)
       implements Request<Refunded>, TillRequest {
     public Refund {
       SiteJson.requirePositive("units", units);
       SiteJson.requireRange("number", number, 1, RefundId.NUMBER_MAX);
-      SiteJson.requireKey("attempt", attempt);
     }
   }
 
@@ -76,12 +77,8 @@ public sealed interface TillRequest {
       @Nullable String pin,
       @Nullable PublicKey address,
       @Nullable String card,
-      @Nullable String attempt)
+      @HexKey @Nullable String attempt)
       implements Request<Returned>, TillRequest {
-    public Return {
-      SiteJson.requireKey("attempt", attempt);
-    }
-
     /** Returns null if the request only asks for the outcome. */
     public @Nullable Basket basket() {
       if (lines != null && returns != null && keypadUnits != null && tipUnits != null) {
@@ -104,11 +101,10 @@ public sealed interface TillRequest {
       UUID orderId,
       @Decimal long units,
       @Nullable String pin,
-      @Nullable String attempt)
+      @HexKey @Nullable String attempt)
       implements Request<CardOutcome>, TillRequest {
     public CardPay {
       SiteJson.requirePositive("units", units);
-      SiteJson.requireKey("attempt", attempt);
     }
   }
 
@@ -117,12 +113,8 @@ public sealed interface TillRequest {
    *
    * @param serial the card that was shown, which a restored ledger may not know
    */
-  record CardSale(UUID orderId, @Nullable String serial, @Nullable String attempt)
-      implements Request<CardOutcome>, TillRequest {
-    public CardSale {
-      SiteJson.requireKey("attempt", attempt);
-    }
-  }
+  record CardSale(UUID orderId, @Nullable String serial, @HexKey @Nullable String attempt)
+      implements Request<CardOutcome>, TillRequest {}
 
   /** Needs no login. */
   @Request.Query
@@ -200,12 +192,10 @@ public sealed interface TillRequest {
       boolean repeated,
       @Decimal long refundRemainingUnits) {}
 
+  @EnumNaming(KebabCaseStrategy.class)
   enum CardState {
-    @JsonProperty("active")
     ACTIVE,
-    @JsonProperty("blocked")
     BLOCKED,
-    @JsonProperty("replaced")
     REPLACED
   }
 
@@ -223,10 +213,9 @@ public sealed interface TillRequest {
       @Decimal long dayLimitUnits,
       List<PublicKey> addresses) {}
 
+  @EnumNaming(KebabCaseStrategy.class)
   enum SaleStatus {
-    @JsonProperty("paid")
     PAID,
-    @JsonProperty("none")
     NONE
   }
 
@@ -250,21 +239,22 @@ public sealed interface TillRequest {
       String token,
       List<CardEntry> payments) {}
 
+  @EnumNaming(KebabCaseStrategy.class)
   enum CardEntryKind {
-    @JsonProperty("top-up")
     TOP_UP,
-    @JsonProperty("cash-out")
     CASH_OUT,
-    @JsonProperty("payment")
     PAYMENT,
-    @JsonProperty("refund")
     REFUND,
-    @JsonProperty("sent")
     SENT,
-    @JsonProperty("received")
     RECEIVED
   }
 
+  /** Only a withdrawal has the last two fields. */
   record CardEntry(
-      @Decimal long units, long atMillis, CardEntryKind kind, @Nullable String stall) {}
+      @Decimal long units,
+      long atMillis,
+      CardEntryKind kind,
+      @Nullable String stall,
+      @Nullable Boolean byBank,
+      @Nullable Progress withdrawal) {}
 }

@@ -9,6 +9,7 @@ import io.meshpay.site.api.LoginIndex;
 import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import io.meshpay.site.contract.DeskNodeRequest.Import;
 import io.meshpay.site.contract.DeskNodeRequest.KeyedLogin;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,11 +21,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logins that a node hands to the gateway: those of {@link SiteCashiers}, and in {@code
+ * The logins that a node hands to the gateway: those of {@link #PLANNED}, and in {@code
  * cashiers.json} the last change of each name that a command has made. The commands therefore also
  * work while the gateway is down.
  */
-final class CashierFile {
+public final class CashierFile {
+  /**
+   * The cashiers of {@code site.toml}. The node never changes this file, so an installation may
+   * replace it; the gateway merges it with later changes.
+   */
+  public static final String PLANNED = "site-cashiers.json";
+
   private static final int VERSION = 1;
 
   /**
@@ -43,7 +50,7 @@ final class CashierFile {
 
   CashierFile(Path directory, Supplier<Committee> committee) {
     file = directory.resolve("cashiers.json");
-    siteFile = directory.resolve(SiteCashiers.FILE);
+    siteFile = directory.resolve(PLANNED);
     this.committee = committee;
   }
 
@@ -76,12 +83,12 @@ final class CashierFile {
     DurableFiles.replace(file, json(entries));
   }
 
-  EditLock lock() throws IOException {
+  Closeable lock() throws IOException {
     return EditLock.acquire(file);
   }
 
-  /** Returns the text of a file without keys. */
-  static String json(Token token, List<CashierLogin> logins) {
+  /** Returns the text of {@link #PLANNED}, which has no keys. */
+  public static String json(Token token, List<CashierLogin> logins) {
     return json(logins.stream().map(each -> entry(token, each, null)).toList());
   }
 

@@ -55,16 +55,12 @@ final class CashierListCommand extends DeskSubcommand {
               .putArray("shifts");
       for (ShiftTotals shift : each.shifts()) {
         Long closedMillis = shift.closedMillis();
+        ObjectNode entry = shifts.addObject();
         if (closedMillis == null) {
-          describe(shift, token, "open shift", shifts.addObject(), lines);
+          describe(shift, token, "open shift", entry, lines);
         } else {
           String closedAt = Instant.ofEpochSecond(closedMillis / 1_000).toString();
-          describe(
-              shift,
-              token,
-              "closed " + closedAt,
-              shifts.addObject().put("closedAt", closedAt),
-              lines);
+          describe(shift, token, "closed " + closedAt, entry.put("closedAt", closedAt), lines);
         }
       }
     }

@@ -1,6 +1,7 @@
 package io.meshpay.site.desk;
 
 import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.site.api.ApiServer.Call;
 import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.Operations;
 import io.meshpay.site.forwarding.Forwarder;
@@ -8,6 +9,7 @@ import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.LoginApi;
 import io.meshpay.web.config.WebConfig;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -16,12 +18,14 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DeskApi {
   private static final int BODY_BYTES_MAX = 1_024;
+  private static final Set<String> OPERATIONS = Operations.forwarded("cashier").keySet();
 
   private DeskApi() {}
 
   /** Returns the API of a node that forwards it to the desk's. */
   public static LoginApi remote(GatewayConnection desk, MeterRegistry registry) {
-    return LoginApi.ofRemoteDesk(desk, BODY_BYTES_MAX, registry);
+    Forwarder forwarder = new Forwarder(desk, "api/desk");
+    return new LoginApi("desk", OPERATIONS, BODY_BYTES_MAX, forwarder, Call::body, registry);
   }
 
   public static LoginApi open(
@@ -31,7 +35,7 @@ public final class DeskApi {
             new CashierRequest.TopUpPolicy(settings.balanceCap(), settings.largeTopUp()));
     return new LoginApi(
         "desk",
-        Operations.forwarded("cashier").keySet(),
+        OPERATIONS,
         BODY_BYTES_MAX,
         new Forwarder(gateway, "cashier"),
         call -> {

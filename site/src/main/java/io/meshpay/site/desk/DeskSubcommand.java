@@ -52,7 +52,7 @@ public abstract class DeskSubcommand extends WebSubcommand {
     CashierLogin apply(List<CashierLogin> known) throws SiteRefusal;
   }
 
-  /** Changes a login in the node's file, and hands that to the gateway if it runs. */
+  /** Changes a login in the node's locked file, and hands that to the gateway if it runs. */
   static void changeLogin(WebConfig config, Committee committee, Output output, LoginChange change)
       throws CommandFailure, IOException {
     CashierFile file = new CashierFile(config.directory(), () -> committee);

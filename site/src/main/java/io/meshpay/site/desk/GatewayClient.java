@@ -24,19 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GatewayClient implements AutoCloseable {
   private static final Duration SLOW_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The gateway's final decision on a credit. */
-  public sealed interface Decision {}
-
-  /**
-   * The ledger contains the credit.
-   *
-   * @param isNew false if an earlier request with the same idempotency key made it
-   */
-  public record Recorded(boolean isNew) implements Decision {}
-
-  /** The gateway refused, and nothing changed. */
-  public record Rejected(String reason) implements Decision {}
-
   private final GatewayConnection connection;
 
   private GatewayClient(GatewayConnection connection) {
@@ -92,9 +79,9 @@ public final class GatewayClient implements AutoCloseable {
     }
   }
 
-  /** Books a voucher's credit once per {@code id}. */
-  public Decision fundVoucher(String id, String address, Token token, long amount)
-      throws GatewayException {
+  /** Books a voucher's credit once per {@code id}, and returns whether it is new. */
+  public boolean fundVoucher(String id, String address, Token token, long amount)
+      throws GatewayException, SiteRefusal {
     // The gateway tells the channel from this id, and one of version 1.0 would refuse the field.
     ObjectNode body =
         Output.object()
@@ -106,8 +93,9 @@ public final class GatewayClient implements AutoCloseable {
     try {
       Reply reply = connection.post("/credits", body.toString());
       return switch (reply.status()) {
-        case 200, 201 -> new Recorded(reply.status() == 201);
-        case 400, 409 -> new Rejected(reply.json().path("error").asString(""));
+        case 200, 201 -> reply.status() == 201;
+        case 400, 409 ->
+            throw new SiteRefusal("CREDIT_REJECTED", reply.json().path("error").asString(""));
         default -> throw connection.unexpected(reply);
       };
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 /**
- * The cash desk: cashiers' logins, the JSON API behind the desk page, and its journal. The
- * gateway's ledger decides whether money moves; the journal adds limits and shifts.
+ * The web node's side of the cash desk: the API that it forwards to the gateway, the {@code
+ * cashier} commands, and the handover of the files of version 1.0.0. The desk's rules and records
+ * are in {@code io.meshpay.site.accounts.desk}.
  */
 @NullMarked
 package io.meshpay.site.desk;

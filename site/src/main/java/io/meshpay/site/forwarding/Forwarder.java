@@ -1,5 +1,8 @@
 package io.meshpay.site.forwarding;
 
+import io.meshpay.gateway.site.Operation;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.api.ApiRefusal;
 import io.meshpay.site.forwarding.GatewayConnection.Reply;
 import java.io.IOException;
@@ -29,7 +32,7 @@ public final class Forwarder {
     this(gateway, api, GatewayConnection.TIMEOUT);
   }
 
-  Forwarder(GatewayConnection gateway, String api, Duration usualTimeout) {
+  public Forwarder(GatewayConnection gateway, String api, Duration usualTimeout) {
     this.usualTimeout = usualTimeout;
     this.api = api;
     this.gateway = gateway;
@@ -53,6 +56,13 @@ public final class Forwarder {
               reply.status(), json.path("code").asString(""), json.path("message").asString(""));
       default -> throw gateway.unexpected(reply);
     };
+  }
+
+  /** Sends a request of the node's own, on behalf of a caller. */
+  public JsonNode call(Request<?> request, String caller, Duration timeout)
+      throws ApiRefusal, IOException {
+    String operation = new Operation(request.getClass()).name();
+    return forward(operation, caller, SiteJson.write(request), timeout);
   }
 
   /** Returns a request with a field that the node sets, whatever the page has sent. */

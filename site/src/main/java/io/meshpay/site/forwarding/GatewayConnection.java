@@ -117,15 +117,6 @@ public final class GatewayConnection implements AutoCloseable {
     return apiToken;
   }
 
-  public URI origin() {
-    return origin;
-  }
-
-  /** Calls a site operation, and waits for at most {@link #TIMEOUT}. */
-  public Reply call(String path, String caller, String json) throws IOException {
-    return call(path, caller, json, TIMEOUT);
-  }
-
   /**
    * Calls a site operation.
    *

@@ -9,7 +9,6 @@ import io.meshpay.site.contract.Operations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -32,9 +31,6 @@ public final class LoginApi implements AutoCloseable {
 
   /** A basket of 50 lines fits. */
   private static final int TILL_BODY_BYTES_MAX = 16 << 10;
-
-  /** Longer than the desk's node waits for a slow operation, and shorter than the page does. */
-  private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(57);
 
   /** Prepares an admitted request, and returns the body to forward. */
   @FunctionalInterface
@@ -64,7 +60,13 @@ public final class LoginApi implements AutoCloseable {
     this.forwarder = forwarder;
     this.preparation = preparation;
     confirmed =
-        new ApiServer(name, operations, bodyBytesMax, LoginCodes::hash, this::forward, registry);
+        new ApiServer(
+            name,
+            operations,
+            bodyBytesMax,
+            LoginCodes::hash,
+            call -> forward(call, /* isConfirmed= */ true),
+            registry);
     // The body is read before admission, so only a known login may send a large one.
     unconfirmed =
         new ApiServer(
@@ -72,7 +74,7 @@ public final class LoginApi implements AutoCloseable {
             operations,
             Math.min(bodyBytesMax, TILL_BODY_BYTES_MAX),
             _ -> null,
-            this::forwardUnconfirmed,
+            call -> forward(call, /* isConfirmed= */ false),
             registry);
   }
 
@@ -83,33 +85,6 @@ public final class LoginApi implements AutoCloseable {
         Operations.forwarded("till").keySet(),
         TILL_BODY_BYTES_MAX,
         new Forwarder(gateway, "till"),
-        Call::body,
-        registry);
-  }
-
-  /** Returns {@code /api/desk/*} of a node that forwards it to the desk's. */
-  public static LoginApi ofRemoteDesk(
-      GatewayConnection desk, int bodyBytesMax, MeterRegistry registry) {
-    return new LoginApi(
-        "desk",
-        Operations.forwarded("cashier").keySet(),
-        bodyBytesMax,
-        new Forwarder(desk, "api/desk"),
-        Call::body,
-        registry);
-  }
-
-  /** Returns {@code /api/console/*} of a node that forwards it to the desk's. */
-  public static LoginApi ofRemoteConsole(
-      GatewayConnection desk,
-      Collection<String> operations,
-      int bodyBytesMax,
-      MeterRegistry registry) {
-    return new LoginApi(
-        "console",
-        operations,
-        bodyBytesMax,
-        new Forwarder(desk, "api/console", CONSOLE_TIMEOUT),
         Call::body,
         registry);
   }
@@ -129,22 +104,17 @@ public final class LoginApi implements AutoCloseable {
     }
   }
 
-  private JsonNode forwardUnconfirmed(Call call)
+  private JsonNode forward(Call call, boolean isConfirmed)
       throws ApiRefusal, IOException, InterruptedException {
     try {
-      return accepted(
-          call,
-          forwarder.forwardInTurn(call.operation(), call.loginCode(), preparation.bodyOf(call)));
-    } catch (IOException e) {
-      problem = e.getMessage();
-      throw e;
-    }
-  }
-
-  private JsonNode forward(Call call) throws ApiRefusal, IOException {
-    try {
-      return accepted(
-          call, forwarder.forward(call.operation(), call.loginCode(), preparation.bodyOf(call)));
+      String body = preparation.bodyOf(call);
+      JsonNode result =
+          isConfirmed
+              ? forwarder.forward(call.operation(), call.loginCode(), body)
+              : forwarder.forwardInTurn(call.operation(), call.loginCode(), body);
+      confirm(call.loginCode());
+      problem = null;
+      return result;
     } catch (IOException e) {
       problem = e.getMessage();
       throw e;
@@ -154,12 +124,6 @@ public final class LoginApi implements AutoCloseable {
       }
       throw e;
     }
-  }
-
-  private JsonNode accepted(Call call, JsonNode result) {
-    confirm(call.loginCode());
-    problem = null;
-    return result;
   }
 
   private synchronized boolean isConfirmed(String code) {

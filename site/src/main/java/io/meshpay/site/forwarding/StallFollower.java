@@ -58,7 +58,7 @@ public final class StallFollower implements AutoCloseable {
 
   /** Asks the gateway once. */
   public static PublishedStalls fetch(GatewayConnection gateway) throws IOException {
-    Reply reply = gateway.call("/till/stall-names", "", "{}");
+    Reply reply = gateway.call("/till/stall-names", "", "{}", GatewayConnection.TIMEOUT);
     if (reply.status() != 200) {
       throw gateway.unexpected(reply);
     }

@@ -4,6 +4,7 @@ import io.meshpay.client.command.Output;
 import io.meshpay.command.client.AuthorityHealthReport;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.http.StatusClient.Page;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.site.health.SiteServices.Role;
@@ -18,13 +19,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -126,22 +127,18 @@ public final class DeskNodeHealth implements AutoCloseable {
    */
   public ObjectNode assess(RelayStatus relay, CompletableFuture<ObjectNode> ownPage)
       throws IOException {
-    List<AuthorityHealthReport> authorities =
-        IntStream.range(0, relay.readiness().size())
-            .mapToObj(
-                each ->
-                    new AuthorityHealthReport(
-                        relay.committee().members().get(each),
-                        relay.reachable().get(each),
-                        relay.readiness().get(each),
-                        Page.NONE.json()))
-            .toList();
-    return new SiteHealth(
-            SiteServices.statusPages(services(), ownPage),
-            relay.committee(),
-            authorities,
-            Instant.now())
-        .toJson();
+    Committee committee = relay.committee();
+    List<AuthorityHealthReport> authorities = new ArrayList<>();
+    for (int i = 0; i < relay.readiness().size(); i++) {
+      authorities.add(
+          new AuthorityHealthReport(
+              committee.members().get(i),
+              relay.reachable().get(i),
+              relay.readiness().get(i),
+              Page.NONE.json()));
+    }
+    Map<Service, Page> pages = SiteServices.statusPages(services(), ownPage);
+    return new SiteHealth(pages, committee, authorities, Instant.now()).toJson();
   }
 
   /** Returns the clock sockets of the machines other than this one, by their names. */

@@ -358,16 +358,9 @@ public final class SiteHealth {
       add(
           Code.NO_QUORUM,
           true,
-          null,
-          null,
           "too few authorities vote, so no payment can complete; start the others");
     } else if (failuresTolerated() == 0 && isFaultTolerant()) {
-      add(
-          Code.NO_SPARE_MACHINE,
-          false,
-          null,
-          null,
-          "payments stop if one more authority's machine fails");
+      add(Code.NO_SPARE_MACHINE, false, "payments stop if one more authority's machine fails");
     }
   }
 
@@ -395,20 +388,13 @@ public final class SiteHealth {
 
   private void judgeBackup(JsonNode backup) {
     if (backup.has("problem")) {
-      add(
-          Code.BACKUP_FAILED,
-          true,
-          null,
-          null,
-          "the last backup failed: " + text(backup, "problem"));
+      add(Code.BACKUP_FAILED, true, "the last backup failed: " + text(backup, "problem"));
     }
     Long minutes = backupAgeMinutes();
     if (minutes == null && !backup.has("problem")) {
       add(
           Code.BACKUP_MISSING,
           false,
-          null,
-          null,
           backup.isMissingNode()
               ? "no backups are set up, so a broken disk would lose the ledger"
               : "there is no backup yet; run \"sudo meshpay site backup\" on the gateway's machine");
@@ -423,6 +409,11 @@ public final class SiteHealth {
           "the last backup is %d minutes old; run \"sudo meshpay site backup\" on the gateway's machine"
               .formatted(minutes));
     }
+  }
+
+  /** Adds a problem of the whole site. */
+  private void add(Code code, boolean isError, String detail) {
+    add(code, isError, null, null, detail);
   }
 
   private void add(

@@ -75,11 +75,6 @@ public final class Language {
     return tag;
   }
 
-  /** Returns the language's name for itself. */
-  public String name() {
-    return file.required("name").asString();
-  }
-
   /** Returns "ltr" or "rtl", as HTML's {@code dir} attribute takes it. */
   public String direction() {
     return file.required("direction").asString();

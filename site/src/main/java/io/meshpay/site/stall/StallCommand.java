@@ -164,17 +164,14 @@ public final class StallCommand extends WebSubcommand {
   private static Stall remove(Path file, PublicKey account) throws CommandFailure, IOException {
     try (var _ = EditLock.acquire(file)) {
       List<Stall> stalls = StallFile.read(file);
-      Stall removed =
-          stalls.stream()
-              .filter(each -> each.account().equals(account))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      CommandFailure.refused(
-                          "UNKNOWN_STALL", file + " has no stall with this address"));
-      stalls.remove(removed);
-      StallFile.write(file, stalls);
-      return removed;
+      for (Stall each : stalls) {
+        if (each.account().equals(account)) {
+          stalls.remove(each);
+          StallFile.write(file, stalls);
+          return each;
+        }
+      }
+      throw CommandFailure.refused("UNKNOWN_STALL", file + " has no stall with this address");
     }
   }
 }

@@ -189,15 +189,15 @@ public final class VouchersCommand extends DeskSubcommand {
       throws CommandFailure, GatewayException {
     int credited = 0;
     for (Voucher voucher : batch.vouchers()) {
-      credited +=
-          switch (gateway.fundVoucher(voucher.creditId(), voucher.address(), token, units)) {
-            case GatewayClient.Recorded recorded -> recorded.isNew() ? 1 : 0;
-            case GatewayClient.Rejected rejected ->
-                throw CommandFailure.refused(
-                    "CREDIT_REJECTED",
-                    "the gateway refused to fund %s: %s. Keep vouchers.json, because earlier vouchers may be funded"
-                        .formatted(voucher, rejected.reason()));
-          };
+      try {
+        credited +=
+            gateway.fundVoucher(voucher.creditId(), voucher.address(), token, units) ? 1 : 0;
+      } catch (SiteRefusal e) {
+        throw CommandFailure.refused(
+            e.code(),
+            "the gateway refused to fund %s: %s. Keep vouchers.json, because earlier vouchers may be funded"
+                .formatted(voucher, e.getMessage()));
+      }
     }
     return credited;
   }

@@ -1,18 +1,17 @@
 package io.meshpay.site.web;
 
-import io.meshpay.command.Finding;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.site.console.ConsoleApi;
 import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.desk.DeskApi;
 import io.meshpay.site.desk.DeskFiles;
 import io.meshpay.site.desk.GatewayClient;
-import io.meshpay.site.forwarding.CardHolderApi;
+import io.meshpay.site.forwarding.Forwarder;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.LoginApi;
 import io.meshpay.site.forwarding.StallFollower;
+import io.meshpay.site.forwarding.VisitorApi;
 import io.meshpay.site.health.ClockSetter;
 import io.meshpay.site.health.DeskNodeHealth;
 import io.meshpay.web.config.WebConfig;
@@ -20,7 +19,6 @@ import io.meshpay.web.site.PublishedStalls;
 import io.meshpay.web.site.WebNodeSite;
 import io.meshpay.web.site.WebNodeSite.Api;
 import io.meshpay.web.site.WebNodeSite.Host;
-import io.meshpay.web.site.WebNodeSiteProvider;
 import io.meshpay.web.status.WebMetrics.Outcome;
 import java.io.IOException;
 import java.net.URI;
@@ -34,26 +32,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Assembles the APIs of the cash desk, the console, the tills and the cards in a web node. */
-public final class SiteApis {
-  /** {@link java.util.ServiceLoader} creates it. */
-  public static final class Provider implements WebNodeSiteProvider {
-    @Override
-    public WebNodeSite start(Host host, ShutdownSteps shutdown)
-        throws OperatorException, IOException {
-      return new SiteApis(host, shutdown).open();
-    }
-
-    @Override
-    public Finding checkTills(WebConfig config) {
-      return GatewayChecks.tills(config);
-    }
-
-    @Override
-    public Finding checkDesk(WebConfig config, Committee committee) {
-      return GatewayChecks.desk(config, committee);
-    }
-  }
-
+final class SiteApis {
   private final Host host;
   private final WebConfig config;
   private final ShutdownSteps shutdown;
@@ -62,13 +41,13 @@ public final class SiteApis {
   private @Nullable DeskNodeHealth health;
   private @Nullable StallFollower stalls;
 
-  private SiteApis(Host host, ShutdownSteps shutdown) {
+  SiteApis(Host host, ShutdownSteps shutdown) {
     this.host = host;
     this.config = host.config();
     this.shutdown = shutdown;
   }
 
-  private WebNodeSite open() throws OperatorException, IOException {
+  WebNodeSite open() throws OperatorException, IOException {
     if (config.desk() != null) {
       openDesk(config.desk());
     }
@@ -138,9 +117,15 @@ public final class SiteApis {
     LoginApi tills = LoginApi.ofTills(gateway, host.registry());
     shutdown.add("tills", _ -> tills.close());
     apis.add(new Api("/api/till/", Outcome.TILL, tills::serve));
-    CardHolderApi holders = new CardHolderApi(gateway, host.registry());
-    shutdown.add("card holders", _ -> holders.close());
-    apis.add(new Api("/api/card/", Outcome.CARD, holders::serve));
+    Forwarder visitors = new Forwarder(gateway, "till");
+    openVisitors("card", Outcome.CARD, visitors, "history", "move", "payout", "redirect");
+    openVisitors("wallet", Outcome.WALLET, visitors, "withdrawals", "redirect");
+  }
+
+  private void openVisitors(String name, Outcome outcome, Forwarder gateway, String... operations) {
+    VisitorApi api = new VisitorApi(name, List.of(operations), gateway, host.registry());
+    shutdown.add(name + " holders", _ -> api.close());
+    apis.add(new Api("/api/" + name + "/", outcome, api::serve));
   }
 
   private CompletableFuture<ObjectNode> statusPage() {

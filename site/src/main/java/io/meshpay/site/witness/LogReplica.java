@@ -16,12 +16,14 @@ import io.meshpay.raft.RaftStatus.Role;
 import io.meshpay.raft.ReplicaOwner;
 import io.meshpay.site.witness.WitnessGroup.Member;
 import java.io.Closeable;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +41,14 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * empty -enough others are unused-> founder
  * empty -the group has a leader-> joining -the leader admits it-> member
+ * empty -two copies without a leader permit it-> member
+ * joining -two copies without a leader permit it-> empty
  * founder or member -its files are damaged, or the leader has removed it-> empty
  * </pre>
  *
  * <ul>
- *   <li>A copy that is lost has forgotten its votes, so its machine returns under a new peer id.
+ *   <li>A copy that is lost has forgotten its votes, so its machine returns under a new peer id,
+ *       unless it has the {@link RestartPermit}.
  *   <li>A majority has every committed entry, so no majority is unused once there is one.
  *   <li>A discarded copy is kept until the next one is discarded, and its witness is not unused.
  *   <li>The leader admits the machines of its bundle, and removes others only while all of those
@@ -68,6 +73,9 @@ final class LogReplica implements ReplicaOwner, Closeable {
    */
   private static final int REQUEST_ENTRIES_MAX = 16;
 
+  /** Other witnesses compare this text, because the status of 1.1.0 has no field for it. */
+  private static final String JOINING = "is joining the others";
+
   /** A started replica. */
   record Run(RaftReplica raft, LogStateMachine machine) {}
 
@@ -82,6 +90,7 @@ final class LogReplica implements ReplicaOwner, Closeable {
   private final Member self;
   private final WitnessClient others;
   private final Path directory;
+  private final RestartPermit permit;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = Thread.ofPlatform().name("witness").unstarted(this::supervise);
   private volatile @Nullable ReplicaRecord stored;
@@ -95,26 +104,65 @@ final class LogReplica implements ReplicaOwner, Closeable {
     this.self = self;
     this.directory = directory;
     others = new WitnessClient(group);
+    permit = new RestartPermit(Path.of(directory + ".restart"));
   }
 
   void start() {
     thread.start();
   }
 
-  /** Returns the running replica if it leads the group. */
+  /**
+   * Returns the running replica if it leads the group and hears a majority. Without one, a proposal
+   * would prevent a restart from two copies: Ratis steps down only after a timeout without events
+   * (LeaderStateImpl.EventProcessor), and no copy grants a permit in a joint configuration.
+   */
   Run leading() throws IOException {
     Run current = run;
     if (current == null || !current.machine().isLeading()) {
       String reason = status().problem();
       throw new IOException(reason.isEmpty() ? "does not lead" : reason);
     }
+    List<PeerStatus> peers = current.raft().status().peers();
+    if (2 * heard(peers).size() <= peers.size()) {
+      throw new IOException("reaches too few of the others");
+    }
     return current;
+  }
+
+  private RaftStatus raftStatus() {
+    Run current = run;
+    return current == null ? RaftStatus.STOPPED : current.raft().status();
+  }
+
+  /** Returns the machines from which a message has just arrived. */
+  private List<String> heard(List<PeerStatus> peers) {
+    return peers.stream()
+        .filter(
+            each -> each.silentMillis() >= 0 && each.silentMillis() < group.electionTimeoutMillis())
+        .map(each -> WitnessGroup.machineOf(each.id()))
+        .toList();
+  }
+
+  /**
+   * Passes a request on to a machine, if it leads. Waiting for a dead one would delay the failover.
+   */
+  DataInputStream relay(String machine, long millisMax, byte[] request) throws IOException {
+    Member leader = WitnessGroup.referredBy(leader());
+    if (leader == null
+        || !leader.machine().equals(machine)
+        || !heard(raftStatus().peers()).contains(machine)) {
+      throw new IOException("hears no leader on " + machine);
+    }
+    return others.ask(leader, request, millisMax);
+  }
+
+  String permitRestart(String machine) throws IOException {
+    return permit.grant(machine, raftStatus());
   }
 
   /** Returns a referral to the leader, or an empty string. */
   String leader() {
-    Run current = run;
-    RaftStatus raft = current == null ? RaftStatus.STOPPED : current.raft().status();
+    RaftStatus raft = raftStatus();
     return raft.peers().stream()
         .filter(each -> each.id().equals(raft.leader()))
         .map(WitnessGroup::referralTo)
@@ -139,8 +187,8 @@ final class LogReplica implements ReplicaOwner, Closeable {
         current.machine().state(),
         current.machine().checkpoint(),
         raft.role() == Role.JOINING
-            ? "is joining the others"
-            : raft.leader() == null ? "reaches too few of the others" : "",
+            ? JOINING
+            : raft.leader() == null ? "reaches too few of the others" + permit.advice() : "",
         FormatLevel.LATEST.number());
   }
 
@@ -152,10 +200,10 @@ final class LogReplica implements ReplicaOwner, Closeable {
     if (member == null) {
       throw new IOException("has a bundle in which " + machine + " runs no authority");
     }
+    List<PeerStatus> peers = raft.status().peers();
+
     List<PeerStatus> present =
-        raft.status().peers().stream()
-            .filter(each -> WitnessGroup.machineOf(each.id()).equals(machine))
-            .toList();
+        peers.stream().filter(each -> WitnessGroup.machineOf(each.id()).equals(machine)).toList();
     if (present.isEmpty()) {
       logEnd(raft.addPeer(member.peer(peerId)), machine);
     } else if (present.size() == 1 && present.getFirst().silentMillis() >= SILENCE_MILLIS_MIN) {
@@ -168,13 +216,7 @@ final class LogReplica implements ReplicaOwner, Closeable {
   /** Starts to remove a member that the bundle does not list, if all those that it lists work. */
   private void removeUnlisted(RaftReplica raft, List<PeerStatus> peers) {
     // To a new leader, each member has been silent for two timeouts (LeaderStateImpl.addSenders).
-    List<String> working =
-        peers.stream()
-            .filter(
-                each ->
-                    each.silentMillis() >= 0 && each.silentMillis() < group.electionTimeoutMillis())
-            .map(each -> WitnessGroup.machineOf(each.id()))
-            .toList();
+    List<String> working = heard(peers);
     if (group.members().stream().allMatch(each -> working.contains(each.machine()))) {
       peers.stream()
           .map(PeerStatus::id)
@@ -261,28 +303,46 @@ final class LogReplica implements ReplicaOwner, Closeable {
   private boolean begin() throws IOException, InterruptedException {
     discard();
     isEmpty = !Files.exists(discarded().resolve(recordFile().getFileName()));
-    Collection<WitnessStatus> answers = others.statuses().values();
+    Map<Member, WitnessStatus> statuses = others.statuses();
+    Collection<WitnessStatus> answers = statuses.values();
     boolean isFounder =
         isEmpty
             && answers.stream().allMatch(WitnessStatus::isUnused)
             && answers.size() >= group.foundersMin().getAsInt();
-    if (!isFounder && answers.stream().noneMatch(WitnessStatus::isLeader)) {
+    boolean isJoining = answers.stream().anyMatch(WitnessStatus::isLeader);
+    String peerId;
+    if (isJoining) {
+      peerId = self.machine() + "." + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    } else {
+      peerId = isFounder ? self.machine() : obtainOldPeerId(statuses);
+    }
+    if (peerId == null) {
       problem = "has no copy yet, and waits for the others";
       var _ = closed.await(2 * POLL_MILLIS, TimeUnit.MILLISECONDS);
       return false;
     }
-    String peerId =
-        isFounder
-            ? self.machine()
-            : self.machine() + "." + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
     isEmpty = false;
-    store(new ReplicaRecord(peerId, false, isFounder, LogState.EMPTY, false));
+    store(new ReplicaRecord(peerId, false, !isJoining, LogState.EMPTY, false));
     return true;
+  }
+
+  private @Nullable String obtainOldPeerId(Map<Member, WitnessStatus> statuses) throws IOException {
+    List<Member> copies =
+        statuses.entrySet().stream()
+            .filter(each -> each.getValue().state().isBegun())
+            .filter(each -> !each.getValue().problem().equals(JOINING))
+            .map(Map.Entry::getKey)
+            .sorted(Comparator.comparing(Member::machine))
+            .toList();
+    return copies.size() == 2
+        ? permit.obtain(others, self.machine(), copies.getFirst(), copies.getLast())
+        : null;
   }
 
   private Ending serve(Path raftDirectory) throws IOException, InterruptedException {
     ending = new CompletableFuture<>();
-    List<Peer> founders = group.members().stream().map(each -> each.peer(each.machine())).toList();
+    List<Peer> founders =
+        permit.peersOr(group.members().stream().map(each -> each.peer(each.machine())).toList());
     try (RaftNode node =
         RaftNode.start(
             raftDirectory,
@@ -338,6 +398,7 @@ final class LogReplica implements ReplicaOwner, Closeable {
           store(stored().joined());
         }
       }
+      permit.release(others);
       return;
     }
     Map.Entry<Member, WitnessStatus> leader = findLeader();
@@ -346,17 +407,24 @@ final class LogReplica implements ReplicaOwner, Closeable {
       ending.complete(Ending.DISCARD);
     } else if (leader != null && !stored().hasJoined()) {
       try {
-        others.join(leader.getKey(), stored().peerId());
+        var _ = others.ask(leader.getKey(), WitnessConnection.JOIN, stored().peerId());
       } catch (IOException e) {
         LOG.debug("Cannot join yet", e);
       }
+    } else if (raft.role() == Role.JOINING
+        && !stored().hasJoined()
+        && obtainOldPeerId(others.statuses()) != null) {
+      // The leader lost its majority before it could admit this peer, and none can follow it.
+      ending.complete(Ending.DISCARD);
     }
   }
 
+  /** Every checkpoint is committed, and a new leader may need this member before it can serve. */
   private void copyCheckpoint() throws IOException {
-    Map.Entry<Member, WitnessStatus> leader = findLeader();
-    if (leader != null && leader.getValue().checkpoint().index() > stored().checkpoint().index()) {
-      store(stored().at(leader.getValue().checkpoint(), true));
+    for (WitnessStatus each : others.statuses().values()) {
+      if (each.problem().isEmpty() && each.checkpoint().index() > stored().checkpoint().index()) {
+        store(stored().at(each.checkpoint(), true));
+      }
     }
   }
 

@@ -40,6 +40,9 @@ public final class LogWitness implements Closeable {
               case WitnessConnection.ENTRIES -> writeEntries(in.readLong(), out);
               case WitnessConnection.STATUS -> replica.status().write(out);
               case WitnessConnection.JOIN -> replica.admit(in.readUTF());
+              case WitnessConnection.RELAY ->
+                  replica.relay(in.readUTF(), in.readLong(), in.readAllBytes()).transferTo(out);
+              case WitnessConnection.PERMIT -> out.writeUTF(replica.permitRestart(in.readUTF()));
               default -> throw new IOException("does not know this request; upgrade MeshPay there");
             }
           });

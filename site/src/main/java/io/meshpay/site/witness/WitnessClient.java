@@ -1,38 +1,32 @@
 package io.meshpay.site.witness;
 
+import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.replication.LedgerLog;
 import io.meshpay.gateway.replication.LogCommand;
 import io.meshpay.gateway.replication.LogState;
-import io.meshpay.gateway.replication.LogUnavailableException;
 import io.meshpay.node.file.FormatLevel;
+import io.meshpay.site.witness.LeaderSearch.DeclinedException;
 import io.meshpay.site.witness.WitnessGroup.Member;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
  * Uses a site's log through whichever witness leads it. Every request can be repeated. Thread-safe.
  */
 public final class WitnessClient implements LedgerLog {
-  /** A new leader is usually elected sooner, and a web node waits eight seconds for the gateway. */
-  private static final long SEARCH_MILLIS_MAX = 6_000;
-
   private static final long ATTEMPT_MILLIS = 2_000;
 
   /** The first handshakes of a process take this long on a small machine. */
@@ -43,29 +37,15 @@ public final class WitnessClient implements LedgerLog {
   /** A long request gets the time that it takes at 0.4 Mbit/s. */
   private static final int BYTES_PER_MILLISECOND = 50;
 
-  private static final long PAUSE_MILLIS = 100;
-
-  /** A witness's answer that it cannot serve a request. */
-  private static final class DeclinedException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    final String leader;
-
-    DeclinedException(String reason, String leader) {
-      super(reason);
-      this.leader = leader;
-    }
-  }
-
   private final WitnessGroup group;
   private final SSLContext context;
   private final Map<Member, Deque<WitnessConnection>> idle = new ConcurrentHashMap<>();
-  private volatile Member leader;
+  private final LeaderSearch search;
 
   public WitnessClient(WitnessGroup group) {
     this.group = group;
     context = group.sslContext();
-    leader = group.members().getFirst();
+    search = new LeaderSearch(group.members(), Waiting.ASLEEP, System::nanoTime);
   }
 
   @Override
@@ -86,11 +66,7 @@ public final class WitnessClient implements LedgerLog {
     while (reply.available() > 0) {
       long at = reply.readLong();
       entries.add(
-          new Entry(
-              at,
-              LogCommand.read(
-                  new DataInputStream(
-                      new ByteArrayInputStream(reply.readNBytes(Math.max(0, reply.readInt())))))));
+          new Entry(at, LogCommand.fromBytes(reply.readNBytes(Math.max(0, reply.readInt())))));
     }
     return entries;
   }
@@ -147,68 +123,41 @@ public final class WitnessClient implements LedgerLog {
                                 ATTEMPT_MILLIS))));
       }
     }
+    statuses.entrySet().stream()
+        .filter(each -> each.getValue().isLeader())
+        .forEach(each -> search.onLeaderReached(each.getKey()));
     return statuses;
   }
 
-  /** Asks the leader to admit a peer in place of its machine's member. */
-  void join(Member leading, String peerId) throws IOException {
-    var _ =
-        ask(
-            leading,
-            WitnessConnection.encode(WitnessConnection.JOIN, out -> out.writeUTF(peerId)),
-            ATTEMPT_MILLIS);
+  private DataInputStream askLeader(byte[] request, long millisMax) throws IOException {
+    return search.ask(route -> send(route, request, millisMax));
   }
 
-  private DataInputStream askLeader(byte[] request, long attemptMillis) throws IOException {
-    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SEARCH_MILLIS_MAX);
-    List<Member> members = group.members();
-    Map<String, String> failures = new TreeMap<>();
-    Member member = leader;
-    Member silent = null;
-    while (System.nanoTime() - endNanos < 0) {
-      Member next = members.get((members.indexOf(member) + 1) % members.size());
-      try {
-        DataInputStream reply = ask(member, request, attemptMillis);
-        leader = member;
-        return reply;
-      } catch (DeclinedException e) {
-        failures.put(member.machine(), String.valueOf(e.getMessage()));
-        // The others name a dead leader until they have elected the next one.
-        Member named = WitnessGroup.referredBy(e.leader);
-        if (named != null && !named.equals(silent) && !named.equals(member)) {
-          next = named;
-        } else {
-          pause();
-        }
-      } catch (IOException e) {
-        failures.put(member.machine(), "does not answer");
-        silent = member;
-        leader = next;
-        pause();
-      }
-      member =
-          next.equals(silent) ? members.get((members.indexOf(next) + 1) % members.size()) : next;
+  DataInputStream send(LeaderSearch.Route route, byte[] request, long millisMax)
+      throws IOException {
+    Member leader = route.relayTo();
+    if (leader == null) {
+      return ask(route.witness(), request, millisMax);
     }
-    throw new LogUnavailableException(
-        "%d of the %d authority machines must run and reach each other (%s)"
-            .formatted(
-                group.majority(),
-                members.size(),
-                failures.entrySet().stream()
-                    .map(each -> each.getKey() + " " + each.getValue())
-                    .collect(Collectors.joining("; "))));
+    WitnessConnection.Body relayed =
+        out -> {
+          out.writeUTF(leader.machine());
+          out.writeLong(millisMax);
+          out.write(request);
+        };
+    // The request takes two hops, and the relay should time out first.
+    return ask(
+        route.witness(),
+        WitnessConnection.encode(WitnessConnection.RELAY, relayed),
+        3 * millisMax / 2);
   }
 
-  private static void pause() throws InterruptedIOException {
-    try {
-      Thread.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the process is stopping");
-    }
+  /** Sends one witness a request whose body is a text. */
+  DataInputStream ask(Member member, byte kind, String text) throws IOException {
+    return ask(member, WitnessConnection.encode(kind, out -> out.writeUTF(text)), ATTEMPT_MILLIS);
   }
 
-  private DataInputStream ask(Member member, byte[] request, long millisMax) throws IOException {
+  DataInputStream ask(Member member, byte[] request, long millisMax) throws IOException {
     Deque<WitnessConnection> pool =
         idle.computeIfAbsent(member, _ -> new ConcurrentLinkedDeque<>());
     long startNanos = System.nanoTime();
@@ -250,7 +199,8 @@ public final class WitnessClient implements LedgerLog {
     }
     pool.push(connection);
     if (reply.kind() != WitnessConnection.DONE) {
-      throw new DeclinedException(reply.body().readUTF(), reply.body().readUTF());
+      throw new DeclinedException(
+          reply.body().readUTF(), WitnessGroup.referredBy(reply.body().readUTF()));
     }
     return reply.body();
   }

@@ -34,6 +34,15 @@ final class WitnessConnection implements Closeable {
   /** Makes the peer id in the body the member for its machine. */
   static final byte JOIN = 'J';
 
+  /**
+   * Passes a request on to the leader, and returns its reply. The body is the leader's machine, a
+   * timeout in milliseconds, and a frame. Release 1.1.0 declines this kind and the next.
+   */
+  static final byte RELAY = 'R';
+
+  /** Returns a {@link RestartPermit} for the machine in the body. */
+  static final byte PERMIT = 'P';
+
   static final byte DONE = '+';
 
   /** The body is the reason, and a referral to the leader or an empty string. */

@@ -143,10 +143,6 @@ public record WitnessGroup(
     return members.stream().filter(each -> each.machine().equals(machine)).findFirst().orElse(null);
   }
 
-  int majority() {
-    return members.size() / 2 + 1;
-  }
-
   /** A founder's peer id is its machine's name. A later one adds a dot and a random number. */
   static String machineOf(String peerId) {
     return peerId.replaceFirst("\\..*", "");

@@ -14,7 +14,6 @@ class LanguageTest {
   void findsTheFilesWithoutAListOfThem() {
     assertTrue(Language.tags().containsAll(List.of("ar", "de", "en", "es", "fr", "uk")));
     Language arabic = Language.of("AR");
-    assertEquals("العربية", arabic.name());
     assertEquals("rtl", arabic.direction());
     assertEquals("ترجمة آلية", arabic.text("machineTranslated"));
     assertTrue(arabic.machineTranslated());

@@ -75,6 +75,7 @@ abstract class LedgerLogContract {
     Snapshot snapshot = new Snapshot(100, 5, 0, 18, 2, start, new byte[] {55});
     assertTrue(submit(snapshot).isComplete());
     assertRefused(snapshot);
+    assertTrue(submit(new Read()).entriesSinceBase() >= 5);
     assertRefused(new Open(100, 102, WRITER, ORIGIN));
     assertEquals(List.of((byte) 33, (byte) 55), payloadsAfter(start.index()));
     assertThrows(IOException.class, () -> log().entriesAfter(-1));

@@ -1,6 +1,7 @@
 package io.meshpay.site.witness;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,6 +28,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Four witnesses on Apache Ratis, with real files and TLS, in one process. */
 @Tag("system")
@@ -154,9 +161,17 @@ final class RatisLogTest extends LedgerLogContract {
   @Test
   void lateWipedAndDamagedWitnessesRepairThemselves() throws Exception {
     var _ = submit(new LogCommand.Open(0, GENERATION, 1, tail));
-    LogState start = snapshot();
+    var _ = snapshot();
     start(3);
     awaitCopies(4);
+    for (Member each : group.members()) {
+      Await.until(
+          () -> {
+            Member leader = group.member(leader());
+            return leader != null && relays(each, leader);
+          });
+    }
+    LogState start = snapshot();
 
     stop(0);
     StagedDirectory.deleteTree(directory(0));
@@ -186,8 +201,35 @@ final class RatisLogTest extends LedgerLogContract {
             .map(each -> each.command().payload().length)
             .toList());
 
-    stop(3);
+    assertBusyLeaderStepsDownWithoutMajority();
     assertThrows(LogUnavailableException.class, () -> client.submit(new LogCommand.Read()));
+  }
+
+  /** The requests come faster than Ratis's timeout, but stay below the limit of connections. */
+  private void assertBusyLeaderStepsDownWithoutMajority() throws Exception {
+    Member leader = requireNonNullElse(group.member(leader()), group.members().getFirst());
+    stop(leader.machine().equals("m3") ? 1 : 3);
+    try (ExecutorService callers = Executors.newCachedThreadPool();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+      var _ =
+          timer.scheduleWithFixedDelay(
+              () -> {
+                var _ = callers.submit(() -> client.ask(leader, readRequest(), 500));
+              },
+              0,
+              700,
+              TimeUnit.MILLISECONDS);
+      Await.until(
+          () -> {
+            WitnessStatus status = client.statuses().get(leader);
+            return status != null && !status.isLeader();
+          });
+    }
+  }
+
+  private static byte[] readRequest() throws IOException {
+    return WitnessConnection.encode(
+        WitnessConnection.SUBMIT, out -> out.write(new LogCommand.Read().toBytes()));
   }
 
   private void awaitMembers(String... machines) throws Exception {
@@ -275,8 +317,8 @@ final class RatisLogTest extends LedgerLogContract {
     start(3);
     var _ = snapshot();
     awaitCopies(4);
-    // Ratis keeps 64 MiB in any case.
-    for (int i = 0; i < 90; i++) {
+    // A witness keeps 1 MiB in any case.
+    for (int i = 0; i < 4; i++) {
       var _ = append(1 << 20);
     }
     var _ = snapshot();
@@ -293,9 +335,67 @@ final class RatisLogTest extends LedgerLogContract {
     start(2);
     var _ = append(1);
     awaitCopies(4);
+
     // Every election starts a segment, so their size shows that no entry before the snapshot came.
     long bytes = segments(2).stream().mapToLong(each -> each.toFile().length()).sum();
     assertTrue(bytes < 1 << 20, bytes + " bytes");
+
+    // One copy is not a founder's, and the returning witness needs a checkpoint.
+    restartWithout(0, 1, 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,1,2", "0,2,3", "0,3,1", "1,2,0", "1,3,2", "2,3,1"})
+  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
+  void anyTwoCopiesRestartTheLog(int first, int second, int lagging) throws Exception {
+    var _ = submit(new LogCommand.Open(0, GENERATION, 1, tail));
+    start(3);
+    var _ = snapshot();
+    awaitCopies(4);
+    restartWithout(first, second, lagging);
+    restartWithout(second, lagging, first);
+  }
+
+  /** Destroys two of the three copies of an entry. One of their machines stays off at first. */
+  private void restartWithout(int first, int second, int lagging) throws Exception {
+    Await.until(
+        () ->
+            requireNonNull(ReplicaRecord.read(directory(lagging).resolve("replica")))
+                .checkpoint()
+                .isBegun());
+    stop(lagging);
+    LogState committed = append(77);
+    for (int each : List.of(first, second)) {
+      stop(each);
+      StagedDirectory.deleteTree(directory(each));
+    }
+    // The last leader can still answer as one, which makes an empty witness choose a new id.
+    new ReplicaRecord("m" + first + ".unadmitted", false, false, LogState.EMPTY, false)
+        .write(directory(first).resolve("replica"));
+    start(lagging);
+    start(first);
+
+    LogState restarted = submit(new LogCommand.Read());
+    assertEquals(List.of(GENERATION, tail), List.of(restarted.generation(), restarted.tail()));
+    assertEquals(
+        77, client.entriesAfter(committed.base().index()).getLast().command().payload().length);
+
+    start(second);
+    var _ = append(1);
+    awaitCopies(4);
+    Await.until(
+        () -> filesIn(data.toFile()).noneMatch(each -> each.getName().endsWith(".restart")));
+  }
+
+  private boolean relays(Member witness, Member leader) throws IOException {
+    try {
+      return LogState.read(
+              client.send(new LeaderSearch.Route(witness, leader), readRequest(), 60_000))
+          .tail()
+          .equals(tail);
+    } catch (LeaderSearch.DeclinedException _) {
+      return false;
+    }
   }
 
   @Test

@@ -51,6 +51,7 @@ final class UnauthenticatedHttpTest {
             route
                 .getKey()
                 .replace("/api/card/*", "/api/card/history")
+                .replace("/api/wallet/*", "/api/wallet/withdrawals")
                 .replaceFirst("^(/api/.*)\\*", "$1login")
                 .replace("*", "wallet-1a2b.js")
                 .replaceFirst("^/(desk|console|check)$", "/till");

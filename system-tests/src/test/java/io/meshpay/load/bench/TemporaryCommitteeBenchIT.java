@@ -69,8 +69,11 @@ final class TemporaryCommitteeBenchIT {
     assertEquals("ramp", json.path("model").asString());
     assertTrue(json.path("steps").size() > 1, json.path("steps").toString());
     // A rate that failed once, for example in a machine pause, is retried.
-    boolean isMet = json.at("/steps/0/met").asBoolean() || json.at("/steps/1/met").asBoolean();
-    assertTrue(isMet, json.path("steps").toString());
+    boolean isRetried = json.at("/steps/0/perSecond").equals(json.at("/steps/1/perSecond"));
+    assertEquals(!json.at("/steps/0/met").asBoolean(), isRetried, json.path("steps").toString());
+    assertTrue(
+        json.path("steps").valueStream().anyMatch(each -> each.path("met").asBoolean()),
+        json.path("steps").toString());
     assertEquals(json.at("/check/executions").asLong(), json.at("/check/acknowledged").asLong());
     assertEquals(30, json.at("/check/accountsRead").asInt());
     assertTrue(json.at("/check/differences").isEmpty(), json.toString());

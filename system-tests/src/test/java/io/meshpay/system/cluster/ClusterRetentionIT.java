@@ -120,6 +120,17 @@ final class ClusterRetentionIT {
             report::toString);
       }
 
+      String text =
+          Commands.expect(
+                  0,
+                  "audit verify",
+                  "--data",
+                  site.machine(3).file("data"),
+                  "--committee",
+                  site.files().committee())
+              .out();
+      assertTrue(text.contains("NOT VERIFIED: the missing positions"), text);
+
       // Credits in flight to the old copy lie in deleted segments, which is no violation.
       JsonNode mixed =
           Commands.json(

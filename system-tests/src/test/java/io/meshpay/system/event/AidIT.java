@@ -8,8 +8,8 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.client.request.QrCode;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.AidRequest;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.system.harness.Commands;
@@ -157,7 +157,9 @@ final class AidIT {
   private void aLegacyIdKeepsItsCard() throws Exception {
     list("id,amount", "0001.101,1", "0001.102,2", "1102,4");
     List<String> serials =
-        cards(0, "2027-06", "--pay").path("recipients").findValuesAsString("serial");
+        cards(0, "2027-06", "--pay", confirmation("2027-06"))
+            .path("recipients")
+            .findValuesAsString("serial");
     list("id,amount", "1.101,1");
     assertEquals(List.of("already_credited"), results(cards(0, "2027-06", "--pay")));
     assertEquals(List.of("credited"), results(cards(0, "2027-07", "--pay")));
@@ -221,7 +223,7 @@ final class AidIT {
       first = ids.put(pseudonym.mod(BigInteger.TEN.pow(11)).longValue(), second);
     }
     list("id,amount", first + ",1", second + ",2");
-    JsonNode together = cards(1, "2027-04", "--pay");
+    JsonNode together = cards(1, "2027-04", "--pay", confirmation("2027-04"));
     assertEquals(List.of("credited", "card_taken"), results(together));
     list("id,amount", second + ",2");
     assertEquals(List.of("card_taken"), results(cards(1, "2027-05", "--pay")));
@@ -242,8 +244,18 @@ final class AidIT {
     list("id,amount", "7,40");
     assertEquals(List.of("due"), results(cards(0, FEBRUARY)));
     list("name,amount", "Household A,40");
-    assertUnconfirmed(JANUARY, "--additional");
+    assertUnconfirmed(JANUARY, "--confirm 1-new-3-missing-", "--additional");
+    assertUnconfirmed(FEBRUARY, "--confirm 1-new-3-missing-");
+    list("name,amount", "Household Z,40");
+    assertUnconfirmed(JANUARY, "--confirm 1-new-3-missing-");
     assertEquals(List.of("due"), results(cards(0, JANUARY, "--additional")));
+
+    list("id,name,amount", "7,Household A,40", "8,Household B,6", "11,E,5");
+    JsonNode difference = cards(1, FEBRUARY).path("difference");
+    assertEquals(List.of("5.00", "30.00"), difference.findValuesAsString("amount"));
+    String confirmation = "--confirm=" + difference.path("confirm").asString();
+    cards(0, FEBRUARY, confirmation);
+    assertUnconfirmed("2027-03", "another difference", confirmation, "--additional");
     assertEquals("USAGE", cards(2, "2027-1", "--pay").path("code").asString());
   }
 
@@ -258,8 +270,10 @@ final class AidIT {
     // Top-ups that nobody can repeat look the same as these credits.
     byte[] february = Files.readAllBytes(directory.resolve("recipients.csv"));
     list("id,amount", "changed-7,40");
+    assertUnconfirmed("2027-03", "--confirm", "--restored");
+    list("id,amount", "changed-7,41");
     assertEquals(List.of("due"), results(cards(0, "2027-03", "--restored")));
-    assertUnconfirmed(JANUARY, "--additional", "--restored");
+    assertUnconfirmed(JANUARY, "--confirm", "--restored");
     Files.write(directory.resolve("recipients.csv"), february);
     assertEquals(Collections.nCopies(4, "already_credited"), results(cards(0, FEBRUARY, "--pay")));
   }
@@ -301,6 +315,11 @@ final class AidIT {
     }
     Poll.until(
         () -> Commands.run("site cards", listOptions(JANUARY)).exitCode() != ExitCode.NO_QUORUM);
+  }
+
+  /** In lists without names, ids of another form may be those of the previous period. */
+  private String confirmation(String period) {
+    return "--confirm=" + cards(1, period).at("/difference/confirm").asString();
   }
 
   private void assertUnconfirmed(String period, String remedy, String... options) throws Exception {

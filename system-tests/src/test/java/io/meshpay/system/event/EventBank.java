@@ -13,11 +13,14 @@ import org.xml.sax.InputSource;
 /** The organiser's bank. It executes every payment order that it gets, even twice. */
 public final class EventBank {
   static final String ORGANISER_IBAN = iban(1);
+  private static final long OPENING_CENTS = 100_000_000;
 
   final Map<String, Long> paidByIban = new TreeMap<>();
   private final StringBuilder entries = new StringBuilder();
   private String lastId = "";
   private String lastIban = "";
+  private String account = ORGANISER_IBAN;
+  private long balanceCents = OPENING_CENTS;
   private long lastCents;
 
   /** Returns a German IBAN, with the check digits of ISO 13616. */
@@ -41,6 +44,8 @@ public final class EventBank {
       paidByIban.merge(text(each, "IBAN"), cents, Long::sum);
       lastId = text(each, "EndToEndId");
       lastIban = text(each, "IBAN");
+      account = text((Element) each.getParentNode(), "IBAN");
+      balanceCents -= cents;
       lastCents = cents;
       entries.append(
           """
@@ -55,6 +60,7 @@ public final class EventBank {
   /** Books the return of the last transfer. */
   void returnLastTransfer() {
     paidByIban.merge(lastIban, -lastCents, Long::sum);
+    balanceCents += lastCents;
     entries.append(
         """
         <Ntry><Amt Ccy="EUR">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
@@ -62,6 +68,22 @@ public final class EventBank {
         <RtrInf><Rsn><Cd>AC06</Cd></Rsn></RtrInf></TxDtls></NtryDtls></Ntry>
         """
             .formatted(BigDecimal.valueOf(lastCents, 2), lastId));
+  }
+
+  /** Books money that comes in without any reference. */
+  void receive(long cents) {
+    balanceCents += cents;
+    entries.append("<Ntry>%s<Sts><Cd>BOOK</Cd></Sts></Ntry>".formatted(credit(cents)));
+  }
+
+  private static String credit(long cents) {
+    return "<Amt Ccy=\"EUR\">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd>"
+        .formatted(BigDecimal.valueOf(cents, 2));
+  }
+
+  private static String balance(String code, long cents) {
+    return "<Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp>%s<Dt><Dt>2026-07-20</Dt></Dt></Bal>"
+        .formatted(code, credit(cents));
   }
 
   private static String text(Element parent, String name) {
@@ -75,6 +97,7 @@ public final class EventBank {
         <GrpHdr><MsgId>1</MsgId></GrpHdr>
         <Stmt><Id>1</Id><Acct><Id><IBAN>%s</IBAN></Id></Acct>%s</Stmt></BkToCstmrStmt></Document>
         """
-        .formatted(ORGANISER_IBAN, entries);
+        .formatted(
+            account, balance("OPBD", OPENING_CENTS) + balance("CLBD", balanceCents) + entries);
   }
 }

@@ -6,7 +6,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.RelayPhone;

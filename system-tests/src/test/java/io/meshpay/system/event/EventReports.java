@@ -26,6 +26,7 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
   static final long MISSING_CENTS = 200;
   static final long UNCHARGED_CENTS = 500;
   static final long DEPOSITED_CENTS = 12_345;
+  static final long CHARGE_CENTS = 150;
 
   private long safeCents() {
     return books.cashIn
@@ -39,6 +40,7 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
     return DEPOSITED_CENTS
         + books.terminalIn
         - UNCHARGED_CENTS
+        - CHARGE_CENTS
         - books.bankToVisitors
         - books.bankToStalls;
   }
@@ -100,11 +102,14 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
             -MISSING_CENTS,
             "terminal",
             -UNCHARGED_CENTS,
+            "terminalCharges",
+            -CHARGE_CENTS,
             "safe",
             safeCents(),
             "bank",
             bankCents()),
         rows(report.path("closing")));
+    assertEquals("AGREES", report.at("/bank/status").asString());
     assertEquals("balanced", report.path("moneyStatus").asString());
     assertTrue(Files.readString(csv).contains("stalls\"," + BigDecimal.valueOf(books.fees, 2)));
     String text = CommandRun.of("site", "report", "--dir=" + site.file("")).out();
@@ -139,6 +144,8 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
             MISSING_CENTS,
             "expenses:card-terminal-differences",
             UNCHARGED_CENTS,
+            "expenses:card-terminal-charges",
+            CHARGE_CENTS,
             "income:cup-deposits",
             -books.deposits,
             "income:fees",

@@ -14,8 +14,8 @@ import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.close.HandoverDisk;
@@ -109,6 +109,7 @@ final class SiteCloseIT {
       Path host = Files.createDirectory(directory.resolve("host"));
       closeMachines(site, disk, host);
       MachineManifest manifest = open(host, disk, "west");
+      assertTrue(manifest.authorities().size() > 1, "a restore looks for all authorities");
       site.moveTo(host);
       site.start();
       Committee rotated = rotate(host, manifest);

@@ -160,6 +160,7 @@ final class TwoDayEventIT {
 
     // The bank returns a transfer, and the terminal's provider pays out. The treasurer uses only
     // the console.
+    bank.receive(DEPOSITED_CENTS);
     bank.returnLastTransfer();
     assertEquals(1, uploadBankStatement().path("returned").size());
     bank.execute(
@@ -167,6 +168,7 @@ final class TwoDayEventIT {
     assertEquals(1, uploadBankStatement().path("paid").asInt());
     assertEquals(0, uploadBankStatement().path("paid").asInt());
     moveToBank("terminal", books.terminalIn - UNCHARGED_CENTS);
+    theProviderKeepsACharge();
 
     assertEquals(books.owedByIban, bank.paidByIban);
     reports.assertStatements(stalls);
@@ -481,6 +483,27 @@ final class TwoDayEventIT {
     JsonNode result = people.console("import-statement", Map.of("file", file));
     assertEquals("[]", result.path("problems").toString());
     return result;
+  }
+
+  private void theProviderKeepsACharge() throws Exception {
+    assertEquals("DIFFERS", reports.siteCommand(1, "report").at("/bank/status").asString());
+    bank.receive(books.terminalIn - UNCHARGED_CENTS - EventReports.CHARGE_CENTS);
+    byte[] file = bank.statement().getBytes(StandardCharsets.UTF_8);
+    people.console("import-statement", Map.of("file", Base64.getEncoder().encodeToString(file)));
+    assertEquals("unbalanced", reports.siteCommand(1, "report").path("moneyStatus").asString());
+    String entry = people.console("bank-entries", Map.of()).at("/waiting/0/entry").asString();
+    Map<String, ?> request =
+        Map.of(
+            "key",
+            people.newKey(),
+            "entries",
+            List.of(entry),
+            "as",
+            "terminal-deposit",
+            "chargeUnits",
+            "" + EventReports.CHARGE_CENTS);
+    people.console("book-entries", request);
+    people.console("book-entries", request);
   }
 
   private void moveToBank(String source, long cents) throws Exception {

@@ -12,8 +12,6 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.RefundQueue;
-import io.meshpay.gateway.ledger.SaleId;
 import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -22,11 +20,13 @@ import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.StallDeposits;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.accounts.sales.index.RefundQueue;
+import io.meshpay.site.accounts.sales.index.SaleId;
+import io.meshpay.site.accounts.till.CupDeposits;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
@@ -74,7 +74,7 @@ final class AutomaticRefundsIT {
       Custody custody = site.custody;
       refunds =
           new AutomaticRefunds(
-              new StallDeposits(
+              new CupDeposits(
                   custody,
                   new SalesSubsystem(
                       custody.forSales(), custody.ledger(), calls, Runnable::run, Waiting.ASLEEP),

@@ -3,8 +3,8 @@ package io.meshpay.system.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.protocol.address.Address;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.SiteApi;

@@ -8,25 +8,30 @@ import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.site.accounts.action.LogCopyFile;
+import io.meshpay.site.accounts.admin.StallOperations;
 import io.meshpay.site.accounts.card.CardOperations;
-import io.meshpay.site.accounts.custody.CardLimits;
-import io.meshpay.site.accounts.custody.CustodialKeys;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.LogCopyFile;
 import io.meshpay.site.accounts.custody.SiteFiles;
-import io.meshpay.site.accounts.custody.SitePlan;
-import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
-import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
-import io.meshpay.site.accounts.custody.StallDeposits;
-import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.CardLimits;
+import io.meshpay.site.accounts.plan.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan.PlannedStall;
+import io.meshpay.site.accounts.plan.SitePlan.PlannedTerminal;
+import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.accounts.till.CupDeposits;
+import io.meshpay.site.accounts.till.TillOperations;
+import io.meshpay.site.accounts.withdrawal.VisitorWithdrawals;
+import io.meshpay.site.contract.DeskNodeRequest;
+import io.meshpay.site.contract.TillRequest.RefundTerms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +66,7 @@ final class CustodySession implements AutoCloseable {
       Path directory,
       CustodialKeys keys,
       ClientCalls calls,
-      Signer gateway,
+      SigningKey gateway,
       LongSupplier clockMillis)
       throws Exception {
     ledger =
@@ -83,9 +88,13 @@ final class CustodySession implements AutoCloseable {
     SalesSubsystem sales =
         new SalesSubsystem(
             custody.forSales(), custody.ledger(), calls, Runnable::run, Waiting.ASLEEP);
-    custody.serve(operations, gateway, new StallDeposits(custody, sales, () -> {}));
+    TillOperations.register(
+        operations, custody, gateway, new CupDeposits(custody, sales, () -> {}));
+    new StallOperations(custody).register(operations);
+    operations.serve(DeskNodeRequest.Vouchers.class, (_, request) -> custody.vouchers(request));
     custody.start();
-    CardOperations.register(operations, custody, calls, calls);
+    CardOperations.register(
+        operations, custody, calls, calls, new VisitorWithdrawals(custody, gateway, () -> {}));
   }
 
   static SitePlan plan(CustodialKeys keys) {
@@ -105,7 +114,11 @@ final class CustodySession implements AutoCloseable {
         keys.fingerprint(),
         List.of(stall),
         CardLimits.defaults(2),
-        /* balanceCapUnits= */ 0);
+        /* balanceCapUnits= */ 0,
+        DebtorDetails.NONE,
+        /* cardTerminal= */ false,
+        /* feeOnTips= */ true,
+        RefundTerms.NONE);
   }
 
   /** Derives the key of an account, such as {@code stall-coffee}, as its gateway does. */

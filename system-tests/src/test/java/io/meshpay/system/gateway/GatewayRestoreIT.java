@@ -109,8 +109,8 @@ final class GatewayRestoreIT {
 
     Files.writeString(list, rows.formatted("3,Kitchen,25\n"));
     JsonNode repeat = gateway(9, 1, "credit", options);
-    assertEquals(0, repeat.path("paidOut").asInt());
-    assertTrue(repeat.at("/problems/0").asString().startsWith("line 4: it is the sum"));
+    assertRefused("SAME_PEOPLE", repeat);
+    assertTrue(repeat.path("message").asString().contains("Delete line 4 if it is a total"));
 
     Files.writeString(list, rows.formatted("") + "5,Dora,22\n6,Emil,1\n");
     assertEquals(2, gateway(9, 0, "credit", options).path("paidOut").asInt(), "the list has grown");

@@ -247,6 +247,14 @@ final class GatewayScenario {
       // The list resembles another by chance, and the operator confirms its name.
       result = attempt(List.of("credit", command.get(1), "--batch=" + sheet.batch), mayCrash);
     }
+    if (result != null && result.path("difference").has("confirm")) {
+      // By chance, a new line equals a credit that a restore has found.
+      for (String each : result.at("/difference/missing").findValuesAsString("recipient")) {
+        assertTrue(each.contains("(recovered: "), each);
+      }
+      String code = "--confirm=" + result.at("/difference/confirm").asString();
+      result = attempt(List.of("credit", command.get(1), "--batch=" + sheet.batch, code), mayCrash);
+    }
     if (result != null) {
       assertCredited(result);
       sheet.wasCredited = true;

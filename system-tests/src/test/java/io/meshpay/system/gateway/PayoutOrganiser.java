@@ -11,6 +11,7 @@ import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -18,9 +19,10 @@ import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.Outcome;
-import io.meshpay.site.accounts.custody.CardLimits;
-import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.CardLimits;
+import io.meshpay.site.accounts.plan.SitePlan;
+import io.meshpay.site.contract.TillRequest.RefundTerms;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Response;
 import io.meshpay.system.harness.SiteApi;
@@ -68,7 +70,11 @@ final class PayoutOrganiser {
             keys.fingerprint(),
             List.of(),
             CardLimits.defaults(2),
-            /* balanceCapUnits= */ 0);
+            /* balanceCapUnits= */ 0,
+            DebtorDetails.NONE,
+            /* cardTerminal= */ false,
+            /* feeOnTips= */ true,
+            RefundTerms.NONE);
     site.installPlan(plan, secret);
     operator = new GatewayOperator(site.gateway(), postgres);
     api = operator.start().api();

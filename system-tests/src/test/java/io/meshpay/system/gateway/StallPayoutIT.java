@@ -377,7 +377,7 @@ final class StallPayoutIT {
     assertEquals("no account", at.call("payouts", Map.of()).at("/manual/0/to").asString());
     String csv = at.call("final-report", Map.of()).at("/file/text").asString();
     assertTrue(csv.contains("\"To stalls by bank\",19.50,"), csv);
-    assertTrue(csv.contains("\"Stall '=Bakery\",\"Sales\",20.00,"), csv);
+    assertTrue(csv.contains("\"Stall =Bakery\",\"Sales\",20.00,"), csv);
 
     // A visitor cannot correct the IBAN of a transfer that has failed.
     at.visitor.withdraw("Moved " + WRONG_IBAN, "2.00");

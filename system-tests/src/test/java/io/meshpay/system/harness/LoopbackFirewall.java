@@ -58,6 +58,34 @@ public final class LoopbackFirewall implements AutoCloseable {
                 firstPort + AuthorityPorts.STRIDE - 1));
   }
 
+  /**
+   * Breaks only the path from one machine to the ports of another.
+   *
+   * @param verdict {@code drop} or {@code reject}
+   */
+  public LoopbackFirewall(int machine, int otherFirstPort, String verdict) {
+    nft(
+        """
+        table %s {
+          chain output {
+            type filter hook output priority 0;
+            oif lo meta skgid %d meta l4proto { tcp, udp } th dport %d-%d jump broken
+          }
+          chain broken {
+            meta l4proto tcp %s
+            %s
+          }
+        }
+        """
+            .formatted(
+                table,
+                FIRST_GROUP_ID + machine,
+                otherFirstPort,
+                otherFirstPort + AuthorityPorts.STRIDE - 1,
+                verdict.equals("reject") ? "reject with tcp reset" : verdict,
+                verdict));
+  }
+
   private static void nft(String script) {
     assertEquals(
         0,

@@ -18,7 +18,7 @@ import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.witness.LogWitness;

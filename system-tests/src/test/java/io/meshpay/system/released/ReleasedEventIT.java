@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.gateway.replication.LogPresence;
 import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteRestore;
 import io.meshpay.site.setup.install.SiteUpgrade;
+import io.meshpay.site.witness.LogSurvey;
 import io.meshpay.site.witness.LogWitness;
 import io.meshpay.site.witness.WitnessClient;
 import io.meshpay.site.witness.WitnessGroup;
@@ -136,6 +138,8 @@ final class ReleasedEventIT {
     FileTrees.delete(folder.resolve("desk/gateway-1"));
     Path spare = hasBackup ? unpackBackup() : unpackBundle();
     try (TestSite event = startAuthorities()) {
+      // The authorities see the copies, although no witness runs.
+      assertEquals(LogPresence.POSSIBLE, LogSurvey.ask(MachineManifest.read(spare)));
       event.launchWitnesses(WITNESSES);
       // A restore waits only six seconds for the witnesses' election.
       WitnessClient log = new WitnessClient(Objects.requireNonNull(WitnessGroup.read(spare)));

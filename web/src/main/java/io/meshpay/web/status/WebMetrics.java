@@ -25,6 +25,7 @@ public final class WebMetrics {
     DESK,
     TILL,
     CARD,
+    WALLET,
     CONSOLE,
     FOREIGN_ORIGIN,
     NOT_FOUND,

@@ -5,10 +5,12 @@ import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.value.PublicKey;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,15 +59,28 @@ public final class ReplicationTracker {
     private static final long ORDERS = -1;
   }
 
-  private record Challenge(long lastPosition, List<Requirement> required) {}
+  private record Challenge(Range range, List<Requirement> required) {}
+
+  /** Journal positions, including both ends. */
+  private record Range(long first, long last) {
+    static final Range NONE = new Range(1, 0);
+
+    /** Returns the union, or only the newer range if there is a gap between the two. */
+    Range merge(Range newer) {
+      return newer.first > last + 1 || first > newer.last + 1
+          ? newer
+          : new Range(Math.min(first, newer.first), Math.max(last, newer.last));
+    }
+  }
 
   private final AntiEntropy.Environment environment;
   private final LongSupplier requestIds;
-  private final AtomicLongArray confirmed;
+  private final AtomicLongArray byDigest;
+  private final AtomicReferenceArray<Range> byRounds;
   private final Round[] rounds;
   private final int window;
   private volatile List<ReplicationTracker> shards = List.of();
-  private volatile Challenge challenge = new Challenge(0, List.of());
+  private volatile Challenge challenge = new Challenge(Range.NONE, List.of());
 
   ReplicationTracker(int members, AntiEntropy.Environment environment, LongSupplier requestIds) {
     this(members, environment, requestIds, WINDOW);
@@ -76,7 +91,9 @@ public final class ReplicationTracker {
     this.window = window;
     this.environment = environment;
     this.requestIds = requestIds;
-    confirmed = new AtomicLongArray(members);
+    byDigest = new AtomicLongArray(members);
+    byRounds =
+        new AtomicReferenceArray<>(Collections.nCopies(members, Range.NONE).toArray(Range[]::new));
     rounds = Stream.generate(() -> new Round(challenge)).limit(members).toArray(Round[]::new);
   }
 
@@ -84,16 +101,28 @@ public final class ReplicationTracker {
    * Returns the position of this authority's journal up to which a member has applied everything.
    */
   public long confirmedPosition(int authority) {
-    return confirmed.get(authority);
+    return extendByRounds(authority, byDigest.get(authority));
+  }
+
+  /**
+   * Extends a position that a member has confirmed by the rounds that continue from it. Rounds
+   * beyond a gap prove nothing, because the member may have lost data since they were planned.
+   */
+  public long extendByRounds(int authority, long confirmedPosition) {
+    Range range = byRounds.get(authority);
+    return range.first() > confirmedPosition + 1
+        ? confirmedPosition
+        : Math.max(confirmedPosition, range.last());
   }
 
   /**
    * Asks the members to confirm a range of the journal, replacing the previous range.
    *
-   * @param required covers everything up to the position that any awaited member has not confirmed
+   * @param required covers everything in the range
    */
-  public void requestConfirmation(long lastPosition, List<Requirement> required) {
-    challenge = new Challenge(lastPosition, List.copyOf(required));
+  public void requestConfirmation(
+      long firstPosition, long lastPosition, List<Requirement> required) {
+    challenge = new Challenge(new Range(firstPosition, lastPosition), List.copyOf(required));
   }
 
   /**
@@ -110,23 +139,22 @@ public final class ReplicationTracker {
   }
 
   void confirm(int authority, long position) {
-    confirmed.accumulateAndGet(authority, position, Math::max);
+    byDigest.accumulateAndGet(authority, position, Math::max);
   }
 
   /** Discards the confirmations of a member that has lost data. */
   void forget(int authority) {
     shards.forEach(shard -> shard.forget(authority));
-    confirmed.set(authority, 0);
-    // The current range may depend on those confirmations, so the member cannot satisfy it.
+    byDigest.set(authority, 0);
+    byRounds.set(authority, Range.NONE);
     rounds[authority] = new Round(challenge);
-    rounds[authority].isVoid = true;
   }
 
   /** Repeats the requests that a member has not answered, or not satisfied. */
   void poll(int authority) {
     shards.forEach(shard -> shard.poll(authority));
     Challenge current = challenge;
-    if (confirmed.get(authority) >= current.lastPosition()) {
+    if (confirmedPosition(authority) >= current.range().last()) {
       return;
     }
     if (!rounds[authority].challenge.equals(current)) {
@@ -160,16 +188,14 @@ public final class ReplicationTracker {
 
   private void fillWindow(int authority, Round round) {
     List<Requirement> required = round.challenge.required();
-    if (round.isVoid) {
-      return;
-    }
+
     while (round.open.size() < window && round.next < required.size()) {
       Requirement next = required.get(round.next++);
       round.open.put(next.subject(), next);
       send(authority, next);
     }
     if (round.open.isEmpty()) {
-      confirm(authority, round.challenge.lastPosition());
+      byRounds.accumulateAndGet(authority, round.challenge.range(), Range::merge);
     }
   }
 
@@ -187,7 +213,6 @@ public final class ReplicationTracker {
     final Challenge challenge;
     final Map<Subject, Requirement> open = new LinkedHashMap<>();
     int next;
-    boolean isVoid;
 
     Round(Challenge challenge) {
       this.challenge = challenge;

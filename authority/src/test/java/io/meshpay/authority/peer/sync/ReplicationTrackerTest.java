@@ -39,7 +39,7 @@ final class ReplicationTrackerTest {
         IntStream.rangeClosed(1, 40)
             .mapToObj(i -> new Requirement(TestCommittee.key(i).publicKey(), 4, null))
             .toList();
-    check.requestConfirmation(90, required);
+    check.requestConfirmation(1, 90, required);
     check.poll(1);
     assertEquals(16, replicas.around.sent.size());
     required.forEach(each -> answer(each.account(), each.account().equals(PAYER) ? 4 : 5, 0));
@@ -60,7 +60,7 @@ final class ReplicationTrackerTest {
     Settlement settled = receipt(Outcome.SETTLED);
     Settlement voided = receipt(Outcome.VOIDED);
     check.requestConfirmation(
-        90, List.of(new Requirement(PAYER, 4, voided).and(new Requirement(PAYER, 4, settled))));
+        1, 90, List.of(new Requirement(PAYER, 4, voided).and(new Requirement(PAYER, 4, settled))));
     check.poll(1);
     assertEquals(
         List.of(new FakePeerEnvironment.Sent(1, new SettlementRequest(1, PAYER, 4))),
@@ -81,12 +81,29 @@ final class ReplicationTrackerTest {
   @Test
   void memberThatLostDataCannotConfirmCurrentRange() {
     check.confirm(1, 50);
-    check.requestConfirmation(90, List.of(new Requirement(PAYER, 4, null)));
+    check.requestConfirmation(51, 90, List.of(new Requirement(PAYER, 4, null)));
     check.poll(1);
     check.forget(1);
     check.poll(1);
     answer(PAYER, 5, 0);
     assertEquals(0, check.confirmedPosition(1));
+  }
+
+  @Test
+  void roundThatWasPlannedBeforeALossCountsOnlyOnceTheGapIsConfirmed() {
+    check.confirm(1, 50);
+    check.forget(1);
+    check.requestConfirmation(51, 90, List.of(new Requirement(PAYER, 4, null)));
+    check.poll(1);
+    answer(PAYER, 5, 0);
+    assertEquals(0, check.confirmedPosition(1));
+    assertEquals(49, check.extendByRounds(1, 49));
+    assertEquals(90, check.extendByRounds(1, 50));
+
+    check.requestConfirmation(1, 50, List.of(new Requirement(PAYER, 2, null)));
+    check.poll(1);
+    answer(PAYER, 5, 0);
+    assertEquals(90, check.confirmedPosition(1));
   }
 
   @Test
@@ -96,10 +113,11 @@ final class ReplicationTrackerTest {
     shards
         .get(0)
         .requestConfirmation(
-            7, List.of(new Requirement(PAYER, 4, null), new Requirement(PAYER, 4, settled)));
+            1, 7, List.of(new Requirement(PAYER, 4, null), new Requirement(PAYER, 4, settled)));
     shards
         .get(1)
         .requestConfirmation(
+            1,
             9,
             IntStream.range(2, 20)
                 .mapToObj(i -> new Requirement(TestCommittee.key(i).publicKey(), 0, null))

@@ -1,8 +1,8 @@
 package io.meshpay.site.accounts.aid;
 
 import io.meshpay.gateway.list.RecipientIdentity;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import java.math.BigInteger;
 
 /**
@@ -24,8 +24,11 @@ public record AidCard(String pseudonym, CardCode code) {
    */
   public static AidCard of(CustodialKeys keys, String id, String name) {
     String pseudonym = keys.aidRecipient(RecipientIdentity.of(id, name));
-    long serial = FIRST_SERIAL + new BigInteger(pseudonym, 16).mod(SERIALS).longValue();
-    return new AidCard(pseudonym, CardCode.of(keys, Long.toString(serial)));
+    return new AidCard(pseudonym, CardCode.of(keys, serialOf(pseudonym)));
+  }
+
+  static String serialOf(String pseudonym) {
+    return Long.toString(FIRST_SERIAL + new BigInteger(pseudonym, 16).mod(SERIALS).longValue());
   }
 
   /** Returns the idempotency key of this recipient's credit for a period. */

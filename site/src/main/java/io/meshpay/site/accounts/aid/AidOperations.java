@@ -15,10 +15,13 @@ import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.message.Balance;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
-import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.contract.AidRequest.Aid;
+import io.meshpay.site.contract.AidRequest.AidCredit;
+import io.meshpay.site.contract.AidRequest.AidCreditList;
+import io.meshpay.site.contract.AidRequest.AidCredits;
 import io.meshpay.site.contract.AidRequest.AidCurrency;
 import io.meshpay.site.contract.AidRequest.AidHistory;
 import io.meshpay.site.contract.AidRequest.AidLine;
@@ -27,12 +30,14 @@ import io.meshpay.site.contract.AidRequest.AidPeriod;
 import io.meshpay.site.contract.AidRequest.AidPeriods;
 import io.meshpay.site.contract.AidRequest.AidResults;
 import io.meshpay.site.contract.AidRequest.AidStatus;
+import io.meshpay.site.contract.AidRequest.RecoveredCredit;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -44,6 +49,12 @@ import java.util.stream.IntStream;
 public final class AidOperations {
   /** The cap costs a query for each line, during which the desk's top-ups wait. */
   private static final int CAPPED_LINES_PER_LOCK = 10;
+
+  private static final String CREDITS =
+      "SELECT pseudonym, name, amount FROM aid_credit JOIN credit ON id = credit_id WHERE aid_period = ? ORDER BY id";
+
+  private static final String BEGIN =
+      "SELECT COALESCE(MIN(booked_millis), 0) FROM aid_credit JOIN credit ON id = credit_id WHERE aid_period = ?";
 
   private static final String PERIODS =
       """
@@ -77,7 +88,34 @@ public final class AidOperations {
   public void register(SiteOperations operations) {
     operations
         .serve(Aid.class, (_, request) -> aid(request))
+        .serve(AidCredits.class, (_, request) -> credits(request.period()))
         .serve(AidPeriods.class, (_, _) -> periods());
+  }
+
+  private AidCreditList credits(String period) throws LedgerException {
+    record Row(String pseudonym, String name, long units) {}
+    List<AidCredit> credits = new ArrayList<>();
+    for (Row each :
+        ledger
+            .transactions()
+            .query(
+                CREDITS,
+                row -> new Row(row.getString(1), row.getString(2), row.getLong(3)),
+                period)) {
+      String serial = site.cards().current(AidCard.serialOf(each.pseudonym())).serial();
+      credits.add(new AidCredit(period, serial, each.name(), each.units()));
+    }
+    return new AidCreditList(credits, recovered(period));
+  }
+
+  /** Top-ups stay unexplained for ever, but cannot belong to a period that began days later. */
+  private List<RecoveredCredit> recovered(String period) throws LedgerException {
+    long beginMillis = ledger.transactions().query(BEGIN, row -> row.getLong(1), period).getFirst();
+    return new RecoveryRepository(ledger)
+        .unmatched().stream()
+            .filter(each -> each.paidMillis() > beginMillis - TimeUnit.DAYS.toMillis(1))
+            .map(each -> new RecoveredCredit(each.credit().amount()))
+            .toList();
   }
 
   private AidHistory periods() throws LedgerException {

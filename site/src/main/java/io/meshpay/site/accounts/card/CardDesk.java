@@ -5,13 +5,13 @@ import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.list.RecipientIdentity;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.access.CardRegistry;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.aid.AidCard;
-import io.meshpay.site.accounts.custody.CardRegistry;
-import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.DeskCard;
-import io.meshpay.site.contract.DeskCardRequest.DeskCardState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -47,13 +47,12 @@ public record CardDesk(
 
   /** Returns the name in the latest aid list, which a cashier compares with the person's papers. */
   private String recipientName(CustodialCard card) throws LedgerException {
-    for (CustodialCard each :
-        Stream.concat(Stream.of(card), cards.predecessors(card).stream()).toList()) {
+    for (PublicKey each : cards.accounts(card)) {
       List<String> names =
           ledger.query(
               "SELECT name FROM credit WHERE account = ? AND channel = 'AID' AND name <> '' ORDER BY id DESC LIMIT 1",
               row -> row.getString(1),
-              Address.format(cards.account(each.serial())));
+              Address.format(each));
       if (!names.isEmpty()) {
         return names.getFirst();
       }
@@ -65,9 +64,7 @@ public record CardDesk(
   private boolean isKnown(CustodialCard card) throws LedgerException {
     String address = Address.format(cards.account(card.serial()));
     return !card.isBlank()
-        || !ledger
-            .query("SELECT 1 FROM credit WHERE account = ? LIMIT 1", _ -> true, address)
-            .isEmpty();
+        || ledger.exists("SELECT 1 FROM credit WHERE account = ? LIMIT 1", address);
   }
 
   private List<CustodialCard> candidates(DeskCardRequest.Card request)
@@ -117,10 +114,9 @@ public record CardDesk(
 
   private DeskCard describe(
       CustodialCard card, CardFunds.@Nullable Reading reading, @Nullable String recipientName) {
-    DeskCardState state = card.blocked() ? DeskCardState.BLOCKED : DeskCardState.ACTIVE;
     return new DeskCard(
         card.serial(),
-        card.isReplaced() ? DeskCardState.REPLACED : state,
+        card.state(),
         card.hasPin(),
         Address.format(cards.account(card.serial())),
         site.token().symbol(),

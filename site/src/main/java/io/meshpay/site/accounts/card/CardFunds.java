@@ -3,19 +3,15 @@ package io.meshpay.site.accounts.card;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.CardRegistry.Candidate;
+import io.meshpay.site.accounts.access.CardRegistry.Candidate;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
-import io.meshpay.site.accounts.custody.CustodialCard;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,15 +106,6 @@ record CardFunds(Custody site) {
         .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
   }
 
-  /** Returns the stall that has this account, or null. */
-  @Nullable CustodialStall stallOf(PublicKey account) {
-    String address = Address.format(account);
-    return site.stalls().stream()
-        .filter(each -> each.address().equals(address))
-        .findFirst()
-        .orElse(null);
-  }
-
   void requireBalance(CustodialAccount account, long units) throws SiteRefusal {
     if (units > account.balanceUnits()) {
       throw new SiteRefusal(
@@ -132,12 +119,5 @@ record CardFunds(Custody site) {
 
   String amount(long units) {
     return site.token().format(units) + " " + site.token().symbol();
-  }
-
-  static TillRequest.CardState state(CustodialCard card) {
-    if (card.isReplaced()) {
-      return TillRequest.CardState.REPLACED;
-    }
-    return card.blocked() ? TillRequest.CardState.BLOCKED : TillRequest.CardState.ACTIVE;
   }
 }

@@ -1,38 +1,32 @@
 package io.meshpay.site.accounts.card;
 
-import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.CardCode;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
-import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.withdrawal.VisitorWithdrawals;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.MovedBalance;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes money off a card other than at a stall. Every till sees a card's code and PIN, so this
  * needs a cashier or the stub code. Each move is in the action log before its order is signed,
  * because the gateway finishes an interrupted order by itself.
- *
- * @param gateways the accounts of the committee's gateways
  */
-public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>> gateways) {
+public record CardMoves(Custody site, CardFunds funds) {
   private static final String HOLDER = "holder";
 
   @FunctionalInterface
@@ -46,8 +40,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
     Requests.Key attempt = attempt(serial, request.attempt(), request.key());
     Authorization authorization =
         card -> authorizeHolder(attempt, card, request.stubCode(), request.pin());
-    return site.ledger()
-        .requests()
+    return site.requests()
         .unlessRefused(
             attempt, () -> move(request.key(), serial, request.address(), HOLDER, authorization));
   }
@@ -59,8 +52,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
     String key = "pay-out-card:" + serial + ":" + request.key();
     // With the recipient in the order's id, a repeat cannot confirm a payout to another account.
     String requestId = key + ":" + request.recipient();
-    return site.ledger()
-        .requests()
+    return site.requests()
         .unlessRefused(
             attempt(serial, request.attempt(), request.key()),
             () ->
@@ -81,7 +73,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
     Order order = account.find(account.orderId(requestId));
     boolean isRepeat = order != null;
     if (order == null) {
-      requirePayable(request.recipient());
+      VisitorWithdrawals.requirePayable(site, request.recipient());
       authorizeHolder(
           attempt(serial, request.attempt(), request.key()),
           site.cards().usable(serial),
@@ -98,22 +90,17 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
     return new MovedBalance(order.amount(), isRepeat);
   }
 
-  private void requirePayable(String recipient) throws SiteRefusal {
-    if (site.bankAccount().iban().isEmpty()) {
-      throw new SiteRefusal("NO_BANK_ACCOUNT", "the organiser cannot pay by bank transfer");
-    }
-    try {
-      if (recipient.getBytes(StandardCharsets.UTF_8).length
-          > WithdrawalOrder.EXTERNAL_RECIPIENT_BYTES_MAX) {
-        throw new IllegalArgumentException("it is too long");
-      }
-      if (BankRecipient.payable(recipient, site.token().symbol()).name().isEmpty()) {
-        throw new IllegalArgumentException("the name is missing");
-      }
-    } catch (IllegalArgumentException e) {
-      throw new SiteRefusal(
-          "BAD_RECIPIENT", "no bank file can pay this: " + FailureText.describe(e));
-    }
+  /** Sends a returned withdrawal to another account, with the proof that it needed itself. */
+  Request.Done redirectForHolder(
+      DeskCardRequest.Holder.CardRedirect request, VisitorWithdrawals withdrawals)
+      throws SiteRefusal, LedgerException, IOException {
+    CardCode code = site.cards().verify(request.card());
+    Requests.Key key = VisitorWithdrawals.keyOf(code.account(), request.to());
+    Requests.ProofCheck proof =
+        () ->
+            authorizeHolder(
+                key, site.cards().usable(code.serial()), request.stubCode(), request.pin());
+    return withdrawals.redirect(code.account(), request.to(), proof);
   }
 
   private static Requests.@Nullable Key attempt(
@@ -126,8 +113,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
   private void authorizeHolder(
       Requests.@Nullable Key attempt, CustodialCard card, String stubCode, @Nullable String pin)
       throws SiteRefusal, LedgerException, IOException {
-    site.ledger()
-        .requests()
+    site.requests()
         .checkProof(
             attempt,
             site.keys().proofHasher(stubCode, pin),
@@ -173,7 +159,7 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
             return new MovedBalance(earlier.amount(), true);
           }
           authorization.check(site.cards().usable(serial));
-          if (wallet.equals(account.address()) || !isVisitor(wallet)) {
+          if (wallet.equals(account.address()) || !site.isVisitor(wallet)) {
             throw new SiteRefusal(
                 "NOT_A_VISITOR", "this is not the address of a visitor's wallet; scan the wallet");
           }
@@ -181,12 +167,6 @@ public record CardMoves(Custody site, CardFunds funds, Supplier<List<PublicKey>>
           site.cards().record(key, caller, "move-card", serial, units);
           return new MovedBalance(account.transfer(orderId, caller, wallet, units).amount(), false);
         });
-  }
-
-  private boolean isVisitor(PublicKey account) {
-    return funds.stallOf(account) == null
-        && !account.equals(site.feeAccount())
-        && !gateways.get().contains(account);
   }
 
   /**

@@ -7,12 +7,12 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.CardCode;
-import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.accounts.action.CustodialCard;
+import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.custody.CustodialAccount;
-import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.SiteState.Till;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.plan.CardLimits;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.contract.TillRequest.CardOutcome;
 import java.io.IOException;
@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +53,7 @@ record CardPayments(Custody site, CardFunds funds) {
           .withSale(
               request.orderId(),
               signers ->
-                  site.ledger()
-                      .requests()
+                  site.requests()
                       .unlessRefused(attempt, () -> pay(login, request, attempt, serial, signers)));
     } finally {
       barrier.await();
@@ -90,8 +88,7 @@ record CardPayments(Custody site, CardFunds funds) {
           CustodialCard card = requireAllowed(serial, account, request.units());
           // Last, so that nobody types a PIN for a payment that is then refused.
           String pin = Objects.requireNonNullElse(request.pin(), "");
-          site.ledger()
-              .requests()
+          site.requests()
               .checkProof(
                   attempt,
                   site.keys().proofHasher(serial, pin),
@@ -159,7 +156,7 @@ record CardPayments(Custody site, CardFunds funds) {
                     new SiteRefusal(
                         "ATTEMPT_ENDED",
                         "this request came too late and was not paid; show the card again");
-                site.ledger().requests().refuse(attempt, ended);
+                site.requests().refuse(attempt, ended);
               }
               return new CardOutcome(TillRequest.SaleStatus.NONE, null, null, null, null);
             });
@@ -205,13 +202,11 @@ record CardPayments(Custody site, CardFunds funds) {
     CardLimits limits = site.plan().cardLimits();
     return new TillRequest.CardDetails(
         card.serial(),
-        CardFunds.state(card),
+        card.state(),
         card.hasPin(),
         funds.read(card).units(),
         limits.saleUnits(),
         limits.dayUnits(),
-        Stream.concat(Stream.of(card), site.cards().predecessors(card).stream())
-            .map(each -> site.cards().account(each.serial()))
-            .toList());
+        site.cards().accounts(card));
   }
 }

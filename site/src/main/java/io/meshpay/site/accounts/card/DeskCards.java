@@ -1,14 +1,14 @@
 package io.meshpay.site.accounts.card;
 
-import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.custody.CardRegistry;
-import io.meshpay.site.accounts.custody.CustodialCard;
+import io.meshpay.site.accounts.access.CardRegistry;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.withdrawal.VisitorWithdrawals;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.DeskCard;
 import io.meshpay.site.contract.DeskCardRequest.MovedBalance;
@@ -16,18 +16,18 @@ import java.io.IOException;
 
 /** What the desk does with cards, and the operations of {@link DeskCardRequest}. */
 public record DeskCards(CardDesk desk, CardMoves moves) {
-  public static DeskCards of(Custody site, ClientCalls calls) {
+  public static DeskCards of(Custody site) {
     CardFunds funds = new CardFunds(site);
     return new DeskCards(
         new CardDesk(site, site.cards(), funds, site.ledger().transactions()),
-        new CardMoves(site, funds, () -> calls.committee().issuers()));
+        new CardMoves(site, funds));
   }
 
   public CardRegistry registry() {
     return desk.cards();
   }
 
-  void register(SiteOperations operations) {
+  void register(SiteOperations operations, VisitorWithdrawals withdrawals) {
     operations
         .serve(DeskCardRequest.Card.class, desk::lookUp)
         .serve(
@@ -51,8 +51,10 @@ public record DeskCards(CardDesk desk, CardMoves moves) {
         .serve(DeskCardRequest.CardWithdraw.class, moves::withdraw)
         .serve(DeskCardRequest.Holder.CardMove.class, (_, request) -> moves.moveForHolder(request))
         .serve(
-            DeskCardRequest.Holder.CardPayout.class,
-            (_, request) -> moves.payOutForHolder(request));
+            DeskCardRequest.Holder.CardPayout.class, (_, request) -> moves.payOutForHolder(request))
+        .serve(
+            DeskCardRequest.Holder.CardRedirect.class,
+            (_, request) -> moves.redirectForHolder(request, withdrawals));
   }
 
   private DeskCard setBlocked(String key, String caller, String serial, boolean isBlocked)
@@ -66,7 +68,6 @@ public record DeskCards(CardDesk desk, CardMoves moves) {
       Requests.Key key, TransactionRunner.Decision<CustodialCard, SiteRefusal> change)
       throws SiteRefusal, LedgerException, IOException {
     return desk.site()
-        .ledger()
         .requests()
         .decide(key, DeskCard.class, () -> desk.describe(change.run()))
         .reply();
@@ -76,7 +77,6 @@ public record DeskCards(CardDesk desk, CardMoves moves) {
       throws SiteRefusal, LedgerException, IOException {
     Requests.Outcome<MovedBalance> outcome =
         desk.site()
-            .ledger()
             .requests()
             .prepareAndDecide(
                 Requests.Key.of(request.key(), caller, "card-move", request),

@@ -1,6 +1,6 @@
 /**
  * The operations on printed cards, for tills, the desk and card holders. A card is a custodial
- * account; its code, blocks and PINs are in {@code io.meshpay.site.accounts.custody}.
+ * account; its blocks and PINs are in {@code io.meshpay.site.accounts.access}.
  */
 @NullMarked
 package io.meshpay.site.accounts.card;

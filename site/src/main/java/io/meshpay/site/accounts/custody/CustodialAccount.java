@@ -1,28 +1,28 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.client.flow.Evidence;
+import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
+import io.meshpay.client.flow.WithdrawalProbe;
 import io.meshpay.client.request.RefundId;
-import io.meshpay.client.session.PaymentResult;
-import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.session.Wording;
-import io.meshpay.client.wallet.Wallet;
-import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.OutboxWallet.Intent;
+import io.meshpay.site.accounts.action.SiteAction;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,19 +31,15 @@ import org.jspecify.annotations.Nullable;
  * A custodial account that one thread has opened through {@link CustodialAccounts}.
  *
  * <p>Each payment is made exactly once, whatever is lost on this machine. Its order id is derived
- * from its request id. Before anything is signed, the {@link Outbox} finishes its last order and
- * obtains a certificate for every sequence number that the account has used, which proves whether
- * that id has been paid.
+ * from its request id. Before anything is signed, the {@link OrderDriver} finishes the last order
+ * and obtains a certificate for every sequence number that the account has used, which proves
+ * whether that id has been paid.
  *
  * <p>A {@link SiteRefusal} means that the payment has not been made. After any other exception its
  * outcome is unknown, and the caller repeats it.
  */
 public final class CustodialAccount {
   private static final long WITHDRAWAL_VALID_MICROS = TimeUnit.DAYS.toMicros(7);
-
-  /** Results that say only that the wallet was behind the committee when it tried. */
-  private static final Set<String> TRANSIENT =
-      Set.of("NUMBER_SPENT", "OUTCOME_UNKNOWN", "PAYMENT_PENDING", "ACCOUNT_FROZEN");
 
   /** The account was in sync, but the authorities were not ready, so no order was signed. */
   public static final class NotSignedException extends IOException {
@@ -54,68 +50,45 @@ public final class CustodialAccount {
     }
   }
 
+  /** Makes the last checks, and signs the order with the next sequence number. */
   @FunctionalInterface
   private interface Signing {
-    PaymentResult run(WalletSession session) throws IOException, WalletException;
+    Order run() throws SiteRefusal, IOException;
   }
 
-  /** What the accounts of a site share. */
-  record Site(
-      OutboxWallet.Site wallets,
-      CustodialKeys keys,
-      int token,
-      StallPeriods periods,
-      CustodialAccounts.SigningGuard guard) {}
-
-  private final Site site;
+  private final CustodyContext site;
   private final Outbox outbox;
   private final String name;
   private final Signer key;
-  private final OutboxWallet stored;
-  private final Wallet wallet;
   private final int token;
-  private final WalletSynchronizer synchronizer;
-
+  private final AccountOrders orders;
+  private final OrderDriver driver;
   private long balanceUnits;
 
-  /** The last query's result, which saves the next transfer another. */
-  private QueryOutcome.@Nullable Answered queried;
+  /**
+   * Whether no payment has been tried since the balance was read, which saves a transfer a query.
+   */
+  private boolean isFresh;
 
   /** False from the start of a payment until its outcome is known. */
   private boolean isInSync;
 
-  CustodialAccount(Site site, Signer key, OutboxWallet stored) {
+  CustodialAccount(CustodyContext site, String name) throws LedgerException {
     this.site = site;
-    this.key = key;
-    this.stored = stored;
-    outbox = site.wallets().outbox();
-    name = stored.name();
-    wallet = stored.wallet();
-    token = site.token();
-    synchronizer =
-        new WalletSynchronizer(
-            stored,
-            key,
-            site.keys().verifier(),
-            site.wallets().calls(),
-            site.wallets().actions()::nowMillis);
+    this.name = name;
+    key = site.keys().key(name);
+    outbox = site.outbox();
+    token = site.token().id();
+    orders = new AccountOrders(site, name, null);
+    driver = new OrderDriver(site, orders, key);
   }
 
   /** Reads the balance again. */
   public void synchronize() throws IOException, LedgerException {
-    try {
-      QueryOutcome.Answered state = synchronizer.run();
-      queried = state;
-      conclude(state.balance(token).longValueExact());
-    } catch (WalletException e) {
-      throw CustodialAccounts.unusable(e);
-    }
-  }
-
-  private void conclude(long balance) throws IOException, WalletException, LedgerException {
-    stored.save(/* isInSync= */ true);
-    balanceUnits = balance;
+    isInSync = false;
+    balanceUnits = driver.synchronize().balance(token).longValueExact();
     isInSync = true;
+    isFresh = true;
   }
 
   String name() {
@@ -123,7 +96,7 @@ public final class CustodialAccount {
   }
 
   public PublicKey address() {
-    return wallet.account();
+    return key.publicKey();
   }
 
   /** Returns the balance after exactly the {@link #sent} orders. More may have arrived since. */
@@ -135,7 +108,7 @@ public final class CustodialAccount {
    * Returns what a stall can refund. A voided payout is not part of it, because its fee is paid.
    */
   public long refundableUnits() throws LedgerException {
-    return Math.max(0, balanceUnits - site.periods().voidedUnits(name));
+    return Math.max(0, balanceUnits - new StallPeriods(site).voidedUnits(name));
   }
 
   /**
@@ -144,7 +117,7 @@ public final class CustodialAccount {
    * authorities refused, and moves no money. This reads the whole history, so no payment calls it.
    */
   public List<Order> sent() throws LedgerException {
-    return outbox.all(name).stream()
+    return outbox.since(name, 0).stream()
         .filter(each -> each.isFinished() && !(each.order() instanceof ThawOrder))
         .map(Outbox.Entry::order)
         .toList();
@@ -166,12 +139,12 @@ public final class CustodialAccount {
   }
 
   private Outbox.@Nullable Entry entry(UUID orderId) throws LedgerException {
-    Outbox.Entry recent = stored.recent(orderId);
+    Outbox.Entry recent = orders.last(each -> each.order().orderId().equals(orderId));
     return recent != null ? recent : outbox.find(name, orderId);
   }
 
   public long nextSequenceNumber() {
-    return wallet.nextSequenceNumber();
+    return orders.nextNumber();
   }
 
   /** Returns the id of the order that pays a request. */
@@ -199,18 +172,15 @@ public final class CustodialAccount {
   public Order transfer(UUID orderId, String caller, PublicKey recipient, long units)
       throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        new Intent(orderId, caller),
-        units,
-        synchronizer.nowMicros(),
-        session -> transfer(session, recipient, units));
+        orderId, caller, units, null, () -> signTransfer(orderId, recipient, units, nowMicros()));
   }
 
-  private PaymentResult transfer(WalletSession session, PublicKey recipient, long units)
-      throws IOException, WalletException {
-    long number = wallet.nextSequenceNumber();
-    return queried != null && queried.nextSequenceNumber() == number
-        ? session.pay(key, recipient, token, units, queried)
-        : session.pay(key, recipient, token, units, number);
+  private Order signTransfer(UUID orderId, PublicKey recipient, long units, long atMicros)
+      throws SiteRefusal {
+    refuseIf("PAYEE_REVOKED", Wording.revokedPayee(site.calls().committee(), recipient));
+    SigningContext context = site.calls().committee().signingContext();
+    return TransferOrder.sign(
+        key, context, orderId, recipient, token, units, orders.nextNumber(), atMicros);
   }
 
   /**
@@ -222,45 +192,58 @@ public final class CustodialAccount {
    */
   public Order withdraw(String requestId, long units, String recipient)
       throws SiteRefusal, LedgerException, IOException {
-    return payOnce(
-        new Intent(orderId(requestId), SiteAction.GATEWAY),
-        units,
-        synchronizer.nowMicros(),
-        session ->
-            session.withdrawPrivately(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
+    return withdrawOnce(orderId(requestId), units, recipient, PayoutDetails.conceal(recipient));
   }
 
   /** Like {@link #withdraw}, for a recipient that may enter the replicated ledger as it is. */
   public Order withdrawInClear(String requestId, long units, String recipient)
       throws SiteRefusal, LedgerException, IOException {
-    return payOnce(
-        new Intent(orderId(requestId), SiteAction.GATEWAY),
-        units,
-        synchronizer.nowMicros(),
-        session -> session.withdraw(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
+    return withdrawOnce(orderId(requestId), units, recipient, null);
+  }
+
+  private Order withdrawOnce(UUID id, long units, String recipient, @Nullable PayoutDetails details)
+      throws SiteRefusal, LedgerException, IOException {
+    isFresh = false;
+    Signing signing =
+        () -> {
+          refuseIf("INVALID_IBAN", Wording.invalidIban(recipient));
+          long now = nowMicros();
+          // A signed withdrawal would block the account for as long as no quorum accepts any.
+          Order probe = WithdrawalProbe.create(site.calls().committee(), address(), token, now);
+          if (site.calls().submit(probe, Evidence.NONE) instanceof PaymentOutcome.NoQuorum) {
+            throw new NotSignedException();
+          }
+          SigningContext context = site.calls().committee().signingContext();
+          String named = details == null ? recipient : details.commitment();
+          long expiry = now + WITHDRAWAL_VALID_MICROS;
+          return WithdrawalOrder.sign(
+              key, context, id, token, units, orders.nextNumber(), now, expiry, named);
+        };
+    return payOnce(id, SiteAction.GATEWAY, units, details, signing);
   }
 
   /** Pays a till's refund, whose order id is the one that {@link RefundId} derives. */
-  Order refund(Intent intent, Certificate payment, long units)
+  public Order refund(UUID orderId, String caller, Certificate payment, long units)
       throws SiteRefusal, LedgerException, IOException {
     Order paid = payment.order();
+    // Retired keys can forge a certificate, so the current committee must acknowledge it.
     // With the payment's timestamp, a restored ledger signs the same bytes again.
-    return payOnce(
-        intent,
-        units,
-        paid.timestampMicros(),
-        session -> {
-          // Retired keys can forge a certificate, so the current committee must acknowledge it.
-          return switch (session.receive(payment, "refund")) {
-            case PaymentResult.Confirmed _ -> transfer(session, paid.payer(), units);
-            case PaymentResult.Refused refused -> refused;
-            default -> throw new NotSignedException();
-          };
-        });
+    Signing signing =
+        () ->
+            switch (driver.receive(payment)) {
+              case PaymentOutcome.Confirmed _ ->
+                  signTransfer(orderId, paid.payer(), units, paid.timestampMicros());
+              case PaymentOutcome.Refused _ ->
+                  throw new SiteRefusal(
+                      "NOT_VALID",
+                      "the committee rejects this payment, so it was probably forged with retired keys. Nothing was refunded; tell the organiser");
+              default -> throw new NotSignedException();
+            };
+    return payOnce(orderId, caller, units, null, signing);
   }
 
-  String amount(long units) {
-    return Wording.amount(site.wallets().calls().committee(), token, units);
+  public String amount(long units) {
+    return Wording.amount(site.calls().committee(), token, units);
   }
 
   /** Returns true if a sent withdrawal was settled, and false if it was voided. */
@@ -269,7 +252,7 @@ public final class CustodialAccount {
     if (known != null) {
       return known == Outcome.SETTLED;
     }
-    if (site.wallets().calls().findReceipt(address(), order.sequenceNumber())
+    if (site.calls().findReceipt(address(), order.sequenceNumber())
         instanceof ReceiptLookup.Found found) {
       outbox.end(name, found.receipt());
       return found.receipt().outcome() == Outcome.SETTLED;
@@ -279,58 +262,82 @@ public final class CustodialAccount {
             .formatted(order.sequenceNumber(), name));
   }
 
-  private Order payOnce(Intent intent, long units, long timestampMicros, Signing signing)
+  private Order payOnce(
+      UUID orderId, String caller, long units, @Nullable PayoutDetails details, Signing signing)
       throws SiteRefusal, LedgerException, IOException {
     if (units < 1) {
       throw new IllegalArgumentException("the amount must be greater than zero");
     }
-    try {
-      if (!isInSync) {
-        synchronize();
-      }
-      Order earlier = find(intent.orderId());
-      return earlier != null ? earlier : pay(intent, timestampMicros, signing);
-    } catch (WalletException e) {
-      throw CustodialAccounts.unusable(e);
-    } catch (IOException e) {
-      if (e.getCause() instanceof LedgerException uncommitted) {
-        throw uncommitted;
-      }
-      throw e;
-    }
-  }
-
-  private Order pay(Intent intent, long timestampMicros, Signing signing)
-      throws SiteRefusal, LedgerException, IOException, WalletException {
-    site.wallets().actions().refresh().requireRestoreConfirmed();
-    site.guard().check();
-    stored.intend(intent);
-    isInSync = false;
-    long number = wallet.nextSequenceNumber();
-    PaymentResult result = signing.run(synchronizer.session(intent.orderId(), timestampMicros));
-    if (result instanceof PaymentResult.NoQuorum) {
-      throw wallet.nextSequenceNumber() == number
-          ? new NotSignedException()
-          : WalletSynchronizer.noQuorum();
-    }
-    if (result instanceof PaymentResult.Confirmed(Certificate made, _)
-        && made.order() instanceof TransferOrder transfer
-        && transfer.amount() <= balanceUnits
-        && wallet.nextSequenceNumber() == number + 1
-        && synchronizer.hasNothingToFinish()) {
-      // A quorum has executed exactly this transfer, so no query is needed.
-      conclude(balanceUnits - transfer.amount());
-    } else {
+    if (!isInSync) {
       synchronize();
     }
-    Order paid = find(intent.orderId());
+    Order earlier = find(orderId);
+    if (earlier != null) {
+      return earlier;
+    }
+    site.actions().refresh().requireRestoreConfirmed();
+    site.guard().check();
+    long availableUnits = isFresh ? balanceUnits : queryBeforeSigning();
+    isFresh = false;
+    if (units > availableUnits) {
+      throw new SiteRefusal(
+          "INSUFFICIENT_BALANCE", "the account has " + amount(availableUnits) + " available");
+    }
+    Order order = signing.run();
+    isInSync = false;
+    orders.sign(order, details, caller);
+    return complete(order);
+  }
+
+  /** Returns the balance, unless the mesh has an order that the caller's decision did not know. */
+  private long queryBeforeSigning() throws IOException, LedgerException {
+    if (!(site.calls().query(address()) instanceof QueryOutcome.Answered state)) {
+      throw new NotSignedException();
+    }
+    long next = orders.nextNumber();
+    if (state.nextSequenceNumber() > next
+        || state.isFrozen()
+        || state.pendingOrders().stream().anyMatch(each -> each.sequenceNumber() >= next)) {
+      synchronize();
+      throw overtaken();
+    }
+    return state.balance(token).longValueExact();
+  }
+
+  private Order complete(Order order) throws SiteRefusal, LedgerException, IOException {
+    PaymentOutcome.Refused refusal = driver.send(order);
+    if (order.equals(find(order.orderId()))
+        && orders.nextNumber() == order.sequenceNumber() + 1
+        && order.amount() <= balanceUnits) {
+      // A quorum has executed exactly this transfer, so no query is needed.
+      orders.markChecked();
+      balanceUnits -= order.amount();
+      isInSync = true;
+      return order;
+    }
+    synchronize();
+    Order paid = find(order.orderId());
     if (paid != null) {
       return paid;
     }
-    if (result instanceof PaymentResult.Refused(String code, String message)
-        && !TRANSIENT.contains(code)) {
-      throw new SiteRefusal(code, message);
+    if (refusal != null && OrderDriver.isLasting(refusal)) {
+      throw new SiteRefusal(
+          refusal.code().name(), "no money has moved: " + OrderDriver.describe(refusal));
     }
-    throw new IOException("another order of " + name + " came first; try again");
+    throw overtaken();
+  }
+
+  private IOException overtaken() {
+    return new IOException("another order of " + name + " came first; try again");
+  }
+
+  private long nowMicros() {
+    return TimeUnit.MILLISECONDS.toMicros(site.actions().nowMillis());
+  }
+
+  private static void refuseIf(String code, @Nullable String reason) throws SiteRefusal {
+    if (reason != null) {
+      throw new SiteRefusal(code, reason);
+    }
   }
 }

@@ -1,13 +1,11 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.session.ClientCalls;
-import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.KeyedLock;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -37,20 +35,10 @@ public final class CustodialAccounts {
     void check() throws IOException;
   }
 
-  private final CustodialAccount.Site site;
-  private final CustodialKeys keys;
-  private final ClientCalls calls;
-  private final ActionLog actions;
-  private final Outbox outbox;
-  private final KeyedLock locks;
+  private final CustodyContext site;
 
-  CustodialAccounts(CustodialAccount.Site site) {
+  CustodialAccounts(CustodyContext site) {
     this.site = site;
-    keys = site.keys();
-    calls = site.wallets().calls();
-    actions = site.wallets().actions();
-    outbox = site.wallets().outbox();
-    locks = site.wallets().ledger().locks();
   }
 
   /**
@@ -59,7 +47,7 @@ public final class CustodialAccounts {
    */
   public <T> T withStall(String stallId, Work<T> work)
       throws SiteRefusal, LedgerException, IOException {
-    return with(CustodialKeys.STALL_PREFIX + actions.state().stall(stallId).id(), work);
+    return with(CustodialKeys.STALL_PREFIX + site.actions().state().stall(stallId).id(), work);
   }
 
   /** Like {@link #withStall}, for the account that collects the fees. */
@@ -86,67 +74,58 @@ public final class CustodialAccounts {
       if (isUnchecked(name)) {
         return false;
       }
-      List<Outbox.Entry> recent = outbox.recent(name);
+      List<Outbox.Entry> recent = site.outbox().recent(name);
       return number != null
           ? recent.stream().allMatch(each -> each.number() < number)
           : recent.stream().allMatch(Outbox.Entry::isFinished)
-              && outbox.find(name, keys.orderId(name, requestId)) == null;
+              && site.outbox().find(name, site.keys().orderId(name, requestId)) == null;
     }
   }
 
   /** Runs the work while no other runs for this sale. It may use one account after another. */
   public <T> T withSale(UUID sale, SaleWork<T> work)
       throws SiteRefusal, LedgerException, IOException {
-    try (var _ = locks.acquire("sale " + sale)) {
+    try (var _ = site.ledger().locks().acquire("sale " + sale)) {
       return work.run(
-          outbox.signersOf(sale).stream()
+          site.outbox().signersOf(sale).stream()
               .filter(each -> each.startsWith(CustodialKeys.CARD_PREFIX))
               .map(each -> each.substring(CustodialKeys.CARD_PREFIX.length()))
               .toList());
     }
   }
 
-  /** Reads any account from a quorum, without opening a wallet. */
+  /** Reads any account from a quorum, without locking it. */
   public QueryOutcome.Answered query(PublicKey account) throws IOException {
-    if (calls.query(account) instanceof QueryOutcome.Answered state) {
+    if (site.calls().query(account) instanceof QueryOutcome.Answered state) {
       return state;
     }
-    throw WalletSynchronizer.noQuorum();
+    throw OrderDriver.noQuorum();
   }
 
   /** Returns the names of the accounts that have an order or a settlement to finish. */
   List<String> unfinished() throws LedgerException {
-    return Stream.concat(outbox.unfinished().stream(), site.periods().due().stream())
+    return Stream.concat(site.outbox().unfinished().stream(), new StallPeriods(site).due().stream())
         .distinct()
         .toList();
   }
 
   /** Returns whether a restore may have lost an order of this account. */
   boolean isUnchecked(String name) throws LedgerException {
-    int restores = actions.state().restores();
-    return restores > 0 && outbox.checkedRestores(name) < restores;
+    return site.mayHaveLostOrder(name);
   }
 
   <T> T with(String name, Work<T> work) throws SiteRefusal, LedgerException, IOException {
-    Signer key = keys.key(name);
-    try (var _ = lock(name);
-        OutboxWallet wallet = new OutboxWallet(site.wallets(), name, key.publicKey())) {
-      CustodialAccount account = new CustodialAccount(site, key, wallet);
+    try (var _ = lock(name)) {
+      CustodialAccount account = new CustodialAccount(site, name);
       account.synchronize();
       if (name.startsWith(CustodialKeys.STALL_PREFIX)) {
-        site.periods().resume(account);
+        new StallPeriods(site).resume(account);
       }
       return work.run(account);
-    } catch (WalletException e) {
-      throw unusable(e);
     }
   }
 
   private KeyedLock.Held lock(String name) throws IOException {
-    return locks.acquire("account " + name);
-  }
-
-  static IOException unusable(WalletException cause) {
-    return new IOException(cause.getMessage(), cause);
+    return site.ledger().locks().acquire("account " + name);
   }
 }

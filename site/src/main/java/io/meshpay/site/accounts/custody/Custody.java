@@ -1,19 +1,27 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.session.ClientCalls;
-import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteLedger;
-import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.site.accounts.access.CardRegistry;
+import io.meshpay.site.accounts.access.TillLogins;
+import io.meshpay.site.accounts.action.ActionLog;
+import io.meshpay.site.accounts.action.PlanImport;
+import io.meshpay.site.accounts.action.SiteAction;
+import io.meshpay.site.accounts.action.SiteState;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.plan.OrganiserAccount;
+import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.sales.SalesSite;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
 import io.meshpay.site.contract.DeskNodeRequest;
-import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,35 +29,15 @@ import java.util.stream.IntStream;
 /** The site whose keys a gateway keeps: its plan, stalls, action log and accounts. */
 public final class Custody implements AutoCloseable {
   private final SiteFiles files;
-  private final SiteLedger ledger;
-  private final Token token;
-  private final PublicKey feeAccount;
-  private final ClientCalls calls;
-  private final ActionLog actions;
+  private final CustodyContext site;
   private final CustodialAccounts accounts;
   private final CustodyRecovery recovery;
-  private final BasketIndex baskets;
-  private final Outbox outbox;
-  private final StallPeriods periods;
 
-  private Custody(
-      SiteFiles files,
-      Token token,
-      OutboxWallet.Site wallets,
-      CustodialAccounts.SigningGuard guard) {
+  private Custody(SiteFiles files, CustodyContext site) {
     this.files = files;
-    this.token = token;
-    ledger = wallets.ledger();
-    calls = wallets.calls();
-    actions = wallets.actions();
-    outbox = wallets.outbox();
-    feeAccount = wallets.feeAccount();
-    periods = new StallPeriods(wallets);
-    accounts =
-        new CustodialAccounts(
-            new CustodialAccount.Site(wallets, files.keys(), token.id(), periods, guard));
-    baskets = new BasketIndex(ledger.transactions());
-    recovery = new CustodyRecovery(files.keys(), actions, accounts);
+    this.site = site;
+    accounts = new CustodialAccounts(site);
+    recovery = new CustodyRecovery(files.keys(), site.actions(), accounts);
   }
 
   /**
@@ -85,18 +73,20 @@ public final class Custody implements AutoCloseable {
               + " gateway used before, from a backup");
     }
     new PlanImport(plan, files.keys(), actions).run();
-    OutboxWallet.Site wallets =
-        new OutboxWallet.Site(
+    CustodyContext site =
+        new CustodyContext(
             ledger,
             new Outbox(ledger.transactions()),
             new GroupCommit(ledger),
             actions,
             calls,
+            files.keys(),
             files.keys().feeAccount(),
-            token.symbol());
-    new WalletImport(wallets, files.keys()).run(files.wallets());
+            token,
+            guard);
+    new WalletImport(site).run(files.wallets());
     new BasketIndex(ledger.transactions()).followEarlierRefunds();
-    return new Custody(files, token, wallets, guard);
+    return new Custody(files, site);
   }
 
   /** The committee file decides who signs, so that gateways agree even without a shared ledger. */
@@ -115,33 +105,16 @@ public final class Custody implements AutoCloseable {
     }
   }
 
-  /**
-   * Registers the operations of tills and the console.
-   *
-   * @param gateway signs the stalls' names
-   */
-  public void serve(SiteOperations operations, Signer gateway, StallDeposits deposits) {
-    TillLogins logins = new TillLogins(keys(), actions);
-    TillOperations till = new TillOperations(this, logins, calls.committee(), gateway);
-    operations
-        .serve(TillRequest.Login.class, (login, _) -> till.login(login))
-        .serve(TillRequest.StallNames.class, (_, _) -> till.stallNames())
-        .serve(TillRequest.Refund.class, new TillRefunds(this, logins, deposits)::refund);
-    new TillBaskets(this, logins, baskets, deposits, calls.committee()).register(operations);
-    new StallOperations(this).register(operations);
-    operations.serve(DeskNodeRequest.Vouchers.class, (_, request) -> vouchers(request));
-  }
-
   /** The batch is in the action log before anybody has its keys, so they can be derived again. */
-  private DeskNodeRequest.VoucherSecret vouchers(DeskNodeRequest.Vouchers request)
+  public DeskNodeRequest.VoucherSecret vouchers(DeskNodeRequest.Vouchers request)
       throws SiteRefusal, LedgerException {
     String key = "vouchers:" + request.batch();
     String details =
         "%s: %d × %s".formatted(request.batch(), request.count(), token().format(request.units()));
     if (!request.isKnown()) {
-      actions.record(key, SiteAction.GATEWAY, "vouchers", "", 0, details);
+      site.actions().record(key, SiteAction.GATEWAY, "vouchers", "", 0, details);
     }
-    SiteAction recorded = actions.find(key);
+    SiteAction recorded = site.actions().find(key);
     if (recorded == null || !recorded.details().equals(details)) {
       throw new SiteRefusal(
           "UNKNOWN_BATCH", "no batch has this id, count and amount; see the log in the console");
@@ -178,7 +151,7 @@ public final class Custody implements AutoCloseable {
 
   /** Returns the newest committee that is known. */
   public Committee committee() {
-    return calls.committee();
+    return site.calls().committee();
   }
 
   public OrganiserAccount bankAccount() {
@@ -187,12 +160,12 @@ public final class Custody implements AutoCloseable {
 
   /** Returns the site's currency. */
   public Token token() {
-    return token;
+    return site.token();
   }
 
   /** Returns the current stalls and switches. It never blocks. */
   public SiteState state() {
-    return actions.state();
+    return site.actions().state();
   }
 
   /** Returns every stall that the site has ever had, oldest first. */
@@ -202,27 +175,35 @@ public final class Custody implements AutoCloseable {
 
   /** Returns the account that collects the stalls' fees. */
   public PublicKey feeAccount() {
-    return feeAccount;
+    return site.feeAccount();
+  }
+
+  /** Returns whether an account is neither a stall's, the fee account nor a gateway's. */
+  public boolean isVisitor(PublicKey account) {
+    return state().stallOf(account) == null
+        && !account.equals(feeAccount())
+        && !committee().issuers().contains(account);
   }
 
   /** Describes the site to the sales index. */
   public SalesSite forSales() {
     return new SalesSite(
-        token,
+        site.token(),
         plan().businessDays(),
-        feeAccount,
-        () ->
-            stalls().stream()
-                .map(each -> new SalesSite.StallAccount(each.id(), each.name(), each.account()))
-                .toList());
+        site.feeAccount(),
+        () -> stalls().stream().map(CustodialStall::forSales).toList());
   }
 
   public SiteLedger ledger() {
-    return ledger;
+    return site.ledger();
+  }
+
+  public Requests requests() {
+    return site.ledger().requests();
   }
 
   public ActionLog actions() {
-    return actions;
+    return site.actions();
   }
 
   public CustodialAccounts accounts() {
@@ -230,28 +211,32 @@ public final class Custody implements AutoCloseable {
   }
 
   public StallPeriods periods() {
-    return periods;
+    return new StallPeriods(site);
   }
 
-  PaymentLookup payments() {
-    return new PaymentLookup(outbox, calls, token.id());
+  public PaymentLookup payments() {
+    return new PaymentLookup(site.outbox(), site.calls(), site.token().id());
   }
 
   public CardRegistry cards() {
-    return new CardRegistry(keys(), actions);
+    return new CardRegistry(keys(), site.actions());
   }
 
   /** Returns the till with this login, or refuses if it is unknown or revoked. */
   public SiteState.Till till(String login) throws SiteRefusal {
-    return new TillLogins(keys(), actions).authenticate(login);
+    return new TillLogins(keys(), site.actions()).authenticate(login);
+  }
+
+  public void checkPin(SiteState.Till till, String pin) throws SiteRefusal, LedgerException {
+    new TillLogins(keys(), site.actions()).checkPin(till, pin);
   }
 
   public CustodialKeys keys() {
     return files.keys();
   }
 
-  RefundLimit refundLimit() {
-    return new RefundLimit(plan().businessDays(), ledger, outbox);
+  public RefundLimit refundLimit() {
+    return new RefundLimit(plan().businessDays(), site.ledger(), site.outbox());
   }
 
   @Override

@@ -61,16 +61,14 @@ final class GroupCommit {
     }
     Exception failure = new IllegalStateException("another write of the group has failed");
     try {
-      var _ =
-          ledger
-              .transactions()
-              .atomically(
-                  () -> {
-                    for (Write each : group) {
-                      each.work().run();
-                    }
-                    return group;
-                  });
+      ledger
+          .transactions()
+          .run(
+              () -> {
+                for (Write each : group) {
+                  each.work().run();
+                }
+              });
       group.forEach(each -> each.committed().complete(true));
     } catch (LedgerException e) {
       failure = e;

@@ -20,22 +20,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table {@code held_order}: every order of every custodial account.
- *
- * <pre>
- * signed -a quorum votes-> certified -a quorum executes it, and ends a withdrawal-> finished
- * signed -another order takes its number-> deleted
- * </pre>
- *
- * <ul>
- *   <li>An order is committed before it is sent, and is sent again with the same bytes until it is
- *       finished.
- *   <li>The gateway signs one order for each sequence number, and one for each order id.
- *   <li>An account's certified orders have no gap, so an id that is not among them was not paid
- *       under any of their numbers.
- * </ul>
- *
- * <p>Only the holder of an account's lock changes its rows.
+ * The table {@code held_order}: every order of every custodial account. {@link AccountOrders} has
+ * their states and invariants.
  */
 final class Outbox {
   /** A thaw may add to the number before it, and a lagging authority may lack a certificate. */
@@ -76,6 +62,10 @@ final class Outbox {
     long number() {
       return order.sequenceNumber();
     }
+
+    boolean isCertified() {
+      return certificate != null;
+    }
   }
 
   /** Who asked for an order, what for, and when in steady time. */
@@ -99,9 +89,9 @@ final class Outbox {
         RECENT_NUMBERS);
   }
 
-  /** Reads an account's whole history, which no payment does. */
-  List<Entry> all(String account) throws LedgerException {
-    return select("account = ? ORDER BY number, part", account);
+  /** Reads an account's history from a sequence number on, which no ordinary payment does. */
+  List<Entry> since(String account, long number) throws LedgerException {
+    return select("account = ? AND number >= ? ORDER BY number, part", account, number);
   }
 
   @Nullable Entry find(String account, UUID orderId) throws LedgerException {
@@ -159,15 +149,12 @@ final class Outbox {
   }
 
   private long sum(String account, Kind kind, String condition, long bound) throws LedgerException {
-    return ledger
-        .query(
-            "SELECT COALESCE(SUM(units), 0) FROM held_order WHERE account = ? AND kind = ? AND "
-                + condition,
-            row -> row.getLong(1),
-            account,
-            kind.name(),
-            bound)
-        .getFirst();
+    return ledger.number(
+        "SELECT COALESCE(SUM(units), 0) FROM held_order WHERE account = ? AND kind = ? AND "
+            + condition,
+        account,
+        kind.name(),
+        bound);
   }
 
   /**
@@ -201,14 +188,11 @@ final class Outbox {
         details == null ? null : details.text());
   }
 
-  private int nextPart(String account, long number) throws LedgerException {
-    return ledger
-        .query(
-            "SELECT COALESCE(MAX(part), -1) + 1 FROM held_order WHERE account = ? AND number = ?",
-            row -> row.getInt(1),
-            account,
-            number)
-        .getFirst();
+  private long nextPart(String account, long number) throws LedgerException {
+    return ledger.number(
+        "SELECT COALESCE(MAX(part), -1) + 1 FROM held_order WHERE account = ? AND number = ?",
+        account,
+        number);
   }
 
   /** Records how far an order has come. */
@@ -244,13 +228,11 @@ final class Outbox {
 
   /** Returns how a withdrawal has ended, or null if that is not recorded. */
   @Nullable Outcome outcome(String account, long number) throws LedgerException {
-    List<Outcome> found =
-        ledger.query(
-            "SELECT outcome FROM held_order WHERE account = ? AND number = ? AND outcome IS NOT NULL",
-            row -> Outcome.valueOf(row.getString(1)),
-            account,
-            number);
-    return found.isEmpty() ? null : found.getFirst();
+    return ledger.first(
+        "SELECT outcome FROM held_order WHERE account = ? AND number = ? AND outcome IS NOT NULL",
+        row -> Outcome.valueOf(row.getString(1)),
+        account,
+        number);
   }
 
   /** Records how a withdrawal has ended. As at the authorities, a void takes precedence. */

@@ -18,22 +18,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the verified certificate of a payment to a stall. */
-final class PaymentLookup {
+public record PaymentLookup(Outbox outbox, ClientCalls calls, int token) {
   /** Most refunds concern one of the payer's last payments. */
   private static final int FIRST_PAGE_PAYMENTS = 16;
 
   /** The most pages of a payer's history that are searched at one authority. */
   private static final int PAGES_MAX = 9;
-
-  private final Outbox outbox;
-  private final ClientCalls calls;
-  private final int token;
-
-  PaymentLookup(Outbox outbox, ClientCalls calls, int token) {
-    this.outbox = outbox;
-    this.calls = calls;
-    this.token = token;
-  }
 
   /**
    * Returns the certificate, or refuses with {@code UNKNOWN_PAYMENT}. An authority can omit it, so
@@ -41,7 +31,8 @@ final class PaymentLookup {
    *
    * @param orderId null for any. An unfreeze pays several orders with one sequence number
    */
-  Certificate find(PublicKey stall, PublicKey payer, long sequenceNumber, @Nullable UUID orderId)
+  public Certificate find(
+      PublicKey stall, PublicKey payer, long sequenceNumber, @Nullable UUID orderId)
       throws SiteRefusal, LedgerException, IOException {
     Predicate<Certificate> isWanted =
         each ->
@@ -82,7 +73,7 @@ final class PaymentLookup {
       }
     }
     if (answeredPower < calls.committee().quorum()) {
-      throw WalletSynchronizer.noQuorum();
+      throw OrderDriver.noQuorum();
     }
     throw new SiteRefusal(
         "UNKNOWN_PAYMENT",

@@ -1,19 +1,21 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.StallShares;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.sales.BusinessDays;
+import io.meshpay.site.accounts.sales.index.StallShares;
 
 /** Computes how much a stall may still give back in the current business day of steady time. */
-record RefundLimit(BusinessDays days, SiteLedger ledger, Outbox outbox) {
-  long remainingUnits(CustodialStall stall) throws LedgerException {
+public record RefundLimit(BusinessDays days, SiteLedger ledger, Outbox outbox) {
+  public long remainingUnits(CustodialStall stall) throws LedgerException {
     return Math.max(0, stall.settings().refundLimitUnits() - paidToday(stall, Outbox.Kind.REFUND));
   }
 
   /** A cup that is exchanged for another does not count against the return limit. */
-  long remainingReturnUnits(CustodialStall stall) throws LedgerException {
+  public long remainingReturnUnits(CustodialStall stall) throws LedgerException {
     long setOffUnits =
         StallShares.setOffUnits(
             ledger.transactions(), stall.id(), days.dayOf(ledger.clock().wallMillis()));
@@ -32,7 +34,7 @@ record RefundLimit(BusinessDays days, SiteLedger ledger, Outbox outbox) {
   }
 
   /** Refuses a refund that exceeds the limit. */
-  void requireWithin(CustodialStall stall, CustodialAccount account, long units)
+  public void requireWithin(CustodialStall stall, CustodialAccount account, long units)
       throws SiteRefusal, LedgerException {
     long remaining = remainingUnits(stall);
     if (units > remaining) {

@@ -8,7 +8,12 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.site.accounts.action.LogCopy;
+import io.meshpay.site.accounts.action.LogCopyFile;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.witness.LogSurvey;
 import io.meshpay.site.witness.WitnessClient;
 import io.meshpay.site.witness.WitnessGroup;
 import java.io.IOException;
@@ -71,7 +76,8 @@ public record SiteFiles(
         }
       }
       PayloadCipher cipher = new PayloadCipher(readSecret(site.secretFile()).logKey());
-      return new SiteLog(LogAccess.of(new WitnessClient(group), cipher), files);
+      return new SiteLog(
+          LogAccess.of(new WitnessClient(group), () -> LogSurvey.ask(manifest), cipher), files);
     } catch (IOException e) {
       throw OperatorException.configuration(
           "cannot find the site's other machines: %s. Install this machine's bundle again"

@@ -54,9 +54,9 @@ public final class StallPeriods {
 
   private final TransactionRunner ledger;
   private final WithdrawalRepository withdrawals;
-  private final OutboxWallet.Site site;
+  private final CustodyContext site;
 
-  StallPeriods(OutboxWallet.Site site) {
+  StallPeriods(CustodyContext site) {
     this.site = site;
     ledger = site.ledger().transactions();
     withdrawals = site.ledger().ledger().withdrawals();
@@ -114,7 +114,7 @@ public final class StallPeriods {
     }
     ReceiptLookup lookup = site.calls().findReceipt(account.address(), period.payoutNumber());
     if (lookup instanceof ReceiptLookup.Unknown) {
-      throw WalletSynchronizer.noQuorum();
+      throw OrderDriver.noQuorum();
     }
     if (!(lookup instanceof ReceiptLookup.Found(Settlement receipt))
         || receipt.outcome() != Outcome.VOIDED) {
@@ -122,7 +122,7 @@ public final class StallPeriods {
     }
     // The balance includes the payout only once a quorum has the receipt.
     if (!(site.calls().deliver(receipt) instanceof SettlementOutcome.Ended)) {
-      throw WalletSynchronizer.noQuorum();
+      throw OrderDriver.noQuorum();
     }
     account.synchronize();
     return ledger.atomically(
@@ -176,24 +176,22 @@ public final class StallPeriods {
   /** The new period includes whatever the voided ones have left in the account. */
   private void insert(CustodialAccount account, Due due, String state) throws LedgerException {
     Period period = due.period();
-    var _ =
-        ledger.atomically(
-            () -> {
-              ledger.update(
-                  "DELETE FROM stall_period WHERE account = ? AND state = 'VOIDED'",
-                  account.name());
-              return ledger.update(
-                  "INSERT INTO stall_period VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                  account.name(),
-                  period.number(),
-                  state,
-                  period.refundUnits(),
-                  period.feeUnits(),
-                  due.unpaidFeeUnits(),
-                  period.payoutUnits(),
-                  period.payoutNumber(),
-                  due.recipient());
-            });
+    ledger.run(
+        () -> {
+          ledger.update(
+              "DELETE FROM stall_period WHERE account = ? AND state = 'VOIDED'", account.name());
+          ledger.update(
+              "INSERT INTO stall_period VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+              account.name(),
+              period.number(),
+              state,
+              period.refundUnits(),
+              period.feeUnits(),
+              due.unpaidFeeUnits(),
+              period.payoutUnits(),
+              period.payoutNumber(),
+              due.recipient());
+        });
   }
 
   /**
@@ -270,14 +268,11 @@ public final class StallPeriods {
 
   /** Returns the voided payouts that are still in an account, and whose fee has been paid. */
   long voidedUnits(String account) throws LedgerException {
-    return ledger
-        .query(
-            """
-            SELECT COALESCE(SUM(payout_units), 0) FROM stall_period
-            WHERE account = ? AND state = 'VOIDED' AND fee_units > 0""",
-            row -> row.getLong(1),
-            account)
-        .getFirst();
+    return ledger.number(
+        """
+        SELECT COALESCE(SUM(payout_units), 0) FROM stall_period
+        WHERE account = ? AND state = 'VOIDED' AND fee_units > 0""",
+        account);
   }
 
   private static Period read(ResultSet row) throws SQLException {

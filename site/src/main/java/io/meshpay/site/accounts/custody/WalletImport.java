@@ -1,15 +1,24 @@
 package io.meshpay.site.accounts.custody;
 
+import io.meshpay.client.wallet.History;
+import io.meshpay.client.wallet.HistoryEntry;
+import io.meshpay.client.wallet.OpenWithdrawal;
+import io.meshpay.client.wallet.PendingOrder;
+import io.meshpay.client.wallet.PendingThaw;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
-import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.certificate.Certificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -22,25 +31,22 @@ import org.slf4j.LoggerFactory;
  * stalls' from their directory. A wallet is deleted after its orders are committed, and adds only
  * orders beyond the outbox's, so an import can be repeated after a kill or a restore.
  */
-record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
+record WalletImport(CustodyContext site) {
   private static final Logger LOG = LoggerFactory.getLogger(WalletImport.class);
   private static final int CARDS_PER_COMMIT = 200;
   private static final String SUFFIX = ".wallet";
-
-  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-  private record Stored(String name, byte[] document, byte[] history) {}
 
   /**
    * @param directory need not exist; null if the site has no files
    */
   void run(@Nullable Path directory) throws LedgerException, IOException {
     TransactionRunner ledger = site.ledger().transactions();
-    for (List<Stored> cards = nextCards(); !cards.isEmpty(); cards = nextCards()) {
-      List<Stored> batch = cards;
+    for (List<ImportedWallet> cards = nextCards(); !cards.isEmpty(); cards = nextCards()) {
+      List<ImportedWallet> batch = cards;
       var _ =
           ledger.atomically(
               () -> {
-                for (Stored each : batch) {
+                for (ImportedWallet each : batch) {
                   var _ = merge(each);
                   ledger.update("DELETE FROM held_import WHERE account = ?", each.name());
                 }
@@ -50,18 +56,18 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
     if (directory != null && Files.isDirectory(directory)) {
       importFiles(directory);
     }
-    if (!ledger.query("SELECT 1 FROM held_import LIMIT 1", _ -> true).isEmpty()) {
+    if (ledger.exists("SELECT 1 FROM held_import LIMIT 1")) {
       ledger.update("DELETE FROM held_import");
     }
   }
 
-  private List<Stored> nextCards() throws LedgerException {
+  private List<ImportedWallet> nextCards() throws LedgerException {
     return site.ledger()
         .transactions()
         .query(
             "SELECT account, document, history FROM held_import WHERE document IS NOT NULL LIMIT ?",
             row ->
-                new Stored(
+                new ImportedWallet(
                     row.getString(1),
                     row.getString(2).getBytes(StandardCharsets.UTF_8),
                     Objects.requireNonNullElse(row.getBytes(3), new byte[0])),
@@ -73,8 +79,8 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
       String fileName = String.valueOf(file.getFileName());
       if (fileName.endsWith(SUFFIX)) {
         Path history = Path.of(file + ".history");
-        Stored wallet =
-            new Stored(
+        ImportedWallet wallet =
+            new ImportedWallet(
                 fileName.substring(0, fileName.length() - SUFFIX.length()),
                 Files.readAllBytes(file),
                 Files.exists(history) ? Files.readAllBytes(history) : new byte[0]);
@@ -101,25 +107,15 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
   }
 
   /** Returns false if the wallet is unusable. Its orders then come from the mesh. */
-  private boolean merge(Stored stored) throws LedgerException, IOException {
+  private boolean merge(ImportedWallet stored) throws LedgerException, IOException {
     String name = stored.name();
-    PublicKey account = keys.key(name).publicKey();
-    try (Wallet old =
-            Wallet.open(new MemoryWalletStorage(name, stored.document(), stored.history()));
-        OutboxWallet wallet = new OutboxWallet(site, name, account)) {
+    try (Wallet old = Wallet.open(stored)) {
       old.checkLedger(site.calls().committee());
-      if (!old.account().equals(account)) {
+      if (!old.account().equals(site.keys().key(name).publicKey())) {
         throw new WalletException(
             WalletException.Reason.UNSUITABLE, "it belongs to another account");
       }
-      site.ledger()
-          .transactions()
-          .query(
-              "SELECT order_id, caller FROM held_import WHERE account = ? AND order_id <> ''",
-              row -> new OutboxWallet.Intent(UUID.fromString(row.getString(1)), row.getString(2)),
-              name)
-          .forEach(wallet::intend);
-      wallet.merge(old);
+      copyOrders(name, old);
       return true;
     } catch (WalletException e) {
       LOG.warn(
@@ -128,5 +124,55 @@ record WalletImport(OutboxWallet.Site site, CustodialKeys keys) {
           e.getMessage());
       return false;
     }
+  }
+
+  private void copyOrders(String name, Wallet old)
+      throws LedgerException, IOException, WalletException {
+    TransactionRunner ledger = site.ledger().transactions();
+    Map<UUID, String> callers = new HashMap<>();
+    ledger
+        .query(
+            "SELECT order_id, caller FROM held_import WHERE account = ? AND order_id <> ''",
+            row -> Map.entry(UUID.fromString(row.getString(1)), row.getString(2)),
+            name)
+        .forEach(each -> callers.put(each.getKey(), each.getValue()));
+    AccountOrders orders =
+        new AccountOrders(site, name, new AccountOrders.Imported(callers, old.view().references()));
+    PendingThaw thaw = old.view().thaw();
+    if (old.nextSequenceNumber() <= orders.nextNumber() && thaw == null) {
+      return;
+    }
+    PendingOrder pending = old.pendingOrder();
+    OpenWithdrawal open = old.openWithdrawal();
+    long end = pending == null ? old.nextSequenceNumber() : pending.order().sequenceNumber();
+    long openNumber = open == null ? end : open.certificate().order().sequenceNumber();
+    long finishedBelow =
+        Math.min(Objects.requireNonNullElse(old.unconfirmedFrom(), end), openNumber);
+    List<Certificate> sent = new ArrayList<>();
+    History.Reader reader = old.view().history().read();
+    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
+      if (entry instanceof HistoryEntry.Sent(Certificate each)) {
+        sent.add(each);
+      }
+    }
+    List<Withdrawal> withdrawals = old.view().withdrawals();
+    site.commits()
+        .commit(
+            () -> {
+              orders.certify(sent, finishedBelow);
+              if (pending != null && orders.signed() == null && end >= orders.nextNumber()) {
+                orders.adopt(pending.order());
+              }
+              if (thaw != null
+                  && orders.signedThaw() == null
+                  && thaw.order().sequenceNumber() >= orders.nextNumber()) {
+                orders.adopt(thaw.order());
+              }
+              for (Withdrawal each : withdrawals) {
+                if (each.receipt() != null && each.order().sequenceNumber() != openNumber) {
+                  site.outbox().end(name, each.receipt());
+                }
+              }
+            });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The accounts whose keys the gateway derives from a site's secret and holds, and the stalls, tills
- * and action log of that site. {@link io.meshpay.site.accounts.custody.Custody} assembles them.
+ * Signs and finishes the orders of the accounts whose keys the gateway holds. {@link
+ * io.meshpay.site.accounts.custody.Custody} opens them with their site.
  */
 @NullMarked
 package io.meshpay.site.accounts.custody;

@@ -7,9 +7,9 @@ import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.site.accounts.access.CardRegistry;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.card.DeskCards;
-import io.meshpay.site.accounts.custody.CardRegistry;
-import io.meshpay.site.accounts.custody.CustodialCard;
 import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
@@ -64,14 +64,13 @@ record CardCounter(SiteLedger site, @Nullable DeskCards cards) {
 
   /** Refuses a top-up that the card could not spend, and registers the card if it was scanned. */
   void admitTopUp(DeskEntry topUp, @Nullable String digits) throws SiteRefusal, LedgerException {
+    CardRegistry registry = required().registry();
     DeskCard card =
-        required()
-            .desk()
-            .describe(required().registry().usable(Objects.requireNonNull(topUp.serial())));
+        required().desk().describe(registry.usable(Objects.requireNonNull(topUp.serial())));
     requireToken(card, topUp.token());
     requireSame(card.address(), topUp.address());
     if (digits != null && !digits.isEmpty()) {
-      requireSame(required().registry().register(digits).serial(), card.serial());
+      requireSame(registry.register(digits).serial(), card.serial());
     }
   }
 
@@ -115,14 +114,7 @@ record CardCounter(SiteLedger site, @Nullable DeskCards cards) {
   void prepareChange(DeskEntry change, CashierRequest.ChangeCard request, Requests.Attempt attempt)
       throws SiteRefusal, LedgerException, IOException {
     if (!attempt.isResumed()) {
-      authorize(
-          change,
-          CardHolder.of(
-              request.card(),
-              request.serial(),
-              request.recipient(),
-              request.pin(),
-              request.stubCode()));
+      authorize(change, CardHolder.of(request));
     }
     if (change.kind() == EntryKind.CARD_REPLACE) {
       attempt.open();
@@ -173,8 +165,7 @@ record CardCounter(SiteLedger site, @Nullable DeskCards cards) {
         .checkProof(
             DeskRecord.keyOf(operation),
             required()
-                .desk()
-                .site()
+                .registry()
                 .keys()
                 .proofHasher(holder.card(), holder.recipient(), holder.pin(), holder.stubCode()),
             () -> requireOwner(operation, holder));

@@ -2,9 +2,10 @@ package io.meshpay.site.accounts.desk;
 
 import static io.meshpay.site.accounts.desk.DeskRecord.present;
 
+import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.DeskCard;
-import io.meshpay.site.contract.DeskCardRequest.DeskCardState;
+import io.meshpay.site.contract.TillRequest.CardState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,13 @@ record CardHolder(
     @Nullable String pin,
     @Nullable String stubCode) {
   /** Pages send an empty text for what was not shown. */
-  static CardHolder of(
-      @Nullable String card,
-      @Nullable String serial,
-      @Nullable String recipient,
-      @Nullable String pin,
-      @Nullable String stubCode) {
+  static CardHolder of(CashierRequest.Shown shown) {
     return new CardHolder(
-        present(card), present(serial), present(recipient), present(pin), present(stubCode));
+        present(shown.card()),
+        present(shown.serial()),
+        present(shown.recipient()),
+        present(shown.pin()),
+        present(shown.stubCode()));
   }
 
   /** Returns the request that finds the card, and refuses a wrong PIN or stub code. */
@@ -52,7 +52,7 @@ record CardHolder(
       return stubCode != null || recipient != null;
     }
     return stubCode != null
-        || (found.state() == DeskCardState.ACTIVE && (!found.hasPin() || pin != null));
+        || (found.state() == CardState.ACTIVE && (!found.hasPin() || pin != null));
   }
 
   @Override

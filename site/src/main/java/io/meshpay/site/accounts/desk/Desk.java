@@ -24,7 +24,6 @@ import io.meshpay.site.contract.CashierRequest.EntryKind;
 import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -59,20 +58,12 @@ final class Desk {
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = desk.authenticate(login);
     DeskEntry draft =
-        DeskRecord.withTerminal(
-            DeskRecord.draft(
-                EntryKind.TOP_UP,
-                request.key(),
-                cashier,
-                Address.format(request.address()),
-                request.units(),
-                0,
-                null,
-                null,
-                request.serial(),
-                null),
-            request.onTerminal(),
-            null);
+        new EntryDraft(EntryKind.TOP_UP, request.key(), cashier)
+            .address(Address.format(request.address()))
+            .units(request.units())
+            .serial(request.serial())
+            .onTerminal(request.onTerminal())
+            .build();
     Long capUnits = queries.capUnits(request.policy(), cashier);
     Requests.Outcome<DeskRecord> outcome;
     try (var _ =
@@ -115,12 +106,7 @@ final class Desk {
     }
     if (!booking.isNew()) {
       // Its entry was lost with a machine. The money is issued, so no rule may refuse it now.
-      ledger
-          .journal()
-          .reassign(
-              Objects.requireNonNull(ledger.find(credit.requestId())).id(),
-              record.channel(),
-              record.account());
+      desk.reassign(record);
       return record;
     }
     Token token = queries.token(cashier);
@@ -166,60 +152,36 @@ final class Desk {
   Completed cashOut(String login, CashierRequest.CashOut request)
       throws SiteRefusal, LedgerException, IOException {
     DeskEntry draft =
-        DeskRecord.draft(
-            EntryKind.CASH_OUT,
-            request.key(),
-            desk.authenticate(login),
-            Address.format(request.address()),
-            request.units(),
-            request.sequenceNumber(),
-            null,
-            null,
-            request.serial(),
-            null);
+        new EntryDraft(EntryKind.CASH_OUT, request.key(), desk.authenticate(login))
+            .address(Address.format(request.address()))
+            .units(request.units())
+            .sequenceNumber(request.sequenceNumber())
+            .serial(request.serial())
+            .build();
     String recipient =
         draft.serial() == null
             ? DeskQueries.pickupRecipient(request.secret())
             : CashRecipients.CARD_RECIPIENT;
-    return payOut(
-        login,
-        draft,
-        CardHolder.of(
-            request.card(),
-            request.serial(),
-            request.recipient(),
-            request.pin(),
-            request.stubCode()),
-        recipient);
+    return payOut(login, draft, CardHolder.of(request), recipient);
   }
 
   /** The visitor has confirmed the correction by signing a withdrawal that names the top-up. */
   Completed correct(String login, CashierRequest.Correct request)
       throws SiteRefusal, LedgerException, IOException {
-    DeskEntry draft =
-        DeskRecord.draft(
-            EntryKind.CORRECTION,
-            request.key(),
-            desk.authenticate(login),
-            Address.format(request.address()),
-            request.units(),
-            request.sequenceNumber(),
-            request.topUp(),
-            null,
-            request.serial(),
-            null);
+    CashierLogin cashier = desk.authenticate(login);
     // Money that came by bank card goes back the same way, and never out of the drawer.
     DeskRecord topUp = desk.tables().find(request.topUp());
+    DeskEntry draft =
+        new EntryDraft(EntryKind.CORRECTION, request.key(), cashier)
+            .address(Address.format(request.address()))
+            .units(request.units())
+            .sequenceNumber(request.sequenceNumber())
+            .topUp(request.topUp())
+            .onTerminal(topUp == null ? null : topUp.entry().onTerminal())
+            .serial(request.serial())
+            .build();
     return payOut(
-        login,
-        DeskRecord.withTerminal(draft, topUp == null ? null : topUp.entry().onTerminal(), null),
-        CardHolder.of(
-            request.card(),
-            request.serial(),
-            request.recipient(),
-            request.pin(),
-            request.stubCode()),
-        CashRecipients.correctionRecipient(request.topUp()));
+        login, draft, CardHolder.of(request), CashRecipients.correctionRecipient(request.topUp()));
   }
 
   /**
@@ -309,17 +271,10 @@ final class Desk {
       throws SiteRefusal, LedgerException, IOException {
     PublicKey wallet = request.kind() == EntryKind.CARD_MOVE ? request.address() : null;
     DeskEntry draft =
-        DeskRecord.draft(
-            request.kind(),
-            request.key(),
-            desk.authenticate(login),
-            wallet == null ? "" : Address.format(wallet),
-            0,
-            0,
-            null,
-            null,
-            request.serial(),
-            null);
+        new EntryDraft(request.kind(), request.key(), desk.authenticate(login))
+            .address(wallet == null ? "" : Address.format(wallet))
+            .serial(request.serial())
+            .build();
     Requests.Outcome<DeskRecord> outcome =
         desk.perform(
             draft,
@@ -337,20 +292,10 @@ final class Desk {
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = desk.authenticate(login);
     DeskEntry draft =
-        DeskRecord.withTerminal(
-            DeskRecord.draft(
-                EntryKind.CLOSE_SHIFT,
-                request.key(),
-                cashier,
-                "",
-                0,
-                0,
-                null,
-                null,
-                null,
-                request.countedUnits()),
-            null,
-            request.terminalUnits());
+        new EntryDraft(EntryKind.CLOSE_SHIFT, request.key(), cashier)
+            .countedUnits(request.countedUnits())
+            .terminalUnits(request.terminalUnits())
+            .build();
     Requests.Outcome<DeskRecord> outcome = desk.perform(draft, _ -> () -> desk.add(draft));
     return new Completed(
         outcome.reply().entry(),

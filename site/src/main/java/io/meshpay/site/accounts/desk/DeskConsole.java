@@ -96,16 +96,9 @@ record DeskConsole(DeskLedger desk, String token) {
       long units,
       TransactionRunner.Decision<CashierLogin, SiteRefusal> login)
       throws SiteRefusal, LedgerException, IOException {
-    DeskEntry draft = DeskRecord.draft(kind, key, cashier, "", units, 0, null, caller, null, null);
-    var _ =
-        desk.perform(
-            draft,
-            _ ->
-                () ->
-                    log(
-                        desk.add(draft, 0, login.run(), false),
-                        kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                        ""));
+    DeskEntry draft = new EntryDraft(kind, key, cashier).units(units).organiser(caller).build();
+    String action = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    var _ = desk.perform(draft, _ -> () -> log(desk.add(draft, 0, login.run(), false), action, ""));
   }
 
   ShiftTotals moveCash(String caller, DrawerRequest.MoveCash request)
@@ -113,69 +106,45 @@ record DeskConsole(DeskLedger desk, String token) {
     CashierLogin cashier = owner(request.cashier());
     EntryKind kind = EntryKind.valueOf(request.direction().name());
     DeskEntry draft =
-        DeskRecord.draft(
-            kind,
-            request.key(),
-            cashier,
-            "",
-            request.units(),
-            Objects.requireNonNullElse(request.shift(), 0L),
-            null,
-            caller,
-            null,
-            null);
+        new EntryDraft(kind, request.key(), cashier)
+            .units(request.units())
+            .sequenceNumber(Objects.requireNonNullElse(request.shift(), 0L))
+            .organiser(caller)
+            .build();
     String direction =
         switch (request.direction()) {
           case FLOAT -> "float";
           case FROM_SAFE -> "fromSafe";
           case TO_SAFE -> "toSafe";
         };
-    return totals(
-        desk.perform(
-                draft,
-                _ ->
-                    () -> {
-                      long shift = shift(cashier, request.shift());
-                      long expectedUnits =
-                          desk.drawers().totals(cashier.name(), token, shift).expectedUnits();
-                      if (kind == EntryKind.TO_SAFE && request.units() > expectedUnits) {
-                        throw new SiteRefusal(
-                            "EXCEEDS_DRAWER",
-                            "the drawer should hold less than that; check the amount, or record its float first");
-                      }
-                      return log(desk.add(draft, shift, null, false), "move-cash", direction);
-                    })
-            .reply());
+    return changeDrawer(
+        draft,
+        () -> {
+          long shift = shift(cashier, request.shift());
+          long expectedUnits = desk.drawers().totals(cashier.name(), token, shift).expectedUnits();
+          if (kind == EntryKind.TO_SAFE && request.units() > expectedUnits) {
+            throw new SiteRefusal(
+                "EXCEEDS_DRAWER",
+                "the drawer should hold less than that; check the amount, or record its float first");
+          }
+          return log(desk.add(draft, shift, null, false), "move-cash", direction);
+        });
   }
 
   ShiftTotals count(String caller, DrawerRequest.CountDrawer request)
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = owner(request.cashier());
     DeskEntry draft =
-        DeskRecord.withTerminal(
-            DeskRecord.draft(
-                EntryKind.COUNT,
-                request.key(),
-                cashier,
-                "",
-                0,
-                request.shift(),
-                null,
-                caller,
-                null,
-                request.countedUnits()),
-            null,
-            request.terminalUnits());
-    return totals(
-        desk.perform(
-                draft,
-                _ ->
-                    () ->
-                        log(
-                            desk.add(draft, shift(cashier, request.shift()), null, false),
-                            "count-drawer",
-                            ""))
-            .reply());
+        new EntryDraft(EntryKind.COUNT, request.key(), cashier)
+            .sequenceNumber(request.shift())
+            .organiser(caller)
+            .countedUnits(request.countedUnits())
+            .terminalUnits(request.terminalUnits())
+            .build();
+    return changeDrawer(
+        draft,
+        () ->
+            log(desk.add(draft, shift(cashier, request.shift()), null, false), "count-drawer", ""));
   }
 
   /** Returns the shift that a request names, or else the open one. */
@@ -190,23 +159,25 @@ record DeskConsole(DeskLedger desk, String token) {
     return named == null ? open : named;
   }
 
-  private ShiftTotals totals(DeskRecord record) throws LedgerException {
+  private ShiftTotals changeDrawer(
+      DeskEntry draft, TransactionRunner.Decision<DeskRecord, SiteRefusal> change)
+      throws SiteRefusal, LedgerException, IOException {
+    DeskRecord record = desk.perform(draft, _ -> change).reply();
     return desk.drawers().totals(record.entry().cashier(), token, record.shift());
   }
 
   private DeskRecord log(DeskRecord record, String action, String details) throws LedgerException {
     DeskEntry entry = record.entry();
     long units = Objects.requireNonNullElse(entry.countedUnits(), entry.units());
-    new ActionTable(desk.site().transactions())
-        .append(
-            new ActionTable.Action(
-                action + ":" + entry.key(),
-                Objects.requireNonNullElse(entry.organiser(), ""),
-                action,
-                DeskLedger.SUBJECT_PREFIX + entry.cashier(),
-                units,
-                details),
-            entry.atMillis());
+    desk.log(
+        new ActionTable.Action(
+            action + ":" + entry.key(),
+            Objects.requireNonNullElse(entry.organiser(), ""),
+            action,
+            DeskLedger.SUBJECT_PREFIX + entry.cashier(),
+            units,
+            details),
+        entry.atMillis());
     return record;
   }
 
@@ -224,8 +195,7 @@ record DeskConsole(DeskLedger desk, String token) {
     List<DrawerRequest.Drawer> drawers = new ArrayList<>();
     long takenUnits = 0;
     for (CashierLogin cashier : owners()) {
-      List<ShiftTotals> shifts =
-          desk.site().transactions().atomically(() -> desk.drawers().all(cashier));
+      List<ShiftTotals> shifts = desk.atomically(() -> desk.drawers().all(cashier));
       takenUnits += shifts.stream().mapToLong(ShiftTotals::takenUnits).sum();
       long differenceUnits =
           shifts.stream()
@@ -266,7 +236,7 @@ record DeskConsole(DeskLedger desk, String token) {
     for (CashierLogin cashier : cashiers) {
       all.add(
           new DeskNodeRequest.CashierShifts(
-              cashier, desk.site().transactions().atomically(() -> desk.drawers().all(cashier))));
+              cashier, desk.atomically(() -> desk.drawers().all(cashier))));
     }
     return new DeskNodeRequest.AllShifts(all);
   }

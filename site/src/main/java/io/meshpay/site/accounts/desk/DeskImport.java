@@ -14,7 +14,7 @@ import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.site.accounts.custody.LogCopy;
+import io.meshpay.site.accounts.action.LogCopy;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,19 +61,17 @@ record DeskImport(DeskLedger desk) {
     // The copy has concurrent entries in any order.
     lost.sort(Comparator.comparingLong(DeskRecord::steadyMillis));
     var _ =
-        desk.site()
-            .transactions()
-            .atomically(
-                () -> {
-                  for (DeskRecord each : lost) {
-                    // Gateways that share a ledger may start together.
-                    if (desk.tables().find(each.entry().key()) == null) {
-                      adopt(each, false);
-                      desk.site().clock().advanceTo(each.steadyMillis());
-                    }
-                  }
-                  return lost;
-                });
+        desk.atomically(
+            () -> {
+              for (DeskRecord each : lost) {
+                // Gateways that share a ledger may start together.
+                if (desk.tables().find(each.entry().key()) == null) {
+                  adopt(each, false);
+                  desk.site().clock().advanceTo(each.steadyMillis());
+                }
+              }
+              return lost;
+            });
     if (!copied.containsAll(keys)) {
       desk.copy(
           desk.tables().all().stream()
@@ -84,43 +81,39 @@ record DeskImport(DeskLedger desk) {
   }
 
   Request.Done receive(DeskNodeRequest.Import files) throws LedgerException, IOException {
-    desk.copy(
-        desk.site()
-            .transactions()
-            .atomically(
-                () -> {
-                  List<DeskRecord> added = new ArrayList<>();
-                  if (files.planned() != null) {
-                    plan(files.planned(), added);
-                  }
-                  for (DeskNodeRequest.KeyedLogin each : files.logins()) {
-                    // The hash covers the contents, so an entry that was edited by hand counts as
-                    // new.
-                    String key = LoginCodes.hash(SiteJson.write(each));
-                    if (desk.tables().find(key) == null) {
-                      added.add(setLogin(key, each.login(), false));
-                    }
-                  }
-                  for (DeskEntry each : files.entries()) {
-                    adoptReleased(each, added);
-                  }
-                  for (DeskNodeRequest.NodeAction each : files.actions()) {
-                    String subject =
-                        each.subject().isEmpty() ? "" : DeskLedger.SUBJECT_PREFIX + each.subject();
-                    new ActionTable(desk.site().transactions())
-                        .append(
-                            new ActionTable.Action(
-                                each.action() + ":" + each.key(),
-                                each.caller(),
-                                each.action(),
-                                subject,
-                                each.units().isEmpty() ? 0 : Long.parseLong(each.units()),
-                                each.details()),
-                            each.atMillis());
-                  }
-                  return added;
-                }));
+    desk.copy(desk.atomically(() -> adoptFiles(files)));
     return new Request.Done();
+  }
+
+  /** Returns the entries that were new. */
+  private List<DeskRecord> adoptFiles(DeskNodeRequest.Import files) throws LedgerException {
+    List<DeskRecord> added = new ArrayList<>();
+    if (files.planned() != null) {
+      plan(files.planned(), added);
+    }
+    for (DeskNodeRequest.KeyedLogin each : files.logins()) {
+      // The hash covers the contents, so an entry that was edited by hand counts as new.
+      String key = LoginCodes.hash(SiteJson.write(each));
+      if (desk.tables().find(key) == null) {
+        added.add(setLogin(key, each.login(), false));
+      }
+    }
+    for (DeskEntry each : files.entries()) {
+      adoptReleased(each, added);
+    }
+    for (DeskNodeRequest.NodeAction each : files.actions()) {
+      String subject = each.subject().isEmpty() ? "" : DeskLedger.SUBJECT_PREFIX + each.subject();
+      desk.log(
+          new ActionTable.Action(
+              each.action() + ":" + each.key(),
+              each.caller(),
+              each.action(),
+              subject,
+              each.units().isEmpty() ? 0 : Long.parseLong(each.units()),
+              each.details()),
+          each.atMillis());
+    }
+    return added;
   }
 
   /** A cashier whom the plan has dropped stays as revoked, because their drawer may hold cash. */
@@ -137,17 +130,7 @@ record DeskImport(DeskLedger desk) {
   private DeskRecord setLogin(String key, CashierLogin login, boolean isPlanned)
       throws LedgerException {
     return desk.add(
-        DeskRecord.draft(
-            EntryKind.IMPORT_CASHIER,
-            key,
-            login,
-            "",
-            login.limitUnits(),
-            0,
-            null,
-            null,
-            null,
-            null),
+        new EntryDraft(EntryKind.IMPORT_CASHIER, key, login).units(login.limitUnits()).build(),
         0,
         login,
         isPlanned);
@@ -195,33 +178,33 @@ record DeskImport(DeskLedger desk) {
     desk.drawers().post(record);
   }
 
+  DeskNodeRequest.MissingTopUps missingTopUps() throws LedgerException {
+    return new DeskNodeRequest.MissingTopUps(
+        (int) desk.tables().missing().stream().filter(each -> !each.isPayout()).count());
+  }
+
   /**
    * Books the missing top-ups, and records the missing cash-outs whose withdrawals have turned up.
    */
   DeskReplay replay(String caller) throws LedgerException {
-    return desk.site()
-        .transactions()
-        .atomically(
-            () -> {
-              int cashOuts = 0;
-              List<String> problems = new ArrayList<>();
-              for (DeskRecord each : desk.tables().missing()) {
-                String problem = match(each, true);
-                desk.drawers().empty(each);
-                if (problem != null) {
-                  problems.add(problem);
-                } else if (each.isPayout()) {
-                  cashOuts++;
-                }
-              }
-              new ActionTable(desk.site().transactions())
-                  .append(
-                      new ActionTable.Action(
-                          LoginCodes.newCode(), caller, "replay-desk", "", 0, ""),
-                      desk.site().clock().wallMillis());
-              return new DeskReplay(
-                  Math.toIntExact(desk.tables().countTopUps()), cashOuts, problems);
-            });
+    return desk.atomically(
+        () -> {
+          int cashOuts = 0;
+          List<String> problems = new ArrayList<>();
+          for (DeskRecord each : desk.tables().missing()) {
+            String problem = match(each, true);
+            desk.drawers().empty(each);
+            if (problem != null) {
+              problems.add(problem);
+            } else if (each.isPayout()) {
+              cashOuts++;
+            }
+          }
+          desk.log(
+              new ActionTable.Action(LoginCodes.newCode(), caller, "replay-desk", "", 0, ""),
+              desk.site().clock().wallMillis());
+          return new DeskReplay(Math.toIntExact(desk.tables().countTopUps()), cashOuts, problems);
+        });
   }
 
   /** Connects an entry with its credit or payout. Returns why that is impossible, or null. */
@@ -269,12 +252,7 @@ record DeskImport(DeskLedger desk) {
       return refusal + FailureText.describe(e);
     }
     var _ = ledger().book(credit, record.channel(), record.account());
-    ledger()
-        .journal()
-        .reassign(
-            Objects.requireNonNull(ledger().find(record.credit().requestId())).id(),
-            record.channel(),
-            record.account());
+    desk.reassign(record);
     return null;
   }
 

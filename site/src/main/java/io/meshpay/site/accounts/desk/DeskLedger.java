@@ -1,16 +1,19 @@
 package io.meshpay.site.accounts.desk;
 
+import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.custody.LogCopy;
+import io.meshpay.site.accounts.action.LogCopy;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,16 @@ record DeskLedger(SiteLedger site, LogCopy copy) {
 
   Drawers drawers() {
     return new Drawers(tables(), site.ledger().journal());
+  }
+
+  <T> T atomically(TransactionRunner.Decision<T, RuntimeException> decision)
+      throws LedgerException {
+    return site.transactions().atomically(decision);
+  }
+
+  /** Appends to the action log, which a gateway without a site has too. */
+  void log(ActionTable.Action action, long atMillis) throws LedgerException {
+    new ActionTable(site.transactions()).append(action, atMillis);
   }
 
   /** Returns the cashier who has this login code. Comparing hashes reveals nothing about a code. */
@@ -87,5 +100,11 @@ record DeskLedger(SiteLedger site, LogCopy copy) {
     tables().add(record);
     drawers().post(record);
     return record;
+  }
+
+  /** Moves the posting of a top-up's booked credit to the drawer or terminal of its entry. */
+  void reassign(DeskRecord topUp) throws LedgerException {
+    long credit = Objects.requireNonNull(site.ledger().find(topUp.credit().requestId())).id();
+    site.ledger().journal().reassign(credit, topUp.channel(), topUp.account());
   }
 }

@@ -6,11 +6,10 @@ import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.site.accounts.action.LogCopy;
 import io.meshpay.site.accounts.card.DeskCards;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.LogCopy;
 import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
@@ -59,24 +58,6 @@ public final class DeskOperations {
       Runnable onCreditBooked,
       @Nullable Custody site,
       boolean hasTerminal) {
-    /** Describes the desk of a site, or of a gateway without one, which takes no bank cards. */
-    public Host(
-        SiteLedger ledger,
-        LogCopy copy,
-        ClientCalls calls,
-        GatewaySite.LedgerCheck ledgerCheck,
-        Runnable onCreditBooked,
-        @Nullable Custody site) {
-      this(
-          ledger,
-          copy,
-          calls,
-          ledgerCheck,
-          onCreditBooked,
-          site,
-          site != null && site.plan().cardTerminal());
-    }
-
     boolean hasSalesEnded() throws LedgerException {
       return site != null && site.actions().refresh().hasSalesEnded();
     }
@@ -95,8 +76,7 @@ public final class DeskOperations {
       throws LedgerException, IOException {
     Custody site = host.site();
     DeskLedger ledger = new DeskLedger(host.ledger(), host.copy());
-    CardCounter cards =
-        new CardCounter(host.ledger(), site == null ? null : DeskCards.of(site, host.calls()));
+    CardCounter cards = new CardCounter(host.ledger(), site == null ? null : DeskCards.of(site));
     DeskQueries queries = new DeskQueries(ledger, host, cards);
     Desk desk = new Desk(ledger, host, queries, cards);
     Token token = site == null ? host.calls().committee().tokens().getFirst() : site.token();
@@ -107,14 +87,7 @@ public final class DeskOperations {
         .serve(CashierRequest.Login.class, (login, _) -> session(ledger.authenticate(login)))
         .serve(CashierRequest.Shift.class, (login, _) -> queries.standing(login))
         .serve(CashierRequest.Visitor.class, queries::visitor)
-        .serve(
-            CashierRequest.TopUps.class,
-            (login, request) ->
-                new CashierRequest.PastTopUps(
-                    queries.topUps(
-                        ledger.authenticate(login),
-                        Address.format(request.address()),
-                        request.serial())))
+        .serve(CashierRequest.TopUps.class, queries::pastTopUps)
         .serve(CashierRequest.TopUp.class, desk::topUp)
         .serve(CashierRequest.CashOut.class, onCards(desk::cashOut))
         .serve(CashierRequest.Correct.class, onCards(desk::correct))
@@ -131,14 +104,7 @@ public final class DeskOperations {
         .serve(DrawerRequest.ReplayDesk.class, (caller, _) -> replay(host, imports, caller))
         .serve(DeskNodeRequest.Import.class, (_, files) -> imports.receive(files))
         .serve(DeskNodeRequest.Shifts.class, (_, _) -> console.shifts())
-        .serve(
-            DeskNodeRequest.Missing.class,
-            (_, _) ->
-                new DeskNodeRequest.MissingTopUps(
-                    (int)
-                        ledger.tables().missing().stream()
-                            .filter(each -> !each.isPayout())
-                            .count()))
+        .serve(DeskNodeRequest.Missing.class, (_, _) -> imports.missingTopUps())
         .serve(DeskNodeRequest.Replay.class, (caller, _) -> replay(host, imports, caller));
   }
 

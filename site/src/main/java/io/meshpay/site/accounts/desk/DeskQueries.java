@@ -43,23 +43,21 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
   CashierRequest.Standing standing(String login) throws SiteRefusal, LedgerException {
     CashierLogin cashier = desk.authenticate(login);
     DeskTables tables = desk.tables();
-    return desk.site()
-        .transactions()
-        .atomically(
-            () -> {
-              long shift = tables.openShift(cashier.name());
-              return new CashierRequest.Standing(
-                  desk.remainingUnits(cashier),
-                  0,
-                  desk.drawers().totals(cashier.name(), cashier.token(), shift),
-                  List.of(),
-                  entries(
-                      tables.notArrived(
-                          cashier.name(),
-                          desk.site().clock().steadyMillis() - AWAITED_MILLIS,
-                          LISTED_MAX)),
-                  entries(tables.recent(cashier.name(), shift, LISTED_MAX)));
-            });
+    return desk.atomically(
+        () -> {
+          long shift = tables.openShift(cashier.name());
+          return new CashierRequest.Standing(
+              desk.remainingUnits(cashier),
+              0,
+              desk.drawers().totals(cashier.name(), cashier.token(), shift),
+              List.of(),
+              entries(
+                  tables.notArrived(
+                      cashier.name(),
+                      desk.site().clock().steadyMillis() - AWAITED_MILLIS,
+                      LISTED_MAX)),
+              entries(tables.recent(cashier.name(), shift, LISTED_MAX)));
+        });
   }
 
   private static List<DeskEntry> entries(List<DeskRecord> records) {
@@ -95,8 +93,14 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
         host.hasTerminal() ? true : null);
   }
 
+  CashierRequest.PastTopUps pastTopUps(String login, CashierRequest.TopUps request)
+      throws SiteRefusal, LedgerException {
+    return new CashierRequest.PastTopUps(
+        topUps(desk.authenticate(login), Address.format(request.address()), request.serial()));
+  }
+
   /** Returns a visitor's newest top-ups by any cashier of this currency. */
-  List<PastTopUp> topUps(CashierLogin cashier, String address, @Nullable String serial)
+  private List<PastTopUp> topUps(CashierLogin cashier, String address, @Nullable String serial)
       throws LedgerException {
     List<PastTopUp> found = new ArrayList<>();
     for (String account : cards.accounts(address, DeskRecord.present(serial))) {
@@ -131,15 +135,7 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
   CashierRequest.CardFacts card(String login, CashierRequest.Card request)
       throws SiteRefusal, LedgerException, IOException {
     CashierLogin cashier = desk.authenticate(login);
-    DeskCard card =
-        cards.find(
-            cashier,
-            CardHolder.of(
-                request.card(),
-                request.serial(),
-                request.recipient(),
-                request.pin(),
-                request.stubCode()));
+    DeskCard card = cards.find(cashier, CardHolder.of(request));
     return new CashierRequest.CardFacts(
         card,
         withdrawals(cashier, card.address(), CashRecipients.CARD_RECIPIENT)

@@ -5,7 +5,7 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.Requests;
-import io.meshpay.site.accounts.custody.LogCopy;
+import io.meshpay.site.accounts.action.LogCopy;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
 import io.meshpay.site.contract.CashierRequest.EntryState;
@@ -30,54 +30,12 @@ record DeskRecord(
   /** Starts the idempotency key of a top-up's credit. */
   static final String CREDIT_PREFIX = "desk:";
 
-  /** Returns an entry that has no time yet. Empty texts stand for absent ones. */
-  static DeskEntry draft(
-      EntryKind kind,
-      String key,
-      CashierLogin cashier,
-      String address,
-      long units,
-      long sequenceNumber,
-      @Nullable String topUp,
-      @Nullable String organiser,
-      @Nullable String serial,
-      @Nullable Long countedUnits) {
-    return new DeskEntry(
-        kind,
-        key,
-        cashier.name(),
-        address,
-        cashier.token(),
-        units,
-        sequenceNumber,
-        EntryState.DONE,
-        0,
-        topUp,
-        present(organiser),
-        present(serial),
-        countedUnits,
-        null,
-        null);
-  }
-
-  /** Returns a draft with what it says about the card terminal. */
-  static DeskEntry withTerminal(
-      DeskEntry draft, @Nullable Boolean onTerminal, @Nullable Long terminalUnits) {
-    return copy(
-        draft, draft.atMillis(), Objects.equals(onTerminal, true) ? true : null, terminalUnits);
-  }
-
   static @Nullable String present(@Nullable String text) {
     return text == null || text.isEmpty() ? null : text;
   }
 
   /** Returns an entry that is done at this time. */
   static DeskEntry at(DeskEntry entry, long atMillis) {
-    return copy(entry, atMillis, entry.onTerminal(), entry.terminalUnits());
-  }
-
-  private static DeskEntry copy(
-      DeskEntry entry, long atMillis, @Nullable Boolean onTerminal, @Nullable Long terminalUnits) {
     return new DeskEntry(
         entry.kind(),
         entry.key(),
@@ -92,8 +50,8 @@ record DeskRecord(
         entry.organiser(),
         entry.serial(),
         entry.countedUnits(),
-        onTerminal,
-        terminalUnits);
+        entry.onTerminal(),
+        entry.terminalUnits());
   }
 
   /** Two requests are the same if they would make the same entry. */

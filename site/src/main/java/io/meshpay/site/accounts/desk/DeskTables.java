@@ -87,7 +87,7 @@ record DeskTables(TransactionRunner transactions) {
   /** Returns the number of the cashier's open shift. The first is 1. */
   long openShift(String cashier) throws LedgerException {
     return 1
-        + number(
+        + transactions.number(
             "SELECT MAX(shift) FROM desk_entry WHERE cashier = ? AND kind IN ('CLOSE_SHIFT', 'COUNT')",
             cashier);
   }
@@ -101,7 +101,7 @@ record DeskTables(TransactionRunner transactions) {
   }
 
   long count(String cashier, long shift, EntryKind kind) throws LedgerException {
-    return number(
+    return transactions.number(
         "SELECT COUNT(*) FROM desk_entry WHERE cashier = ? AND kind = ? AND shift = ?",
         cashier,
         kind.name(),
@@ -110,7 +110,7 @@ record DeskTables(TransactionRunner transactions) {
 
   /** Counts those of a shift's top-ups or corrections whose credit came by bank card. */
   long countOnTerminal(String cashier, long shift, EntryKind kind) throws LedgerException {
-    return number(
+    return transactions.number(
         """
         SELECT COUNT(*) FROM desk_entry WHERE cashier = ? AND kind = ? AND shift = ? AND EXISTS (SELECT 1 FROM credit
             WHERE request_id = 'desk:' || COALESCE(NULLIF(top_up, ''), request_key) AND channel = 'TERMINAL')""",
@@ -120,7 +120,7 @@ record DeskTables(TransactionRunner transactions) {
   }
 
   long countTopUps() throws LedgerException {
-    return number("SELECT COUNT(*) FROM desk_entry WHERE kind = 'TOP_UP'");
+    return transactions.number("SELECT COUNT(*) FROM desk_entry WHERE kind = 'TOP_UP'");
   }
 
   /** Returns a shift's newest entries that moved a visitor's cash. */
@@ -154,7 +154,7 @@ record DeskTables(TransactionRunner transactions) {
    * that of an older one frees nothing.
    */
   long toppedUpUnits(String cashier, long sinceMillis) throws LedgerException {
-    return number(
+    return transactions.number(
         """
         SELECT SUM(units - (SELECT COALESCE(SUM(units), 0) FROM desk_entry WHERE top_up <> '' AND top_up = paid.request_key))
         FROM desk_entry AS paid WHERE cashier = ? AND kind = 'TOP_UP' AND steady_millis > ?""",
@@ -163,7 +163,8 @@ record DeskTables(TransactionRunner transactions) {
   }
 
   long correctedUnits(String topUpKey) throws LedgerException {
-    return number("SELECT SUM(units) FROM desk_entry WHERE top_up <> '' AND top_up = ?", topUpKey);
+    return transactions.number(
+        "SELECT SUM(units) FROM desk_entry WHERE top_up <> '' AND top_up = ?", topUpKey);
   }
 
   /** Returns the entries whose credit or payout the ledger lacks, oldest first. */
@@ -178,10 +179,6 @@ record DeskTables(TransactionRunner transactions) {
             record.entry().key(),
             isMissing ? 0 : 1)
         > 0;
-  }
-
-  private long number(String query, Object... parameters) throws LedgerException {
-    return transactions.query(query, row -> row.getLong(1), parameters).getFirst();
   }
 
   private List<DeskRecord> select(String condition, Object... parameters) throws LedgerException {

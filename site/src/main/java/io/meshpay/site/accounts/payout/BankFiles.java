@@ -15,7 +15,7 @@ import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.OrganiserAccount;
+import io.meshpay.site.accounts.plan.OrganiserAccount;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.BankOrderSummary;
 import io.meshpay.site.contract.PayoutRequest.ManualPayment;

@@ -8,9 +8,9 @@ import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.SiteAction;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import java.util.Objects;
 
 /**

@@ -1,12 +1,11 @@
 package io.meshpay.site.accounts.payout;
 
-import io.meshpay.gateway.document.CsvFormulaEscaper;
+import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.sales.MoneySummary;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.Heading;
@@ -15,13 +14,10 @@ import io.meshpay.site.contract.PayoutRequest.ReportSection;
 import io.meshpay.site.contract.PayoutRequest.StallFigures;
 import io.meshpay.site.contract.PayoutRequest.TextFile;
 import io.meshpay.site.contract.SalesRequest;
-import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.QuoteMode;
+import java.util.stream.Stream;
 
 /**
  * What came in, what went out, the fees, and what nobody has claimed. The first less the second
@@ -34,11 +30,9 @@ record FinalReport(
     Token token,
     MoneySummary money,
     Map<String, Long> balances,
+    BankBalance bank,
     List<StallFigures> stalls,
     List<String> unreadable) {
-  /** Spreadsheets of some locales would split an unquoted name at a semicolon. */
-  private static final CSVFormat CSV =
-      CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.NON_NUMERIC).get();
 
   List<ReportSection> sections() {
     CashFlow flow = money.flow();
@@ -55,11 +49,9 @@ record FinalReport(
     if (flow.units(Item.TERMINAL_IN) != 0) {
       cameIn.add(new ReportRow("terminal", "Top-ups by bank card", flow.units(Item.TERMINAL_IN)));
     }
-    List<ReportRow> kept =
-        new ArrayList<>(
-            List.of(
-                new ReportRow(
-                    "fees", "Fees from stalls", money.feesUnits() - money.cupDepositsUnits())));
+    List<ReportRow> kept = new ArrayList<>();
+    kept.add(
+        new ReportRow("fees", "Fees from stalls", money.feesUnits() - money.cupDepositsUnits()));
     if (flow.units(Item.CUPS_COLLECTED, Item.CUPS_ADVANCED) != 0) {
       kept.add(new ReportRow("deposits", "Cup deposits kept", money.cupDepositsUnits()));
     }
@@ -95,12 +87,21 @@ record FinalReport(
     long overpaidUnits = balance(Posting.OVERPAYMENTS);
     long otherUnits =
         balance("assets") - safeUnits - drawerUnits - bankUnits - terminalUnits - overpaidUnits;
+    Stream<ReportRow> counted =
+        Stream.of(
+            new ReportRow("drawers", "Cash in the drawers", -balance(Posting.CASH_DIFFERENCES)),
+            new ReportRow("terminal", "The card terminal", -balance(Posting.TERMINAL_DIFFERENCES)));
+    Stream<ReportRow> charges =
+        Stream.of(
+            new ReportRow("bankCharges", "Bank charges", -balance(Posting.BANK_CHARGES)),
+            new ReportRow(
+                "terminalCharges", "Card terminal charges", -balance(Posting.TERMINAL_CHARGES)));
     return List.of(
         ReportSection.of(
             "differences",
             "Counted, less expected",
-            new ReportRow("drawers", "Cash in the drawers", -balance(Posting.CASH_DIFFERENCES)),
-            new ReportRow("terminal", "The card terminal", -balance(Posting.TERMINAL_DIFFERENCES))),
+            Stream.concat(counted, charges.filter(each -> each.units() != 0))
+                .toArray(ReportRow[]::new)),
         ReportSection.of(
             "holdings",
             "You should hold",
@@ -123,6 +124,9 @@ record FinalReport(
   /** Returns what deserves attention although the figures add up. */
   private List<String> notes() {
     List<String> notes = new ArrayList<>(reasons(/* areWarnings= */ true));
+    if (bank.status() == BankBalance.Status.UNKNOWN && bank.ledgerUnits() != 0) {
+      notes.add(bank.text(token));
+    }
     for (StallFigures each : stalls) {
       long units = each.unsettledDepositsUnits();
       if (units != 0) {
@@ -153,58 +157,33 @@ record FinalReport(
     if (problems.isEmpty() && isMoving) {
       problems.add("payments were in flight, so the figures may not add up; ask again in a minute");
     }
+    if (bank.isProblem()) {
+      problems.add(bank.text(token));
+    }
     return problems;
   }
 
-  PayoutRequest.EventReport describe(Heading heading) throws IOException {
+  private SalesRequest.MoneyStatus status() {
+    if (money.status() != MoneySummary.Status.BALANCED || !bank.isProblem()) {
+      return SalesRequest.MoneyStatus.valueOf(money.status().name());
+    }
+    return bank.status() == BankBalance.Status.INCOMPLETE
+        ? SalesRequest.MoneyStatus.UNKNOWN
+        : SalesRequest.MoneyStatus.UNBALANCED;
+  }
+
+  PayoutRequest.EventReport describe(Heading heading) {
+    String csv =
+        FinalReportTable.of(token, sections(), stalls, closing(), problems(), notes()).csv();
     return new PayoutRequest.EventReport(
         heading,
-        SalesRequest.MoneyStatus.valueOf(money.status().name()),
+        status(),
         sections(),
         stalls,
         closing(),
+        BankOperations.describe(bank, token),
         problems(),
         notes(),
-        new TextFile("final-report.csv", "text/csv", toCsv()));
-  }
-
-  /** Returns one row for each figure. The byte order mark makes Excel read it as UTF-8. */
-  String toCsv() throws IOException {
-    StringBuilder csv = new StringBuilder().append(SavedText.MARK);
-    csv.append("section,item,amount,currency\r\n");
-    print(csv, sections());
-    for (StallFigures each : stalls) {
-      String section = "Stall " + CsvFormulaEscaper.of(each.name());
-      print(csv, section, "Sales", each.salesUnits());
-      print(csv, section, "Refunds and deposits paid out", each.refundsUnits());
-      if (each.depositsUnits() != 0) {
-        print(csv, section, "Cup deposits to the site", each.depositsUnits());
-      }
-      print(csv, section, "Fees", each.feeUnits());
-      print(csv, section, "Payouts", each.payoutUnits());
-      print(csv, section, "Balance", each.balanceUnits());
-    }
-    print(csv, closing());
-    for (String problem : problems()) {
-      CSV.printRecord(csv, "Problem", CsvFormulaEscaper.of(problem), "", "");
-    }
-    for (String note : notes()) {
-      CSV.printRecord(csv, "Note", CsvFormulaEscaper.of(note), "", "");
-    }
-    return csv.toString();
-  }
-
-  private void print(StringBuilder csv, List<ReportSection> sections) throws IOException {
-    for (ReportSection section : sections) {
-      for (ReportRow row : section.rows()) {
-        print(csv, section.label(), row.label(), row.units());
-      }
-      print(csv, section.label(), "Total", section.units());
-    }
-  }
-
-  private void print(StringBuilder csv, String section, String item, long units)
-      throws IOException {
-    CSV.printRecord(csv, section, item, new BigDecimal(token.format(units)), token.symbol());
+        new TextFile("final-report.csv", "text/csv", csv));
   }
 }

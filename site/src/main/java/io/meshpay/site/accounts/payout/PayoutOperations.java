@@ -1,15 +1,15 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
-import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.ledger.TransactionRunner.Decision;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
@@ -17,12 +17,14 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.StallDeposits;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.ProductSales;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
+import io.meshpay.site.accounts.sales.index.SaleItem;
+import io.meshpay.site.accounts.till.CupDeposits;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.BankOrderSummary;
 import io.meshpay.site.contract.PayoutRequest.Heading;
@@ -81,7 +83,7 @@ public final class PayoutOperations {
     this.guard = guard;
     requests = site.ledger().requests();
     statements = new Statements(ledger.payouts());
-    StallDeposits deposits = new StallDeposits(site, sales, onCreditBooked);
+    CupDeposits deposits = new CupDeposits(site, sales, onCreditBooked);
     settler = new StallSettler(site, new AutomaticRefunds(deposits), deposits);
     cash = new CashPayouts(site, ledger);
     bank = BankFiles.of(site);
@@ -94,6 +96,7 @@ public final class PayoutOperations {
     cash.recover();
     visitors.recover();
     movements.recover();
+    new BankOperations(site, this, onCreditBooked).register(operations);
     operations
         .serve(PayoutRequest.Payouts.class, (_, _) -> payouts())
         .serve(PayoutRequest.Statement.class, (_, request) -> statement(request.stall()))
@@ -199,18 +202,11 @@ public final class PayoutOperations {
     String order = request.order();
     if (order == null) {
       String key = Objects.requireNonNull(request.key());
+      Requests.Key once = Requests.Key.of(key, caller, "bank-file", request);
       order =
-          requests
-              .prepareAndDecide(
-                  Requests.Key.of(key, caller, "bank-file", request),
-                  BankFiles.Made.class,
-                  _ -> {
-                    requireTrustedLedger();
-                    return () -> bank.create(key, caller, request);
-                  })
+          decide(once, BankFiles.Made.class, () -> bank.create(key, caller, request))
               .reply()
               .order();
-      markChanged();
     }
     requireTrustedLedger();
     return order == null ? new WrittenOrder(null, null) : bank.fetch(order);
@@ -227,7 +223,7 @@ public final class PayoutOperations {
   private PayoutRequest.ImportedStatement importStatement(
       String caller, PayoutRequest.ImportStatement request)
       throws SiteRefusal, LedgerException, IOException {
-    StatementImport importer = new StatementImport(site, site.committee());
+    StatementImport importer = new StatementImport(site);
     BankStatement statement = importer.parse(request);
     guard.check();
     PayoutRequest.ImportedStatement result =
@@ -251,22 +247,17 @@ public final class PayoutOperations {
   private PayoutRequest.PaidWithdrawal payWithdrawal(
       String caller, PayoutRequest.PayWithdrawal request)
       throws SiteRefusal, LedgerException, IOException {
+    Requests.Key key =
+        Requests.Key.of(
+            request.key(),
+            caller,
+            "pay-withdrawal",
+            caller,
+            request.account(),
+            request.number(),
+            request.method());
     Requests.Outcome<PayoutRequest.PaidWithdrawal> outcome =
-        requests.prepareAndDecide(
-            Requests.Key.of(
-                request.key(),
-                caller,
-                "pay-withdrawal",
-                caller,
-                request.account(),
-                request.number(),
-                request.method()),
-            PayoutRequest.PaidWithdrawal.class,
-            _ -> {
-              requireTrustedLedger();
-              return () -> visitors.pay(caller, request);
-            });
-    markChanged();
+        decide(key, PayoutRequest.PaidWithdrawal.class, () -> visitors.pay(caller, request));
     PayoutRequest.PaidWithdrawal paid = outcome.reply();
     return new PayoutRequest.PaidWithdrawal(
         paid.units(), paid.method(), paid.paidMillis(), outcome.isRepeat());
@@ -275,17 +266,10 @@ public final class PayoutOperations {
   private HeldWithdrawal endHold(
       String key, String caller, String account, long number, boolean isPaid)
       throws SiteRefusal, LedgerException, IOException {
+    Requests.Key once = Requests.Key.of(key, caller, "end-hold", account, number, isPaid);
     HeldWithdrawal ended =
-        requests
-            .prepareAndDecide(
-                Requests.Key.of(key, caller, "end-hold", account, number, isPaid),
-                HeldWithdrawal.class,
-                _ -> {
-                  requireTrustedLedger();
-                  return () -> holds.end(key, caller, account, number, isPaid);
-                })
+        decide(once, HeldWithdrawal.class, () -> holds.end(key, caller, account, number, isPaid))
             .reply();
-    markChanged();
     holds.requireEnded(account, number);
     return ended;
   }
@@ -298,9 +282,23 @@ public final class PayoutOperations {
             site.token(),
             sales.countMoney(),
             ledger.journal().balances(site.token().symbol()),
+            BankBalance.of(BankOperations.bookings(site).list(), ledger.journal(), site.token()),
             stalls,
             unreadable)
         .describe(heading());
+  }
+
+  /** Decides about money once for each key, and only on a ledger that lacks no payout. */
+  <R> Requests.Outcome<R> decide(Requests.Key key, Class<R> type, Decision<R, SiteRefusal> decision)
+      throws SiteRefusal, LedgerException, IOException {
+    Requests.Preparation<R> preparation =
+        _ -> {
+          requireTrustedLedger();
+          return decision;
+        };
+    Requests.Outcome<R> outcome = requests.prepareAndDecide(key, type, preparation);
+    markChanged();
+    return outcome;
   }
 
   /**

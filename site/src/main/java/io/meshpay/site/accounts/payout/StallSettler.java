@@ -3,13 +3,13 @@ package io.meshpay.site.accounts.payout;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.CustodialAccount;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.SiteAction;
-import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.custody.StallPeriods;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
+import io.meshpay.site.accounts.till.CupDeposits;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ import java.util.Optional;
  * Ends a stall's period. The decision commits with its idempotency key, and {@link StallPeriods}
  * then transfers the fee and withdraws the rest, even if nobody repeats the request.
  */
-record StallSettler(Custody site, AutomaticRefunds refunds, StallDeposits deposits) {
+record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits) {
   /**
    * The stored outcome of a request.
    *

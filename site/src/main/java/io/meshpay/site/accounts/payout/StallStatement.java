@@ -2,14 +2,14 @@ package io.meshpay.site.accounts.payout;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.StallShares;
 import io.meshpay.site.accounts.custody.CustodialAccount;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.SettledShares;
-import io.meshpay.site.accounts.custody.StallDeposits;
 import io.meshpay.site.accounts.custody.StallPeriods;
-import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.plan.StallSettings;
+import io.meshpay.site.accounts.sales.index.StallShares;
+import io.meshpay.site.accounts.till.CupDeposits;
+import io.meshpay.site.accounts.till.SettledShares;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ record StallStatement(
    *     belong to the next period. It also makes {@link StallPeriods#settled} thorough
    */
   static StallStatement read(
-      StallDeposits deposits, CustodialStall stall, CustodialAccount account, boolean isSettling)
+      CupDeposits deposits, CustodialStall stall, CustodialAccount account, boolean isSettling)
       throws IOException, LedgerException {
     Custody site = deposits.site();
     List<StallPeriods.Period> periods = site.periods().settled(account, isSettling);

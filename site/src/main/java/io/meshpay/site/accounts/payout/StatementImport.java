@@ -2,15 +2,14 @@ package io.meshpay.site.accounts.payout;
 
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.Reconciliation;
-import io.meshpay.gateway.document.FileKind;
-import io.meshpay.gateway.document.ZipExtractor;
+import io.meshpay.gateway.bank.WaitingList;
+import io.meshpay.gateway.document.StatementFiles;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.contract.PayoutRequest;
@@ -22,7 +21,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Books a bank statement that the treasurer has uploaded in the console. */
-record StatementImport(Custody site, Committee committee) {
+record StatementImport(Custody site) {
   /** The result must fit on a screen, even if the account has many other payments. */
   private static final int LISTED_MAX = 200;
 
@@ -35,16 +34,8 @@ record StatementImport(Custody site, Committee committee) {
             "it is larger than %d MiB; download a shorter period"
                 .formatted(ImportStatement.BYTES_MAX >> 20));
       }
-      List<byte[]> files =
-          switch (FileKind.of(file)) {
-            case XML -> List.of(file);
-            case ARCHIVE ->
-                BankStatement.filesIn(ZipExtractor.unpack(file, ImportStatement.BYTES_MAX));
-            case TEXT, PDF, OLD_EXCEL ->
-                throw new IllegalArgumentException(
-                    "it is not XML; download the statement from the bank as camt.053");
-          };
-      return BankStatement.read(files, null, committee);
+      List<byte[]> files = StatementFiles.of(file, ImportStatement.BYTES_MAX);
+      return BankStatement.read(files, null, site.committee());
     } catch (IllegalArgumentException e) {
       throw new SiteRefusal(
           "NOT_A_STATEMENT", "cannot import this file: " + FailureText.describe(e));
@@ -56,7 +47,7 @@ record StatementImport(Custody site, Committee committee) {
       throws LedgerException {
     PrimaryLedger ledger = site.ledger().ledger();
     Reconciliation found = statement.reconcile(ledger, /* isDryRun= */ false);
-    List<String> problems = new ArrayList<>(found.credits().problems());
+    List<String> problems = new ArrayList<>(found.warnings());
     List<Credit> credits = found.keyedCredits();
     List<CreditBooking> bookings = ledger.book(credits, Channel.BANK);
     int topUps = 0;
@@ -76,6 +67,14 @@ record StatementImport(Custody site, Committee committee) {
       site.actions()
           .record(UUID.randomUUID().toString(), caller, "import-statement", "", units, "");
     }
+    WaitingList list = BankOperations.bookings(site).list();
+    List<String> warnings = List.copyOf(problems);
+    List<String> others = statement.accounts().stream().filter(list::isOtherAccount).toList();
+    int waiting = list.waiting().size();
+    if (waiting > 0) {
+      problems.addFirst("entries that wait for your decision under Payouts: " + waiting);
+    }
+    others.forEach(each -> problems.addFirst(each + " is not the event's bank account"));
     return new PayoutRequest.ImportedStatement(
         topUps,
         units,
@@ -89,7 +88,10 @@ record StatementImport(Custody site, Committee committee) {
                         each.withdrawal().amount()))
             .toList(),
         listed(problems),
-        listed(found.notes()));
+        listed(found.entryNotes()),
+        waiting,
+        others,
+        listed(warnings));
   }
 
   private static List<String> listed(List<String> messages) {

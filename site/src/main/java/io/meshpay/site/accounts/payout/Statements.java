@@ -5,7 +5,7 @@ import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Payouts;
-import io.meshpay.site.accounts.custody.CustodialStall;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.contract.PayoutRequest.PayoutMethod;
 import io.meshpay.site.contract.PayoutRequest.PayoutStatus;
 import io.meshpay.site.contract.PayoutRequest.Period;

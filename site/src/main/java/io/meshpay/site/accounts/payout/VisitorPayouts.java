@@ -9,8 +9,8 @@ import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.SiteAction;
 import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.Proof;
@@ -41,7 +41,7 @@ record VisitorPayouts(Custody site, BankOrders orders) {
     return withdrawal.recipient().equals(CashRecipients.CARD_RECIPIENT) ? Proof.CARD : Proof.PICKUP;
   }
 
-  /** A visitor cannot change a withdrawal's IBAN, so a transfer that has failed may fail again. */
+  /** A transfer that has failed may fail again, although the next bank file has it. */
   static boolean hasFailed(Due due, BankOrders orders) throws LedgerException {
     return due.payee() == null
         && due.isOrderable()
@@ -64,6 +64,8 @@ record VisitorPayouts(Custody site, BankOrders orders) {
           "WRONG_PROOF", "this pickup code or card belongs to another withdrawal; pay nothing");
     }
     String method = request.method().name().toLowerCase(Locale.ROOT);
+    String key = ACTION + ":" + booked.withdrawal().account() + ":" + request.number();
+    long earlier = manualTransfers(booked);
     if (needed == null
         || !orders.ledger().payouts().reserve(booked.id(), payer(method, request.key(), caller))) {
       throw new SiteRefusal(
@@ -72,8 +74,7 @@ record VisitorPayouts(Custody site, BankOrders orders) {
     }
     site.actions()
         .record(
-            String.join(
-                ":", ACTION, booked.withdrawal().account(), Long.toString(request.number())),
+            earlier == 0 ? key : key + ":" + earlier,
             caller,
             ACTION,
             "",
@@ -88,7 +89,8 @@ record VisitorPayouts(Custody site, BankOrders orders) {
     for (SiteAction each : site.actions().of("", ACTION, Long.MIN_VALUE, Long.MAX_VALUE)) {
       String[] key = each.key().split(":", -1);
       BookedWithdrawal booked = orders.ledger().withdrawals().find(key[1], Long.parseLong(key[2]));
-      if (booked != null && booked.isUnpaid()) {
+      long earlier = key.length > 3 ? Long.parseLong(key[3]) : 0;
+      if (booked != null && booked.isUnpaid() && manualTransfers(booked) <= earlier) {
         var _ =
             orders
                 .ledger()
@@ -96,6 +98,13 @@ record VisitorPayouts(Custody site, BankOrders orders) {
                 .record(booked.id(), payer(each.details(), "restored", each.caller()));
       }
     }
+  }
+
+  /** A transfer by hand can fail, so each entry of the log says how many came before it. */
+  private long manualTransfers(BookedWithdrawal booked) throws LedgerException {
+    return orders.ledger().payouts().of(booked.id()).stream()
+        .filter(each -> each.bankOrder().isEmpty() && !each.payer().caller().isEmpty())
+        .count();
   }
 
   private static Payer payer(String method, String key, String caller) {

@@ -12,8 +12,8 @@ import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.contract.PayoutRequest.HeldWithdrawal;
 import io.meshpay.site.contract.PayoutRequest.PayoutMethod;
 import io.meshpay.site.contract.PayoutRequest.PayoutStatus;
@@ -67,8 +67,10 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
       return payouts.confirm(open, PayoutEndToEndId.of(booked.withdrawal(), open.number()));
     }
     if (!held.isCash()) {
-      return payouts.record(
-          booked.id(), new Payer(Channel.BANK, caller, PayoutEndToEndId.of(booked)));
+      // Under the EndToEndId of a failed transfer, that one's return would undo this payment too.
+      String reference =
+          payouts.of(booked.id()).isEmpty() ? PayoutEndToEndId.of(booked) : "by hand:" + key;
+      return payouts.record(booked.id(), new Payer(Channel.BANK, caller, reference));
     }
     return payouts.record(
         booked.id(),

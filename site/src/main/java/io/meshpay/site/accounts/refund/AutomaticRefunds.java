@@ -1,22 +1,23 @@
 package io.meshpay.site.accounts.refund;
 
+import static io.meshpay.site.accounts.action.SiteAction.GATEWAY;
+
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.RefundQueue;
-import io.meshpay.gateway.ledger.SaleId;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.custody.CustodialAccount;
-import io.meshpay.site.accounts.custody.CustodialStall;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.custody.SiteState;
-import io.meshpay.site.accounts.custody.StallDeposits;
+import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.sales.IndexState;
-import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.accounts.sales.index.RefundQueue;
+import io.meshpay.site.accounts.sales.index.SaleId;
+import io.meshpay.site.accounts.till.CupDeposits;
 import io.meshpay.site.contract.SaleRequest.CancelSale;
 import java.io.IOException;
 import java.util.List;
@@ -49,7 +50,6 @@ public final class AutomaticRefunds {
   public static final long ROUND_MILLIS = 1_000;
 
   private static final String ACTION = "auto-refund";
-  private static final String CALLER = "gateway";
 
   /** A round holds the stall's account, for which its tills wait. */
   private static final int REFUNDS_PER_ROUND_MAX = 20;
@@ -58,10 +58,10 @@ public final class AutomaticRefunds {
 
   private final Custody site;
   private final SalesSubsystem sales;
-  private final StallDeposits deposits;
+  private final CupDeposits deposits;
   private final RefundQueue queue;
 
-  public AutomaticRefunds(StallDeposits deposits) {
+  public AutomaticRefunds(CupDeposits deposits) {
     this.deposits = deposits;
     site = deposits.site();
     sales = deposits.sales();
@@ -86,7 +86,7 @@ public final class AutomaticRefunds {
           "only the till that has opened a sale can cancel it; refund any payment with the PIN");
     }
 
-    if (sales.catchUp(account(till.stall())) == IndexState.INCOMPLETE) {
+    if (sales.catchUp(till.stall().forSales()) == IndexState.INCOMPLETE) {
       throw new IOException(
           "cannot tell yet whether the sale is paid; check the network and try again");
     }
@@ -120,7 +120,7 @@ public final class AutomaticRefunds {
     CustodialStall stall = site.state().stall(stallId);
     for (int round = 0; round < ROUNDS_BEFORE_SETTLING_MAX; round++) {
       // An index that never agrees is an alarm in the console, and must not lock the stall's money.
-      if (payDue(stall, account) || sales.differenceUnits(account(stall)) != 0) {
+      if (payDue(stall, account) || sales.differenceUnits(stall.forSales()) != 0) {
         return;
       }
     }
@@ -132,7 +132,7 @@ public final class AutomaticRefunds {
       throws SiteRefusal, LedgerException, IOException {
     // The comparison with a quorum covers only what was recorded before it.
     List<RefundQueue.Entry> due = queue.of(stall.id(), REFUNDS_PER_ROUND_MAX);
-    IndexState index = sales.catchUp(account(stall));
+    IndexState index = sales.catchUp(stall.forSales());
     if (due.isEmpty()) {
       return index != IndexState.INCOMPLETE && queue.of(stall.id(), 1).isEmpty();
     }
@@ -181,15 +181,11 @@ public final class AutomaticRefunds {
     UUID orderId = RefundId.of(entry.payment(), number.getAsInt());
     String paymentNumber = entry.payment().orderId().toString().substring(0, 8);
     // The entry comes first, because the gateway finishes an interrupted order by itself.
-    site.actions().record(orderId.toString(), CALLER, ACTION, stall.id(), units, paymentNumber);
-    var _ = account.transfer(orderId, CALLER, entry.payment().sender(), units);
+    site.actions().record(orderId.toString(), GATEWAY, ACTION, stall.id(), units, paymentNumber);
+    var _ = account.transfer(orderId, GATEWAY, entry.payment().sender(), units);
   }
 
   private static long sum(List<Order> refunds) {
     return refunds.stream().mapToLong(Order::amount).sum();
-  }
-
-  private static StallAccount account(CustodialStall stall) {
-    return new StallAccount(stall.id(), stall.name(), stall.account());
   }
 }

@@ -1,6 +1,6 @@
 package io.meshpay.site.accounts.sales;
 
-import io.meshpay.gateway.ledger.StallPayment;
+import io.meshpay.site.accounts.sales.index.StallPayment;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;

@@ -1,10 +1,10 @@
 package io.meshpay.site.accounts.sales;
 
-import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.SaleItem;
-import io.meshpay.gateway.ledger.SaleItem.Kind;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
+import io.meshpay.site.accounts.sales.index.SaleItem;
+import io.meshpay.site.accounts.sales.index.SaleItem.Kind;
 import io.meshpay.site.contract.SalesRequest;
 import io.meshpay.site.contract.SalesRequest.ItemTotals;
 import io.meshpay.site.contract.SalesRequest.ProductReport;
@@ -17,17 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The console's {@code products}: the takings of one stall or of all, by what was sold. */
-public final class ProductSales {
+public record ProductSales(SalesSite site, BasketIndex baskets) {
   /** The products with the highest takings are listed, and the export has all. */
   private static final int LISTED_MAX = 300;
-
-  private final SalesSite site;
-  private final BasketIndex baskets;
-
-  ProductSales(SalesSite site, BasketIndex baskets) {
-    this.site = site;
-    this.baskets = baskets;
-  }
 
   ProductReport report(SalesRequest.Products request) throws LedgerException {
     Map<String, List<SaleItem>> byStall =

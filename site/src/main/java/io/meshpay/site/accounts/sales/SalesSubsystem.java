@@ -4,13 +4,13 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
-import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
 import io.meshpay.site.contract.SalesRequest;
 import java.io.IOException;
 import java.util.HashSet;
@@ -22,7 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +62,6 @@ public final class SalesSubsystem implements AutoCloseable {
   private final Executor readers;
   private final Waiting waiting;
   private final ClientCalls calls;
-  private final LongSupplier clockMillis;
   private final MoneyAudit audit;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, SalesFollower> followers = new ConcurrentHashMap<>();
@@ -85,7 +83,6 @@ public final class SalesSubsystem implements AutoCloseable {
     this.readers = readers;
     this.waiting = waiting;
     siteLedger = ledger;
-    clockMillis = ledger.clock()::wallMillis;
     audit =
         new MoneyAudit(
             site,
@@ -123,7 +120,8 @@ public final class SalesSubsystem implements AutoCloseable {
 
   /** Serves the console's operations that {@code docs/reference/site-api.md} describes. */
   public void register(SiteOperations operations, SalesSite.ShiftSource shifts) {
-    SalesOperations own = new SalesOperations(this, site, ledger, calls, clockMillis);
+    SalesOperations own =
+        new SalesOperations(this, site, ledger, calls, siteLedger.clock()::wallMillis);
     ProductSales products = new ProductSales(site, new BasketIndex(ledger.transactions()));
     operations
         .serve(SalesRequest.Sales.class, (_, request) -> own.sales(request))
@@ -131,7 +129,7 @@ public final class SalesSubsystem implements AutoCloseable {
         .serve(SalesRequest.Money.class, (_, _) -> own.money())
         .serve(
             SalesRequest.Export.class,
-            (_, request) -> new CsvExport(site, ledger, shifts).part(request))
+            (_, request) -> new ConsoleExport(site, ledger, shifts).part(request))
         .serve(SalesRequest.Balance.class, (_, request) -> own.balance(request));
   }
 

@@ -1,10 +1,7 @@
 package io.meshpay.site.accounts.sales;
 
-import io.meshpay.gateway.ledger.DepositReturnId;
+import io.meshpay.gateway.ledger.CupDepositId;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.SalesIndex;
-import io.meshpay.gateway.ledger.StallPayment;
-import io.meshpay.gateway.ledger.StallPayment.Kind;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
@@ -13,6 +10,9 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.sales.SalesSite.StallAccount;
+import io.meshpay.site.accounts.sales.index.SalesIndex;
+import io.meshpay.site.accounts.sales.index.StallPayment;
+import io.meshpay.site.accounts.sales.index.StallPayment.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,22 +20,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies and dates the certified orders of one stall, and writes them to the index. */
-final class StallRecorder {
-  private final SalesSite site;
-  private final StallAccount stall;
-  private final SalesIndex index;
-  private final SiteLedger ledger;
-  private final Supplier<List<PublicKey>> gateways;
-
-  StallRecorder(
-      SalesSite site, StallAccount stall, SiteLedger ledger, Supplier<List<PublicKey>> gateways) {
-    this.gateways = gateways;
-    this.site = site;
-    this.stall = stall;
-    this.ledger = ledger;
-    index = new SalesIndex(ledger.ledger());
-  }
-
+record StallRecorder(
+    SalesSite site,
+    StallAccount stall,
+    SalesIndex index,
+    SiteLedger ledger,
+    Supplier<List<PublicKey>> gateways) {
   /**
    * Records orders from the stall's history, and returns how many were new.
    *
@@ -119,9 +109,9 @@ final class StallRecorder {
       case TransferOrder transfer when transfer.recipient().equals(stall.key()) ->
           isSent ? Kind.PLACEHOLDER : isAdvance(transfer) ? Kind.DEPOSIT_ADVANCE : Kind.SALE;
       case TransferOrder transfer when isSent && transfer.recipient().equals(site.feeAccount()) ->
-          DepositReturnId.marks(order) ? Kind.DEPOSIT_HANDOVER : Kind.FEE;
+          CupDepositId.marks(order) ? Kind.DEPOSIT_HANDOVER : Kind.FEE;
       case TransferOrder _ when isSent ->
-          DepositReturnId.marks(order) ? Kind.DEPOSIT_RETURN : Kind.REFUND;
+          CupDepositId.marks(order) ? Kind.DEPOSIT_RETURN : Kind.REFUND;
       case DepositOrder _ -> Kind.SALE;
       case WithdrawalOrder _ -> Kind.PAYOUT;
       case TransferOrder _, ThawOrder _ -> null;
@@ -130,7 +120,7 @@ final class StallRecorder {
 
   /** Any payer can choose a marked order id. */
   private boolean isAdvance(TransferOrder transfer) {
-    return DepositReturnId.marks(transfer) && gateways.get().contains(transfer.payer());
+    return CupDepositId.marks(transfer) && gateways.get().contains(transfer.payer());
   }
 
   /** A refund has the timestamp of the sale that it refunds. */

@@ -12,14 +12,16 @@ import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.mesh.transport.TransportChoice;
 import io.meshpay.node.tls.PemFiles;
-import io.meshpay.site.accounts.custody.CustodialKeys;
-import io.meshpay.site.accounts.custody.SitePlan;
-import io.meshpay.site.accounts.custody.SitePlan.PlannedStall;
-import io.meshpay.site.accounts.custody.SitePlan.PlannedTerminal;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.plan.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan.PlannedStall;
+import io.meshpay.site.accounts.plan.SitePlan.PlannedTerminal;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.console.Organiser;
 import io.meshpay.site.console.OrganiserFile;
-import io.meshpay.site.desk.SiteCashiers;
+import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
+import io.meshpay.site.desk.CashierFile;
 import io.meshpay.site.health.SiteServices;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.build.SiteLayout.Port;
@@ -216,28 +218,23 @@ final class BundleAssembler {
   }
 
   private WebConfig.Desk addDesk(Path directory, URI gateway) {
-    List<SiteCashiers.Login> cashiers =
-        site.cashiers().stream()
-            .map(
-                each ->
-                    new SiteCashiers.Login(
-                        each.name(), each.limitUnits(), logins.cashier(each.name()).code()))
-            .toList();
-    List<Organiser> organisers =
-        site.organiser().allLogins().stream()
-            .map(
-                name ->
-                    new Organiser(
-                        name,
-                        LoginCodes.hash(logins.organiser(name).code()),
-                        site.organiser().readOnlyLogins().contains(name)))
-            .toList();
-    add(directory, SiteCashiers.FILE, REPLACE, SiteCashiers.json(site.event().token(), cashiers));
+    Token token = site.event().token();
+    List<CashierLogin> cashiers = new ArrayList<>();
+    for (SiteFile.CashierEntry each : site.cashiers()) {
+      String hash = LoginCodes.hash(logins.cashier(each.name()).code());
+      cashiers.add(new CashierLogin(each.name(), token.symbol(), each.limitUnits(), hash));
+    }
+    List<Organiser> organisers = new ArrayList<>();
+    for (String name : site.organiser().allLogins()) {
+      String hash = LoginCodes.hash(logins.organiser(name).code());
+      organisers.add(new Organiser(name, hash, site.organiser().readOnlyLogins().contains(name)));
+    }
+    add(directory, CashierFile.PLANNED, REPLACE, CashierFile.json(token, cashiers));
     add(directory, OrganiserFile.NAME, REPLACE, OrganiserFile.toJson(organisers));
     return new WebConfig.Desk(
         gateway,
         copyKey(directory, KeyDirectory.CONSOLE_TOKEN, REPLACE),
-        site.event().token().format(site.event().balanceCapUnits()),
+        token.format(site.event().balanceCapUnits()),
         null,
         new WebConfig.Console(
             add(directory, SiteServices.FILE, REPLACE, services(null)),
@@ -253,17 +250,7 @@ final class BundleAssembler {
   private String services(@Nullable String testSeed) {
     List<SiteServices.Service> services = new ArrayList<>();
     for (MachineEntry each : layout.machines()) {
-      for (MachineManifest.Service service : layout.describe(each).services()) {
-        SiteServices.Role role =
-            switch (service.command()) {
-              case "authority" -> SiteServices.Role.AUTHORITY;
-              case "gateway" -> SiteServices.Role.GATEWAY;
-              default -> each.has(Role.DESK) ? SiteServices.Role.DESK : SiteServices.Role.WEB;
-            };
-        services.add(
-            new SiteServices.Service(
-                each.name(), role, service.directory(), URI.create(service.statusUrl())));
-      }
+      services.addAll(layout.describe(each).monitoredServices());
     }
     return new SiteServices(services, testSeed).toJson();
   }

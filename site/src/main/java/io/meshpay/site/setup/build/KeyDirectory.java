@@ -12,11 +12,11 @@ import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.file.DurableFiles;
-import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.health.SiteServices;
 import io.meshpay.site.setup.build.SiteLayout.Port;
+import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.VersionedJson;
 import java.io.IOException;
@@ -104,7 +104,7 @@ final class KeyDirectory {
     Map<String, String> checksums = new TreeMap<>();
     for (Map.Entry<String, String> file : files.entrySet()) {
       OwnerOnlyFiles.writeDurably(draft.resolve(file.getKey()), file.getValue());
-      checksums.put(file.getKey(), sha256(file.getValue().getBytes(StandardCharsets.UTF_8)));
+      checksums.put(file.getKey(), Bundle.sha256(file.getValue().getBytes(StandardCharsets.UTF_8)));
     }
     PrivateFiles.update(draft.resolve(CHECKSUMS), CHECKSUMS_JSON.write(new Checksums(checksums)));
     PrivateFiles.update(draft.resolve(RECORD), RECORD_JSON.write(layout.record()));
@@ -155,7 +155,7 @@ final class KeyDirectory {
     Map<String, String> keys = new TreeMap<>();
     for (Map.Entry<String, String> each : read(CHECKSUMS, CHECKSUMS_JSON).sha256().entrySet()) {
       byte[] content = read(each.getKey());
-      if (!sha256(content).equals(each.getValue())) {
+      if (!Bundle.sha256(content).equals(each.getValue())) {
         throw unusable(each.getKey(), "damaged");
       }
       keys.put(each.getKey(), new String(content, StandardCharsets.UTF_8));
@@ -210,9 +210,5 @@ final class KeyDirectory {
     byte[] random = new byte[bytes];
     new SecureRandom().nextBytes(random);
     return HexFormat.of().formatHex(random) + "\n";
-  }
-
-  private static String sha256(byte[] content) {
-    return HexFormat.of().formatHex(Digest.newSha256().digest(content));
   }
 }

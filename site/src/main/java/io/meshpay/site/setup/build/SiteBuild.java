@@ -3,7 +3,7 @@ package io.meshpay.site.setup.build;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.site.accounts.custody.CustodialKeys;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;

@@ -170,7 +170,8 @@ public final class Bundle {
     return (sha256(json) + "  " + MachineManifest.FILE + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
-  private static String sha256(byte[] content) {
+  /** Returns a checksum in hexadecimal. */
+  public static String sha256(byte[] content) {
     return Digest.of(Digest.newSha256().digest(content)).toHex();
   }
 }

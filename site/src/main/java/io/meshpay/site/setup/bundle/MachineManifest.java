@@ -6,13 +6,16 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.InputFile;
+import io.meshpay.site.health.SiteServices;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +119,31 @@ public record MachineManifest(
     public boolean has(Role role) {
       return roles.contains(role);
     }
+
+    /** Returns its entries of {@link SiteServices}. */
+    public List<SiteServices.Service> monitoredServices() {
+      return services.stream().map(this::monitored).toList();
+    }
+
+    private SiteServices.Service monitored(Service service) {
+      SiteServices.Role role =
+          switch (service.command()) {
+            case "authority" -> SiteServices.Role.AUTHORITY;
+            case "gateway" -> SiteServices.Role.GATEWAY;
+            default -> has(Role.DESK) ? SiteServices.Role.DESK : SiteServices.Role.WEB;
+          };
+      return new SiteServices.Service(
+          name, role, service.directory(), URI.create(service.statusUrl()));
+    }
+
+    public List<Service> servicesExcept(String command) {
+      return services.stream().filter(each -> !each.command().equals(command)).toList();
+    }
+
+    /** Returns the first service with this {@linkplain Service#command command}. */
+    public Optional<Service> service(String command) {
+      return services.stream().filter(each -> each.command().equals(command)).findFirst();
+    }
   }
 
   /**
@@ -140,11 +168,19 @@ public record MachineManifest(
       return directory + "/" + command() + ".toml";
     }
 
+    /** Returns a gateway's wallet, given the manifest's directory. */
+    public Path wallet(Path data) {
+      return data.resolve(directory).resolve(CommitteeLayout.GATEWAY_WALLET);
+    }
+
+    public Path committeeFile(Path data) {
+      return new CommitteeLayout(data.resolve(directory)).committee();
+    }
+
     /** Reads the newest committee that the service knows, given the manifest's directory. */
     public Committee readCommittee(Path data) throws IOException {
       try {
-        return CommitteeFiles.readCommittee(
-            new CommitteeLayout(data.resolve(directory)).committee());
+        return CommitteeFiles.readCommittee(committeeFile(data));
       } catch (OperatorException e) {
         throw new IOException(e.getMessage(), e);
       }
@@ -270,6 +306,7 @@ public record MachineManifest(
   public Map<String, String> authorities() {
     Map<String, String> authorities = new LinkedHashMap<>();
     for (Machine machine : machines) {
+      // A refund host runs several.
       machine.services().stream()
           .filter(each -> each.command().equals("authority"))
           .forEach(each -> authorities.put(each.directory(), machine.name()));

@@ -7,7 +7,6 @@ import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.command.Finding;
 import io.meshpay.command.client.AuthorityHealthReport;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogState;
@@ -20,7 +19,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.site.accounts.custody.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.health.SiteHealth;
 import io.meshpay.site.health.SiteProblem;
 import io.meshpay.site.health.SiteServices;
@@ -30,6 +29,7 @@ import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import io.meshpay.site.setup.install.HardwareCheck;
 import io.meshpay.site.setup.install.LinuxHost;
+import io.meshpay.site.setup.install.SiteBackup;
 import io.meshpay.site.setup.install.SiteUpgrade;
 import io.meshpay.site.setup.install.SystemSettings;
 import io.meshpay.site.witness.WitnessClient;
@@ -104,10 +104,7 @@ public final class SiteCheck {
     }
 
     SiteServices site = SiteServices.read(host.data().resolve(SiteServices.FILE));
-    Path committeeFile =
-        host.data()
-            .resolve(manifest.machine().services().getFirst().directory())
-            .resolve("committee.json");
+    Path committeeFile = manifest.machine().services().getFirst().committeeFile(host.data());
     MachineManifest.Network network = manifest.network();
     ClientOptions options =
         ClientOptions.ofThisMachine()
@@ -132,7 +129,14 @@ public final class SiteCheck {
     }
     var pages = SiteServices.statusPages(site.services(), null);
     SiteHealth health = new SiteHealth(pages, committee, authorities, Instant.now());
-    report(health, group);
+    for (Finding otherwise : findingsWithoutProblems(health, group)) {
+      List<Finding> problems =
+          health.problems().stream()
+              .map(SiteProblem::toFinding)
+              .filter(each -> each.check().equals(otherwise.check()))
+              .toList();
+      findings.addAll(problems.isEmpty() ? List.of(otherwise) : problems);
+    }
     SiteUpgrade.check(pages).ifPresent(findings::add);
     SigningKey key = site.testKey();
     if (key == null) {
@@ -211,7 +215,7 @@ public final class SiteCheck {
 
   /** A gateway that the log refuses does not run, so it cannot say why. */
   private void checkWriter(WitnessGroup group, Service gateway) throws IOException {
-    Path wallet = host.data().resolve(gateway.directory()).resolve(CommitteeLayout.GATEWAY_WALLET);
+    Path wallet = gateway.wallet(host.data());
     if (Files.exists(LedgerFile.replacedMarkerBeside(wallet))) {
       findings.addFirst(Finding.error("writer", WriterRefusal.REPLACED.message()));
       return;
@@ -225,13 +229,13 @@ public final class SiteCheck {
             .ifPresent(refusal -> findings.add(Finding.error("writer", refusal.message())));
   }
 
-  private void report(SiteHealth health, @Nullable WitnessGroup group) {
-    report(
-        health,
+  /** Returns what each check of the site's health says if it has no problem. */
+  private List<Finding> findingsWithoutProblems(SiteHealth health, @Nullable WitnessGroup group) {
+    List<Finding> checks = new ArrayList<>();
+    checks.add(
         Finding.ok(
             "machines", "all services answer on " + String.join(", ", health.machineNames())));
-    report(
-        health,
+    checks.add(
         health.isFaultTolerant()
             ? Finding.ok(
                 "quorum",
@@ -241,73 +245,52 @@ public final class SiteCheck {
             : Finding.warning(
                 "quorum",
                 "this site is not fault tolerant: one machine's failure stops all payments"));
-    report(
-        health,
+    checks.add(
         Finding.ok(
             "clocks",
             "those that answer agree within %d s; check that it is now %s"
                 .formatted(
                     SiteHealth.CLOCK_SECONDS_MAX, CLOCK.format(Instant.now().atZone(timeZone())))));
     Instant expiry = health.certificateExpiry();
-    report(
-        health,
+    checks.add(
         expiry == null
             ? Finding.untried("expiry", "no web node that answers serves HTTPS")
             : Finding.ok("expiry", "the certificate is valid until " + expiry));
     String needsGateway = "it needs the gateway and the web node on " + deskMachine();
     boolean isServing = health.isGatewayServing();
-    report(
-        health,
+    checks.add(
         isServing
             ? Finding.ok("links", "each web node that answers reaches the gateway")
             : Finding.untried("links", needsGateway));
-    report(
-        health,
+    checks.add(
         isServing
             ? Finding.ok("ledger", "it is up to date with the authorities")
             : Finding.untried("ledger", needsGateway));
     Long copies = health.ledgerCopies();
     if (group != null) {
-      report(
-          health,
+      checks.add(
           copies == null
               ? Finding.untried("copies", needsGateway)
               : Finding.ok("copies", "%d machines have the whole ledger".formatted(copies)));
     }
     Long minutes = health.backupAgeMinutes();
-    report(
-        health,
+    checks.add(
         minutes == null
             ? Finding.untried("backup", "it needs the web node on " + deskMachine())
             : Finding.ok("backup", "the last one is %d min old".formatted(minutes)));
+    return checks;
   }
 
   /** Only the gateway's machine has the event's time zone. The others use their own. */
   private ZoneId timeZone() {
-    for (Service service : manifest.machine().services()) {
-      if (service.command().equals("gateway")) {
-        try {
-          GatewayConfig.Site site =
-              GatewayConfig.read(host.data().resolve(service.settingsFile())).site();
-          if (site != null) {
-            return SitePlan.read(site.plan()).timeZone();
-          }
-        } catch (OperatorException | IOException | IllegalArgumentException _) {
-          // The gateway reports its own files, and the printed time names its zone.
-        }
-      }
+    try {
+      Path settings = host.data().resolve(SiteBackup.gatewayOf(manifest).settingsFile());
+      GatewayConfig.Site site = GatewayConfig.read(settings).site();
+      return site == null ? ZoneId.systemDefault() : SitePlan.read(site.plan()).timeZone();
+    } catch (OperatorException | IOException | IllegalArgumentException _) {
+      // A gateway reports its own files, and the printed time names its zone.
+      return ZoneId.systemDefault();
     }
-    return ZoneId.systemDefault();
-  }
-
-  /** Adds the problems of one check, or else {@code otherwise}. */
-  private void report(SiteHealth health, Finding otherwise) {
-    List<Finding> problems =
-        health.problems().stream()
-            .map(SiteProblem::toFinding)
-            .filter(each -> each.check().equals(otherwise.check()))
-            .toList();
-    findings.addAll(problems.isEmpty() ? List.of(otherwise) : problems);
   }
 
   private String deskMachine() {

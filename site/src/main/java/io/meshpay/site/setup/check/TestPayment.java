@@ -6,7 +6,6 @@ import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
-import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.command.Finding;
 import io.meshpay.protocol.committee.Committee;
@@ -14,8 +13,6 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;
 import java.io.IOException;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -59,7 +56,7 @@ final class TestPayment {
               1,
               account.nextSequenceNumber(),
               0);
-      return describe(pay(client, order, settings), order);
+      return describe(calls.submit(order, Evidence.NONE), order);
     }
   }
 
@@ -76,30 +73,5 @@ final class TestPayment {
           Finding.error(
               CHECK, "the authorities refused " + name + " with " + refused.code() + ADVICE);
     };
-  }
-
-  private static PaymentOutcome pay(
-      CommitteeClient client, TransferOrder order, FlowSettings settings) throws IOException {
-    CompletableFuture<PaymentOutcome> outcome = new CompletableFuture<>();
-    client.pay(
-        order,
-        Evidence.NONE,
-        settings,
-        new PaymentListener() {
-          @Override
-          public void onOutcome(PaymentOutcome ended) {
-            outcome.complete(ended);
-          }
-
-          @Override
-          public void onFailed(Exception cause) {
-            outcome.completeExceptionally(cause);
-          }
-        });
-    try {
-      return outcome.join();
-    } catch (CompletionException e) {
-      throw new IOException("the test payment failed", e.getCause());
-    }
   }
 }

@@ -8,6 +8,7 @@ import io.meshpay.site.setup.bundle.CheckedZip;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
+import io.meshpay.site.setup.install.LinuxHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * The directory, usually on a USB disk, that carries the closed machines to the refund host. It has
@@ -44,15 +44,13 @@ public record HandoverDisk(Path directory) {
 
   /** Returns the names of the machines on the disk. */
   List<String> machines() throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .map(file -> String.valueOf(file.getFileName()))
-          .filter(name -> name.endsWith(SUFFIX))
-          .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-          .filter(name -> name.matches(MachineManifest.MACHINE_NAME))
-          .sorted()
-          .toList();
-    }
+    return LinuxHost.list(directory).stream()
+        .map(file -> String.valueOf(file.getFileName()))
+        .filter(name -> name.endsWith(SUFFIX))
+        .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+        .filter(name -> name.matches(MachineManifest.MACHINE_NAME))
+        .sorted()
+        .toList();
   }
 
   static boolean accepts(String path) {

@@ -106,7 +106,7 @@ public record KeyRotation(
 
   private void plan(ChangeDirectory change, List<Service> voters)
       throws CommandFailure, OperatorException {
-    Path file = RefundHostSettings.committeeFile(data, voters.getFirst());
+    Path file = voters.getFirst().committeeFile(data);
     RefundHost.requireQuorum(CommitteeFiles.readCommittee(file), voters);
     List<Object> words =
         new ArrayList<>(List.of("plan", "--committee", file, "--dir", change.root()));

@@ -126,12 +126,8 @@ public final class MachineHandover {
   }
 
   private @Nullable ClosingLedger openLedger() throws IOException {
-    for (Service service : manifest.machine().services()) {
-      if (service.command().equals("gateway")) {
-        return ClosingLedger.of(data.resolve(service.settingsFile()));
-      }
-    }
-    return null;
+    Service gateway = manifest.machine().service("gateway").orElse(null);
+    return gateway == null ? null : ClosingLedger.of(data.resolve(gateway.settingsFile()));
   }
 
   /** The log stops with its second machine, so later ones get no copy. */

@@ -21,7 +21,6 @@ import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteBackup;
 import io.meshpay.site.setup.install.SiteRestore;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +148,7 @@ public final class RefundHost {
     MachineManifest manifest = manifestOf(desk.site(), moved, options);
     Path deskFiles = machines.resolve(desk.name());
     String testSeed = SiteServices.read(deskFiles.resolve(SiteServices.FILE)).testSeed();
-    List<SiteServices.Service> listed = moved.stream().map(RefundHost::listed).toList();
+    List<SiteServices.Service> listed = manifest.machine().monitoredServices();
 
     if (!disk.claim(NAME, data.resolve(ID_FILE))) {
       throw refusal(
@@ -274,17 +273,6 @@ public final class RefundHost {
         null,
         new Backup(options.backupPlace(), BACKUP_MINUTES, BACKUPS_KEPT),
         List.of());
-  }
-
-  private static SiteServices.Service listed(Service service) {
-    SiteServices.Role role =
-        switch (service.command()) {
-          case "authority" -> SiteServices.Role.AUTHORITY;
-          case "gateway" -> SiteServices.Role.GATEWAY;
-          default -> SiteServices.Role.DESK;
-        };
-    return new SiteServices.Service(
-        NAME, role, service.directory(), URI.create(service.statusUrl()));
   }
 
   /** ZIP keeps no permissions, and a service refuses a key that others can read. */

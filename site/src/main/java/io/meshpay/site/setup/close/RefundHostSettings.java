@@ -3,7 +3,6 @@ package io.meshpay.site.setup.close;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.committee.setup.AuthorityAddresses;
 import io.meshpay.committee.setup.AuthorityTuning;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
@@ -36,7 +35,7 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
   static Committee newestCommittee(Path root, List<Service> services) throws OperatorException {
     Committee newest = null;
     for (Service service : services) {
-      Committee known = CommitteeFiles.readCommittee(committeeFile(root, service));
+      Committee known = CommitteeFiles.readCommittee(service.committeeFile(root));
       if (newest == null || known.epoch() > newest.epoch()) {
         newest = known;
       }
@@ -44,13 +43,9 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
     return Objects.requireNonNull(newest, "a site has services");
   }
 
-  static Path committeeFile(Path root, Service service) {
-    return new CommitteeLayout(root.resolve(service.directory())).committee();
-  }
-
   /** Rewrites a service's settings, and returns it with its new status address. */
   Service rewrite(Service service) throws IOException, OperatorException {
-    DurableFiles.replace(committeeFile(root, service), CommitteeJson.write(onLoopback()));
+    DurableFiles.replace(service.committeeFile(root), CommitteeJson.write(onLoopback()));
     Path file = root.resolve(service.settingsFile());
     int statusPort =
         switch (service.command()) {

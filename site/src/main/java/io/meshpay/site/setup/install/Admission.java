@@ -49,7 +49,7 @@ record Admission(Path directory) {
 
   /** Returns the services that sign with a key of the committee. */
   static List<Service> signers(Machine machine) {
-    return machine.services().stream().filter(each -> !each.command().equals("web")).toList();
+    return machine.servicesExcept("web");
   }
 
   /**

@@ -6,7 +6,6 @@ import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.committee.command.PlanFile;
 import io.meshpay.committee.setup.ChangeDirectory;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -23,14 +22,12 @@ import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +46,6 @@ import org.jspecify.annotations.Nullable;
 public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
   /** The network has only just been started, so commands are tried again. */
   private static final int ATTEMPTS_MAX = 6;
-
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   /**
    * The outcome of a run.
@@ -84,7 +79,7 @@ public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
     Installer installer = new Installer(host, false);
     var _ = installer.install(bundle, true);
     if (!isPlanned) {
-      Path committee = new CommitteeLayout(admission.directory()).committee();
+      Path committee = authority.committeeFile(host.data());
       if (newerCommittee != null) {
         update(committee, newerCommittee);
       }
@@ -222,9 +217,9 @@ public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
 
   /** Returns this machine's authority. */
   public static Service authorityOf(MachineManifest manifest) throws CommandFailure {
-    return manifest.machine().services().stream()
-        .filter(each -> each.command().equals("authority"))
-        .findFirst()
+    return manifest
+        .machine()
+        .service("authority")
         .orElseThrow(
             () ->
                 CommandFailure.usage(
@@ -263,13 +258,7 @@ public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
       command.addAll(
           List.of("--interface", Objects.requireNonNull(manifest.network().networkInterface())));
     }
-    for (int attempt = 1; ; attempt++) {
-      LinuxHost.Exit exit = host.meshpay(command.toArray());
-      if (exit.code() != ExitCode.NO_QUORUM || attempt == ATTEMPTS_MAX) {
-        return exit;
-      }
-      LockSupport.parkNanos(RETRY_DELAY.toNanos());
-    }
+    return host.retry(ATTEMPTS_MAX, each -> each.code() == ExitCode.NO_QUORUM, command);
   }
 
   private static void require(LinuxHost.Exit exit) throws CommandFailure {

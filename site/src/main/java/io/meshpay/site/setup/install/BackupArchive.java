@@ -5,30 +5,19 @@ import io.meshpay.site.setup.bundle.MachineManifest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** A site backup: a ZIP file with the layout of the data directory. */
 final class BackupArchive {
   /** The consistent copy of the gateway's ledger. */
   static final String LEDGER = "ledger";
 
-  private static final CheckedZip ZIP =
+  static final CheckedZip ZIP =
       new CheckedZip(
           "meshpay-site-backup 1",
           "((gateway|web)-\\d+/(\\w[\\w.-]*/)?)?\\w[\\w.-]*",
           "a site backup");
 
   private BackupArchive() {}
-
-  /** Writes an archive atomically and durably. */
-  static void write(Path archive, Map<String, Path> files) throws IOException {
-    ZIP.write(archive, files);
-  }
-
-  /** Returns whether an archive can hold a file with this relative path. */
-  static boolean accepts(String path) {
-    return ZIP.accepts(path);
-  }
 
   /** Unpacks and verifies an archive, and returns the relative paths of its files. */
   static List<String> extract(Path archive, Path directory) throws IOException {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -44,18 +45,12 @@ public record BugReport(LinuxHost host) {
   /** Returns the report, which is plain text. */
   public String render(String version, List<Finding> findings) throws IOException {
     StringBuilder report = new StringBuilder("MeshPay " + version + "\n");
-    add(
-        report,
-        "Checks",
-        findings.stream()
-            .map(
-                each ->
-                    "%s %s: %s"
-                        .formatted(
-                            each.result().name().toLowerCase(Locale.ROOT),
-                            each.check(),
-                            each.text()))
-            .collect(Collectors.joining("\n")));
+    StringJoiner checks = new StringJoiner("\n");
+    for (Finding each : findings) {
+      String result = each.result().name().toLowerCase(Locale.ROOT);
+      checks.add("%s %s: %s".formatted(result, each.check(), each.text()));
+    }
+    add(report, "Checks", checks.toString());
     add(report, "System", matching(host.textOf("/etc/os-release"), "PRETTY_NAME=.*"));
     add(report, "Processor", matching(host.textOf("/proc/cpuinfo"), "(model name|Model)\\s*:.*"));
     add(report, "Memory", matching(host.textOf("/proc/meminfo"), "Mem(Total|Available):.*"));

@@ -1,7 +1,6 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
@@ -60,9 +59,7 @@ record InstallationCheck(LinuxHost host, MachineManifest manifest) {
     for (Service service : MachineManifest.read(host.data()).machine().services()) {
       Path directory = host.data().resolve(service.directory());
       if (service.command().equals("gateway")) {
-        hasLog |=
-            Files.exists(
-                LedgerFile.writerFileBeside(directory.resolve(CommitteeLayout.GATEWAY_WALLET)));
+        hasLog |= Files.exists(LedgerFile.writerFileBeside(service.wallet(host.data())));
       } else if (service.command().equals("authority")
           && !authorities.containsKey(service.directory())
           && Admission.isMember(host.data(), service)) {

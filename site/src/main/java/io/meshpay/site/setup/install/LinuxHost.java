@@ -15,9 +15,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record LinuxHost(Path root, Path data, Path home, String user, Programs programs) {
   public static final String DATA = "/var/lib/meshpay";
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   /** The exit code of a program, and what it has printed on both streams. */
   public record Exit(int code, String output) {
@@ -141,6 +145,17 @@ public record LinuxHost(Path root, Path data, Path home, String user, Programs p
     command.add(home.resolve("meshpay").toString());
     Stream.of(arguments).map(String::valueOf).forEach(command::add);
     return programs.run(command);
+  }
+
+  /** Repeats {@link #meshpay} while a network or a service that it needs is still starting. */
+  Exit retry(int attemptsMax, Predicate<Exit> isTooEarly, List<?> arguments) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      Exit exit = meshpay(arguments.toArray());
+      if (!isTooEarly.test(exit) || attempt == attemptsMax) {
+        return exit;
+      }
+      LockSupport.parkNanos(RETRY_DELAY.toNanos());
+    }
   }
 
   /** Makes the service user the owner of a file or directory. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,10 @@ final class Radios {
     /** Some drivers report no permanent address. */
     boolean hasAddress() {
       return !address.matches("[0:]*");
+    }
+
+    boolean isSameDevice(Radio other) {
+      return hasAddress() ? address.equals(other.address) : equals(other);
     }
   }
 
@@ -155,38 +160,25 @@ final class Radios {
             taken ->
                 present.stream()
                     .filter(radio -> fits(radio, names.getLast(), wanted))
-                    .filter(
-                        radio ->
-                            taken.stream()
-                                .noneMatch(
-                                    other ->
-                                        other.address().equals(radio.address())
-                                            && (radio.hasAddress() || other.equals(radio))))
+                    .filter(radio -> taken.stream().noneMatch(radio::isSameDevice))
                     .map(radio -> Stream.concat(taken.stream(), Stream.of(radio)).toList()));
   }
 
   private CommandFailure refusal(Map<String, Mode> wanted) {
-    String found =
-        present.stream()
-            .map(
-                radio ->
-                    "%s (%s%s)"
-                        .formatted(
-                            radio.name(),
-                            radio.modes() == null
-                                ? "install iw to test it"
-                                : radio.modes().isEmpty()
-                                    ? "neither mode"
-                                    : labels(radio.modes(), " or "),
-                            radio.isInUse() && !wanted.containsKey(radio.name())
-                                ? ", but connected"
-                                : ""))
-            .collect(Collectors.joining(", "));
+    StringJoiner found = new StringJoiner(", ").setEmptyValue("none");
+    for (Radio radio : present) {
+      Set<Mode> modes = radio.modes();
+      String support =
+          modes == null
+              ? "install iw to test it"
+              : modes.isEmpty() ? "neither mode" : labels(modes, " or ");
+      String use = radio.isInUse() && !wanted.containsKey(radio.name()) ? ", but connected" : "";
+      found.add("%s (%s%s)".formatted(radio.name(), support, use));
+    }
     return InstallationCheck.refusal(
         "INTERFACE_MISSING",
         "this machine needs one radio for the %s; its radios: %s. Plug in a suitable adapter, or disconnect one"
-            .formatted(
-                labels(wanted.values(), " and one for the "), found.isEmpty() ? "none" : found));
+            .formatted(labels(wanted.values(), " and one for the "), found));
   }
 
   private static String labels(Collection<Mode> modes, String separator) {

@@ -4,7 +4,6 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.command.file.StagedDirectory;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.node.file.LastBackup;
 import io.meshpay.protocol.file.DurableFiles;
@@ -110,9 +109,9 @@ public final class SiteBackup {
   }
 
   public static Service gatewayOf(MachineManifest manifest) throws IOException {
-    return manifest.machine().services().stream()
-        .filter(service -> service.command().equals("gateway"))
-        .findFirst()
+    return manifest
+        .machine()
+        .service("gateway")
         .orElseThrow(() -> new IOException("the machine " + manifest.name() + " has no gateway"));
   }
 
@@ -139,14 +138,8 @@ public final class SiteBackup {
       requireCurrent(manifest, earlier);
       BackupCounter counter = new BackupCounter(host, manifest);
       Path ledger = work.resolve(BackupArchive.LEDGER);
-      LinuxHost.Exit exit =
-          host.meshpay(
-              "gateway",
-              "backup",
-              "--config",
-              host.data().resolve(gateway.settingsFile()),
-              "--to",
-              ledger);
+      Path settings = host.data().resolve(gateway.settingsFile());
+      LinuxHost.Exit exit = host.meshpay("gateway", "backup", "--config", settings, "--to", ledger);
       if (exit.code() != 0) {
         throw new IOException(exit.output().replace("meshpay: ", ""));
       }
@@ -163,7 +156,7 @@ public final class SiteBackup {
           i++) {
         Files.delete(earlier.get(i));
       }
-      BackupArchive.write(
+      BackupArchive.ZIP.write(
           directory.resolve(String.format(Locale.ROOT, "backup-%08d.zip", number)), files);
       for (Path old : earlier.subList(0, Math.max(0, earlier.size() + 1 - schedule.keep()))) {
         Files.deleteIfExists(old);
@@ -185,9 +178,7 @@ public final class SiteBackup {
     }
     Service gateway = gatewayOf(manifest);
     host.run("systemctl", "stop", SystemSettings.unitOf(gateway));
-    RollbackMarker.beside(
-            host.data().resolve(gateway.directory()).resolve(CommitteeLayout.GATEWAY_WALLET))
-        .invalidate();
+    RollbackMarker.beside(gateway.wallet(host.data())).invalidate();
     throw new IOException(
         "this machine is older than its latest backup, so it could pay twice, and its gateway has been stopped. See \"If an old disk image is put back\" in docs/event/network.md");
   }
@@ -198,10 +189,8 @@ public final class SiteBackup {
     manifest.files().stream()
         .filter(entry -> !entry.path().contains("/"))
         .forEach(entry -> files.put(entry.path(), host.data().resolve(entry.path())));
-    for (Service service : manifest.machine().services()) {
-      if (!service.command().equals("authority")) {
-        collect(host.data().resolve(service.directory()), files);
-      }
+    for (Service service : manifest.machine().servicesExcept("authority")) {
+      collect(host.data().resolve(service.directory()), files);
     }
     return files;
   }
@@ -209,7 +198,7 @@ public final class SiteBackup {
   private void collect(Path directory, Map<String, Path> files) throws IOException {
     for (Path file : LinuxHost.list(directory)) {
       String path = host.data().relativize(file).toString();
-      if (BackupArchive.accepts(path)
+      if (BackupArchive.ZIP.accepts(path)
           && !EXCLUDED.matcher(String.valueOf(file.getFileName())).matches()) {
         if (Files.isDirectory(file)) {
           collect(file, files);

@@ -2,7 +2,6 @@ package io.meshpay.site.setup.install;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.command.file.StagedDirectory;
-import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.protocol.error.ExitCode;
@@ -18,12 +17,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -39,8 +35,6 @@ public final class SiteRestore {
 
   /** The network and the gateway have only just been started, so commands are tried again. */
   private static final int ATTEMPTS_MAX = 12;
-
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   /** How complete the restored site is. */
   public enum Outcome {
@@ -169,10 +163,7 @@ public final class SiteRestore {
           "the gateway has never run on this machine. If it is to replace the desk machine, switch that one off for good, and then add --replacement");
     }
     new InstallationCheck(host, manifest).requireEquipment();
-    List<Service> services =
-        manifest.machine().services().stream()
-            .filter(each -> !each.command().equals("authority"))
-            .toList();
+    List<Service> services = manifest.machine().servicesExcept("authority");
     Installer installer = new Installer(host, false);
     SystemChanges changes = new SystemChanges(host, false);
     installer.writeManifest(manifest, changes);
@@ -197,9 +188,7 @@ public final class SiteRestore {
             !isRolledBack && (isOwnMachine || isSetting));
       }
     }
-    Files.deleteIfExists(
-        LedgerFile.replacedMarkerBeside(
-            host.data().resolve(gateway.directory()).resolve(CommitteeLayout.GATEWAY_WALLET)));
+    Files.deleteIfExists(LedgerFile.replacedMarkerBeside(gateway.wallet(host.data())));
     installer.restrictData();
     // The mesh must be up, but the desk must not serve before the ledger is complete.
     changes.keepStopped(services.stream().map(SystemSettings::unitOf).toList());
@@ -224,7 +213,7 @@ public final class SiteRestore {
       if (isFromLog) {
         return Outcome.NOTHING_LOST;
       }
-      return !manifest.machine().has(Role.DESK) || replayDesk(services)
+      return !manifest.machine().has(Role.DESK) || replayDesk(manifest.machine())
           ? Outcome.FROM_BACKUP
           : Outcome.DESK_INCOMPLETE;
     } finally {
@@ -261,7 +250,8 @@ public final class SiteRestore {
     if (Files.exists(ledger)) {
       command.addAll(List.of("--from", ledger));
     }
-    LinuxHost.Exit exit = retry(each -> each.code() == ExitCode.NO_QUORUM, command.toArray());
+    LinuxHost.Exit exit =
+        host.retry(ATTEMPTS_MAX, each -> each.code() == ExitCode.NO_QUORUM, command);
     if (exit.code() != ExitCode.DONE) {
       throw CommandFailure.failed(
               exit.output().replace("meshpay: ", "")
@@ -272,18 +262,13 @@ public final class SiteRestore {
     return exit.output().contains(LogWriter.TAKEN_OVER);
   }
 
-  private boolean replayDesk(List<Service> services) throws IOException {
-    Service desk =
-        services.stream().filter(each -> each.command().equals("web")).findFirst().orElseThrow();
+  private boolean replayDesk(MachineManifest.Machine desk) throws IOException {
+    Path settings = host.data().resolve(desk.service("web").orElseThrow().settingsFile());
     LinuxHost.Exit exit =
-        retry(
+        host.retry(
+            ATTEMPTS_MAX,
             each -> each.json().path("code").asString("").equals("GATEWAY_UNAVAILABLE"),
-            "web",
-            "cashier",
-            "replay",
-            "--json",
-            "--config",
-            host.data().resolve(desk.settingsFile()));
+            List.of("web", "cashier", "replay", "--json", "--config", settings));
     JsonNode json = exit.json();
     progress.accept(
         json.has("topUps")
@@ -291,17 +276,6 @@ public final class SiteRestore {
             : json.path("message").asString(exit.output()));
     json.path("problems").forEach(problem -> progress.accept(problem.asString()));
     return exit.code() == ExitCode.DONE;
-  }
-
-  private LinuxHost.Exit retry(Predicate<LinuxHost.Exit> isTooEarly, Object... arguments)
-      throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      LinuxHost.Exit exit = host.meshpay(arguments);
-      if (!isTooEarly.test(exit) || attempt == ATTEMPTS_MAX) {
-        return exit;
-      }
-      LockSupport.parkNanos(RETRY_DELAY.toNanos());
-    }
   }
 
   private void systemctl(String command, List<Service> services) throws IOException {

@@ -40,10 +40,7 @@ public record SiteUpgrade(LinuxHost host) {
    */
   public List<String> finalizeMachine(boolean isInstalled) throws IOException, CommandFailure {
     try (var _ = host.lock()) {
-      List<Service> services =
-          MachineManifest.read(host.data()).machine().services().stream()
-              .filter(each -> !each.command().equals("web"))
-              .toList();
+      List<Service> services = Admission.signers(MachineManifest.read(host.data()).machine());
       requireUpgraded();
       for (Service service : services) {
         if (isInstalled && service.command().equals("gateway")) {

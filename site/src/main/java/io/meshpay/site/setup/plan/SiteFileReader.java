@@ -11,9 +11,9 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.custody.CardLimits;
+import io.meshpay.site.accounts.plan.CardLimits;
+import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.TillRequest.RefundTerms;
-import io.meshpay.site.desk.SiteCashiers;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
 import io.meshpay.site.setup.plan.Mistakes.Place;
@@ -349,7 +349,8 @@ final class SiteFileReader {
   private static String cashierName(String text) {
     String name = Values.name(NAME_BYTES_MAX).apply(text);
     Values.check(
-        SiteCashiers.isName(name), "use at most 32 letters, digits and hyphens, no spaces");
+        DeskNodeRequest.CASHIER_NAME.matcher(name).matches(),
+        "use at most 32 letters, digits and hyphens, no spaces");
     return name;
   }
 }

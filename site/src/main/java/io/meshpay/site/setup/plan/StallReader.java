@@ -3,16 +3,17 @@ package io.meshpay.site.setup.plan;
 import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.bank.CreditTransfer;
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.list.StallList;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.Spelling;
-import io.meshpay.site.accounts.custody.CustodialStall;
-import io.meshpay.site.accounts.custody.SitePlan;
-import io.meshpay.site.accounts.custody.SitePlan.Product;
-import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.plan.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan.Product;
+import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.setup.plan.Mistakes.Place;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
 import java.io.IOException;
@@ -196,6 +197,11 @@ final class StallReader {
   }
 
   private void forEachRow(Fields lists, String key, StallList list, Consumer<Fields> action) {
+    String sheet = lists.optional(key + "Sheet", text -> text);
+    SheetChoice choice = new SheetChoice(sheet, key + "Sheet under [lists]");
+    if (sheet != null && !lists.has(key)) {
+      lists.reject(key + "Sheet", "%sSheet needs a workbook; add %<s".formatted(key));
+    }
     String file = lists.optional(key, text -> SiteFileReader.existingFile(directory, text));
     if (file == null) {
       areNamesComplete &= !lists.has(key);
@@ -204,7 +210,7 @@ final class StallReader {
     try {
       byte[] bytes = InputFile.readWhole(directory.resolve(file), LIST_BYTES_MAX);
       for (StallList.Line line :
-          list.read(bytes, token, text -> warnings.add(file + ": " + text))) {
+          list.read(bytes, choice, token, text -> warnings.add(file + ": " + text))) {
         Place place = new Place(file, line.number());
         if (line.problem() != null) {
           mistakes.add(place, line.problem());

@@ -5,7 +5,7 @@ import io.meshpay.gateway.list.AmountParser;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.text.Spelling;
-import io.meshpay.site.accounts.custody.StallSettings;
+import io.meshpay.site.accounts.plan.StallSettings;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;

@@ -26,7 +26,7 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.site.accounts.custody.LogCopyFile;
+import io.meshpay.site.accounts.action.LogCopyFile;
 import io.meshpay.site.api.LoginCodes;
 import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.CashierRequest.CashOut;

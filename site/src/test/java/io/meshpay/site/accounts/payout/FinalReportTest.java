@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.payout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -40,7 +41,13 @@ final class FinalReportTest {
       MoneySummary money =
           new MoneySummary(status, CashFlow.read(ledger, "EUR"), 0, 0, 0, 0, 0L, reasons);
       return SiteJson.toTree(
-          new FinalReport(new Token(1, "EUR", 2), money, Map.of(), List.of(), List.of())
+          new FinalReport(
+                  new Token(1, "EUR", 2),
+                  money,
+                  Map.of(),
+                  new BankBalance(BankBalance.Status.UNKNOWN, 0, 0, null),
+                  List.of(),
+                  List.of())
               .describe(
                   new PayoutRequest.Heading(
                       "Fair", "Club", 0, new PayoutRequest.Currency("EUR", 2))));

@@ -8,13 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.site.accounts.custody.CardLimits;
-import io.meshpay.site.accounts.custody.SitePlan;
-import io.meshpay.site.accounts.custody.SitePlan.Product;
+import io.meshpay.site.accounts.plan.CardLimits;
+import io.meshpay.site.accounts.plan.SitePlan;
+import io.meshpay.site.accounts.plan.SitePlan.Product;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -268,6 +271,38 @@ final class SiteFileTest {
         "Stand;Artikel;Preis\nGrill;Käse;3,00\nGrill;Öl;1,00\n"
             .getBytes(Charset.forName("x-MacRoman")));
     assertOnly("products.csv: ", "Mac Roman");
+  }
+
+  @Test
+  void eachListIsReadFromItsSheetOfOneWorkbook() throws Exception {
+    try (OutputStream file = Files.newOutputStream(directory.resolve("lists.xlsx"));
+        Workbook book = new Workbook(file, "test", null)) {
+      fill(book.newWorksheet("Old"), PRODUCTS.replace("4.50", "4.00"));
+      fill(book.newWorksheet("Stalls"), STALLS);
+      fill(book.newWorksheet("Prices"), PRODUCTS);
+    }
+    site.append("stalls = 'lists.xlsx'\nstallsSheet = 'Stalls'\nproducts = 'lists.xlsx'\n");
+    assertOnly("lists.xlsx: several sheets", "\"Prices\" with productsSheet under [lists]");
+    site.append("productsSheet = 'Prices'\n");
+    assertEquals(List.of(new Product("Bratwurst", 450)), read().stalls().getLast().products());
+
+    site.replace("'Stalls'", "'Stands'");
+    assertOnly("lists.xlsx: \"Stands\" does not identify", "with stallsSheet");
+    Files.writeString(directory.resolve("stalls.csv"), STALLS);
+    site.replace("stalls = 'lists.xlsx'", "stalls = 'stalls.csv'");
+    assertOnly("stalls.csv: it is not a workbook", "remove stallsSheet");
+    site.replace("stallsSheet = 'Stands'", "").replace("products = 'lists.xlsx'", "");
+    assertOnly(SiteFile.NAME, "productsSheet needs a workbook");
+  }
+
+  private static void fill(Worksheet sheet, String csv) {
+    List<String> rows = csv.lines().toList();
+    for (int row = 0; row < rows.size(); row++) {
+      String[] cells = rows.get(row).split(",", -1);
+      for (int column = 0; column < cells.length; column++) {
+        sheet.value(row, column, cells[column]);
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,291 @@
+// The forms that book a statement entry, and undo that.
+import { formatAddress, formatIban, InputError, parseAddress } from '@meshpay/client';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { Checkbox, Facts, Notice, TextField, useFormat } from '../common/index.js';
+import { CommandForm } from './command.js';
+import type { BankEntry, Queries, Transfer } from './responses.js';
+import { lookUp, useFigures } from './session.js';
+import { useBookingHelp, useBookingName, useText, useWaitReason } from './text/reconcile.js';
+import { chargeOf, TransferChoice } from './transfers.js';
+import { useAmount } from './ui.js';
+
+type Kind = keyof ReturnType<typeof useBookingName>;
+
+const UNPOSTED: readonly Kind[] = ['recorded', 'not-ours'];
+const EITHER_WAY: readonly Kind[] = [
+  'safe-deposit',
+  'terminal-deposit',
+  'charge',
+  'overpayment',
+  ...UNPOSTED,
+];
+
+function kindsFor({ units }: BankEntry): readonly Kind[] {
+  if (units === undefined) return UNPOSTED;
+  return units > 0n ? ['top-up', 'failed-payout', ...EITHER_WAY] : ['payout', ...EITHER_WAY];
+}
+
+function readAddress(typed: string): string | undefined {
+  try {
+    return formatAddress(parseAddress(typed.replace(/\s/g, '')));
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+export function useEntryAmount(): (entry: BankEntry) => string {
+  const { signed } = useFigures();
+  return ({ units, amount, currency }) =>
+    units === undefined ? `${amount} ${currency}` : signed(units);
+}
+
+export function EntryName({ entry }: { entry: BankEntry }): VNode {
+  const { day } = useFormat();
+  const name = [entry.day && day(entry.day), entry.party].filter(Boolean).join(' · ');
+  return (
+    <>
+      <bdi>{name || entry.entry}</bdi>
+      <small class="muted">{entry.text || entry.reference}</small>
+    </>
+  );
+}
+
+function EntryFacts(props: { entry: BankEntry; more?: [string, string | undefined][] }): VNode {
+  const { entry, more = [] } = props;
+  const t = useText();
+  const { day } = useFormat();
+  const rows: [string, string | undefined][] = [
+    [t.amount, useEntryAmount()(entry)],
+    [t.day, entry.day && day(entry.day)],
+    [t.otherAccount, entry.otherAccount ? formatIban(entry.account) : ''],
+    [t.party, `${entry.party} ${formatIban(entry.partyAccount)}`.trim()],
+    [t.text, entry.text],
+    [t.reference, [...new Set([entry.reference, entry.endToEndId])].join(' ').trim()],
+    ...more,
+  ];
+  return <Facts rows={rows.filter(([, value]) => value)} />;
+}
+
+function KindChoice(props: {
+  kinds: readonly Kind[];
+  value: Kind | undefined;
+  onChange: (kind: Kind) => void;
+}): VNode {
+  const t = useText();
+  const names = useBookingName();
+  const help = useBookingHelp();
+  return (
+    <div class="card choices" role="radiogroup" aria-label={t.what}>
+      <strong>{t.what}</strong>
+      {props.kinds.map((each) => (
+        <label key={each}>
+          <input
+            type="radio"
+            name="kind"
+            checked={each === props.value}
+            onChange={() => props.onChange(each)}
+          />
+          <span>
+            {names[each]}
+            {each === props.value && <small class="muted">{help[each]}</small>}
+          </span>
+        </label>
+      ))}
+    </div>
+  );
+}
+
+/** Nothing is chosen at first, because the entry waits only if the gateway cannot tell. */
+export function BookEntry(props: {
+  entry: BankEntry;
+  deposits: Queries['bank-entries']['deposits'];
+}): VNode {
+  const { entry } = props;
+  const { units = 0n } = entry;
+  const t = useText();
+  const names = useBookingName();
+  const reason = lookUp(useWaitReason(), entry.reason ?? '');
+  const help = useBookingHelp();
+  const { money } = useFigures();
+  const [kind, setKind] = useState<Kind>();
+  const [typed, setTyped] = useState(entry.address);
+  const [chosen, setChosen] = useState<Transfer>();
+  const [typedCharge, chargeField] = useAmount(t.charge, 0n);
+  const [confirmedKind, setConfirmedKind] = useState<Kind>();
+
+  const isTopUp = kind === 'top-up';
+  const isTransfer = kind === 'payout' || kind === 'failed-payout';
+  const isDeposit = kind === 'safe-deposit' || kind === 'terminal-deposit';
+  const address = isTopUp ? readAddress(typed) : undefined;
+  const transfer = isTransfer ? chosen : undefined;
+  const chargeUnits = isDeposit ? typedCharge : transfer && chargeOf(transfer, units);
+  const recorded = props.deposits.filter(({ source }) => kind === `${source}-deposit`);
+  const isLinked = recorded.some((each) => each.units === units + (chargeUnits ?? 0n));
+  const isRisky = isDeposit
+    ? recorded.length > 0 && !isLinked
+    : entry.risky && (isTopUp || kind === 'failed-payout');
+  const confirmed = kind === confirmedKind;
+  const isComplete = isTopUp
+    ? address !== undefined
+    : !(isTransfer || isDeposit) || chargeUnits !== undefined;
+  const body = {
+    entries: [entry.entry],
+    address,
+    transfer: transfer?.transfer,
+    chargeUnits,
+    confirmed,
+  };
+  const confirmation = (
+    <Checkbox
+      label={t.confirmRisk}
+      checked={confirmed}
+      onChange={(isOn) => setConfirmedKind(isOn ? kind : undefined)}
+    />
+  );
+  return (
+    <CommandForm
+      title={t.bookEntry}
+      label={t.book}
+      command={
+        kind && isComplete && (confirmed || !isRisky)
+          ? {
+              operation: 'book-entries',
+              body: { ...body, as: kind },
+              subject: names[kind],
+              units: entry.units,
+            }
+          : undefined
+      }
+      review={
+        <>
+          <EntryFacts
+            entry={entry}
+            more={[
+              [t.bookAs, kind && names[kind]],
+              [t.recipient, address ?? transfer?.to],
+              [t.charge, chargeUnits ? money(chargeUnits) : ''],
+            ]}
+          />
+          {kind && <Notice>{isLinked ? t.linked : help[kind]}</Notice>}
+        </>
+      }
+    >
+      <EntryFacts entry={entry} />
+      <Notice kind={entry.risky ? 'warning' : 'info'}>{reason}</Notice>
+      <KindChoice kinds={kindsFor(entry)} value={kind} onChange={setKind} />
+      {isTopUp && (
+        <TextField
+          label={t.address}
+          value={typed}
+          onInput={setTyped}
+          error={typed && !address ? t.invalidAddress : undefined}
+          maxLength={100}
+          verbatim
+        />
+      )}
+      {isTransfer && <TransferChoice entry={entry} value={chosen} onChange={setChosen} />}
+      {isDeposit && chargeField}
+      {isLinked ? (
+        <Notice>{t.linked}</Notice>
+      ) : (
+        recorded.map((each, index) => (
+          <Notice key={index} kind="warning">
+            {t.recordedDeposit(money(each.units))}{' '}
+            {each.units > units && t.chargeIfSame(money(each.units - units))}
+          </Notice>
+        ))
+      )}
+      {isRisky && confirmation}
+      {(isTopUp || isTransfer) && !isRisky && (
+        <details>
+          <summary>{t.afterWarning}</summary>
+          {confirmation}
+        </details>
+      )}
+    </CommandForm>
+  );
+}
+
+/** Clears the entries of an account that the event shares with other business. */
+export function BookSeveral({ entries }: { entries: readonly BankEntry[] }): VNode {
+  const t = useText();
+  const names = useBookingName();
+  const amountOf = useEntryAmount();
+  const [kind, setKind] = useState<Kind>();
+  const [chosen, setChosen] = useState<string[]>([]);
+  const isAll = chosen.length === entries.length;
+  const toggle = (id: string): void =>
+    setChosen(chosen.includes(id) ? chosen.filter((each) => each !== id) : [...chosen, id]);
+  return (
+    <CommandForm
+      title={t.bookSeveral}
+      label={t.book}
+      command={
+        kind && chosen.length > 0
+          ? { operation: 'book-entries', body: { entries: chosen, as: kind }, subject: names[kind] }
+          : undefined
+      }
+    >
+      <KindChoice kinds={['charge', ...UNPOSTED]} value={kind} onChange={setKind} />
+      <div class="card choices">
+        <label>
+          <input
+            type="checkbox"
+            checked={isAll}
+            onChange={() => setChosen(isAll ? [] : entries.map(({ entry }) => entry))}
+          />
+          <strong>{t.all}</strong>
+        </label>
+        {entries.map((each) => (
+          <label key={each.entry}>
+            <input
+              type="checkbox"
+              checked={chosen.includes(each.entry)}
+              onChange={() => toggle(each.entry)}
+            />
+            <span>
+              {amountOf(each)} · <EntryName entry={each} />
+            </span>
+          </label>
+        ))}
+      </div>
+    </CommandForm>
+  );
+}
+
+export function UndoBooking(props: {
+  entry: BankEntry;
+  booking: NonNullable<BankEntry['booking']>;
+}): VNode {
+  const { entry, booking } = props;
+  const t = useText();
+  const { money } = useFigures();
+  const name = lookUp(useBookingName(), booking.as);
+  const warning = lookUp({ 'top-up': t.undoTopUp, 'failed-payout': t.paidHelp }, booking.as);
+  return (
+    <CommandForm
+      title={t.undoBooking}
+      label={t.undo}
+      isDangerous={warning !== undefined}
+      command={{
+        operation: 'undo-booking',
+        body: { entry: entry.entry, number: booking.number },
+        subject: name,
+        units: entry.units,
+      }}
+    >
+      <EntryFacts
+        entry={entry}
+        more={[
+          [t.bookedAs, name],
+          [booking.as === 'top-up' ? t.recipient : t.transfer, booking.subject],
+          [t.charge, booking.chargeUnits ? money(booking.chargeUnits) : ''],
+        ]}
+      />
+      <p>{t.undoHelp}</p>
+      {warning && <Notice kind="warning">{warning}</Notice>}
+    </CommandForm>
+  );
+}

@@ -1,0 +1,426 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.ledger.ActionTable;
+import io.meshpay.gateway.ledger.BankBooking;
+import io.meshpay.gateway.ledger.BankBooking.Choice;
+import io.meshpay.gateway.ledger.BankBooking.Decision;
+import io.meshpay.gateway.ledger.BankEntry;
+import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLineRepository;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.ledger.CreditLimits;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.list.PayeeAddress;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The treasurer's decisions about waiting entries and failed transfers, for the console and the
+ * command line. Make every change in a transaction, which a refusal must roll back.
+ *
+ * <ul>
+ *   <li>Only a waiting entry can be booked, so the second of two treasurers is refused.
+ *   <li>Undoing posts the opposite. What has been paid since stays paid, as an overpayment.
+ *   <li>An entry credits an address at most once, however often it is booked and undone.
+ * </ul>
+ *
+ * @param iban the organiser's account; empty if only the bank orders name it
+ */
+public record BankBookings(
+    PrimaryLedger ledger, Committee committee, String iban, LongSupplier clockMillis) {
+  /**
+   * An attempt to pay a withdrawal by bank, and where it went, which may have been corrected since.
+   */
+  public record Transfer(Payout attempt, WithdrawalRecord withdrawal, String to) {
+    /** Returns its EndToEndId. One that was made by hand has none, and gets a similar name. */
+    public String id() {
+      return PayoutEndToEndId.of(withdrawal, attempt.number())
+          + (attempt.number() == 0 ? "-" + attempt.id() : "");
+    }
+
+    /** Returns what has become of its money, whether or not that was owed. */
+    public Payout.State state() {
+      return attempt.postedOverpayments() > 0 ? Payout.State.DONE : attempt.state();
+    }
+  }
+
+  public WaitingList list() throws LedgerException {
+    return new WaitingList(ledger, committee, iban, List.of(), new Reconciliation());
+  }
+
+  /** Returns all transfers, newest first. */
+  public List<Transfer> transfers() throws LedgerException {
+    List<Transfer> transfers = new ArrayList<>();
+    for (Payout each : ledger.payouts().transfers().reversed()) {
+      BookedWithdrawal booked = ledger.withdrawals().find(each.withdrawalId());
+      WithdrawalRecord withdrawal = Objects.requireNonNull(booked).withdrawal();
+      String to = withdrawal.withRecipient(ledger.payouts().payee(each)).visibleRecipient();
+      transfers.add(new Transfer(each, withdrawal, to));
+    }
+    return transfers;
+  }
+
+  private Transfer transfer(String id) throws SiteRefusal, LedgerException {
+    return transfers().stream()
+        .filter(each -> each.id().equals(id))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new SiteRefusal(
+                    "UNKNOWN_PAYOUT", "the ledger has no such transfer; choose one from its list"));
+  }
+
+  /**
+   * Marks a transfer as failed, or a failed one as paid after all. Only an overpayment that no
+   * statement shows needs a finalized upgrade, because release 1.1.0 would count its debit again.
+   */
+  public void mark(String id, boolean hasFailed, String caller)
+      throws SiteRefusal, LedgerException {
+    Transfer transfer = transfer(id);
+    Payout attempt = transfer.attempt();
+    if (!hasFailed
+        && !attempt.isLive()
+        && attempt.debits() == 0
+        && ledger.payouts().live(attempt.withdrawalId()) != null
+        && !new BankLineRepository(ledger).isFinalized()) {
+      throw new SiteRefusal(
+          "NOT_FINALIZED",
+          "another payout has replaced this transfer, and marking both as paid needs a finalized upgrade; import the statement with its debit, mark the other one as failed if it was not made, or run \"meshpay gateway finalize\", at a site \"meshpay site finalize\"");
+    }
+    if (!(hasFailed ? ledger.payouts().markFailed(attempt) : ledger.payouts().markPaid(attempt))) {
+      throw new SiteRefusal(
+          "TRANSFER_CHANGED",
+          "this transfer is already marked so, or a statement contradicts the mark; list the transfers again");
+    }
+    log(
+        caller,
+        hasFailed ? "transfer-failed" : "transfer-paid",
+        transfer.withdrawal().amount(),
+        id);
+  }
+
+  /**
+   * Books waiting entries.
+   *
+   * @param isConfirmed whether the treasurer has checked that a risky booking counts nothing twice
+   */
+  public void book(Set<String> ids, Decision decision, boolean isConfirmed)
+      throws SiteRefusal, LedgerException {
+    WaitingList list = list();
+    if (!list.canBook()) {
+      throw new SiteRefusal(
+          "NOT_FINALIZED",
+          "booking an entry needs a finalized upgrade; run \"meshpay gateway finalize\", or at a site \"meshpay site finalize\"");
+    }
+    Choice choice = decision.choice();
+    boolean hasSubject = choice == Choice.TOP_UP || choice.namesTransfer();
+    require(
+        hasSubject != decision.subject().isEmpty(),
+        "give an address for a top-up, a transfer for a payout, and otherwise neither");
+    require(
+        ids.size() == 1 || (!hasSubject && choice.source() == null),
+        "book such entries one by one");
+    require(
+        decision.chargeUnits() == 0 || choice.namesTransfer() || choice.source() != null,
+        "only a payout or a deposit has a charge");
+    List<StatementEntry> entries =
+        list.waiting().stream().filter(each -> ids.contains(each.id())).toList();
+    if (entries.size() != ids.size()) {
+      throw changed();
+    }
+    for (StatementEntry entry : entries) {
+      WaitReason reason = Objects.requireNonNull(entry.reason());
+      if (choice == Choice.TOP_UP || choice == Choice.FAILED_PAYOUT) {
+        require(entry.line().isCredit(), "it is a debit");
+        confirm(isConfirmed || !reason.isRisky, reason.text);
+      }
+      String link =
+          switch (choice) {
+            case TOP_UP -> topUp(list, entry, decision.subject(), isConfirmed);
+            case PAYOUT, FAILED_PAYOUT -> linkTransfer(list, entry, decision, isConfirmed);
+            case SAFE_DEPOSIT, TERMINAL_DEPOSIT -> linkDeposit(list, entry, decision, isConfirmed);
+            case CHARGE, OVERPAYMENT, RECORDED, NOT_OURS -> "";
+          };
+      post(entry, decision, link, 1);
+      if (choice == Choice.OVERPAYMENT && entry.line().isCredit()) {
+        require(
+            ledger
+                    .journal()
+                    .balances(entry.line().currency())
+                    .getOrDefault(Posting.OVERPAYMENTS, 0L)
+                >= 0,
+            "it is more than was overpaid");
+      }
+      list.repository.addBooking(entry.line(), decision, link, clockMillis.getAsLong());
+      log(decision.caller(), "book-entries", loggedUnits(entry, decision), choice.text());
+    }
+  }
+
+  /**
+   * Undoes an entry's booking.
+   *
+   * @param number the booking that the caller has seen; null for whichever is in force
+   */
+  public void undo(String id, @Nullable Long number, String caller)
+      throws SiteRefusal, LedgerException {
+    WaitingList list = list();
+    StatementEntry entry =
+        list.entries().stream()
+            .filter(each -> each.id().equals(id))
+            .findAny()
+            .orElseThrow(BankBookings::changed);
+    BankBooking booking = entry.booking();
+    if (booking == null || (number != null && number != booking.number())) {
+      throw changed();
+    }
+    Decision decision = booking.decision();
+    if (decision.choice().namesTransfer()) {
+      ledger
+          .payouts()
+          .unlink(
+              transfer(decision.subject()).attempt(),
+              entry.line().isCredit(),
+              Payout.State.valueOf(booking.link()));
+    } else if (decision.choice() == Choice.TOP_UP) {
+      postFromBank(entry, Posting.Kind.OVERPAYMENT, Posting.OVERPAYMENTS, units(entry));
+    }
+    post(entry, decision, booking.link(), -1);
+    list.repository.markUndone(booking);
+    log(caller, "undo-booking", loggedUnits(entry, decision), decision.choice().text());
+  }
+
+  /** Returns the key of the credit. It follows from the bank's data, and so outlives a restore. */
+  private String topUp(WaitingList list, StatementEntry entry, String typed, boolean isConfirmed)
+      throws SiteRefusal, LedgerException {
+    String address = PayeeAddress.parse(typed);
+    long units = units(entry);
+    Function<String, Credit> credit =
+        key -> new Credit(key, address, entry.line().currency(), units, entry.line().partyName());
+    List<String> undone =
+        entry.bookings.stream()
+            .filter(each -> each.decision().choice() == Choice.TOP_UP)
+            .map(BankBooking::link)
+            .toList();
+    List<Credit> earlier =
+        ledger
+            .preview(
+                Stream.concat(undone.stream(), entry.creditKeys.stream())
+                    .distinct()
+                    .map(credit)
+                    .toList())
+            .stream()
+            .filter(each -> !each.isNew())
+            .map(CreditBooking::credit)
+            .toList();
+    String key =
+        earlier.stream()
+            .filter(each -> each.account().equals(address))
+            .map(Credit::requestId)
+            .findFirst()
+            .orElse(null);
+    if (key == null) {
+      for (Credit each : earlier) {
+        require(
+            undone.contains(each.requestId()),
+            "it was already credited to " + each.account() + "; book it with that address");
+        confirm(isConfirmed, "it was already credited to " + each.account());
+      }
+      List<String> lost =
+          list.history
+              .twins(entry)
+              .filter(StatementEntry::awaitsLostTopUp)
+              .map(StatementEntry::id)
+              .toList();
+      require(
+          lost.isEmpty(),
+          "a restore has recovered what may be its top-up; first book that again for entry "
+              + String.join(" or ", lost));
+      confirm(
+          isConfirmed
+              || new RecoveryRepository(ledger)
+                  .unmatched().stream()
+                      .map(RecoveryRepository.Unmatched::credit)
+                      .noneMatch(each -> each.account().equals(address) && each.amount() == units),
+          "a restore has recovered an equal top-up of this address");
+      key =
+          earlier.isEmpty()
+              ? entry.creditKeys.getFirst()
+              : earlier.getFirst().requestId() + "/" + address;
+    }
+    String violation = CreditLimits.violation(committee, credit.apply(key));
+    require(violation == null, String.valueOf(violation));
+    ledger.book(List.of(credit.apply(key)), Channel.BANK);
+    postFromBank(
+        entry, Posting.Kind.OVERPAYMENT, Posting.OVERPAYMENTS, undone.contains(key) ? -units : 0);
+    return key;
+  }
+
+  /** Returns the transfer's state before any booking, so that they can be undone in any order. */
+  private String linkTransfer(
+      WaitingList list, StatementEntry entry, Decision decision, boolean isConfirmed)
+      throws SiteRefusal, LedgerException {
+    Transfer transfer = transfer(decision.subject());
+    BankLine line = entry.line();
+    require(line.isCredit() == (decision.choice() == Choice.FAILED_PAYOUT), "it is a credit");
+    long grossUnits = (units(entry) + decision.chargeUnits()) * (line.isCredit() ? 1 : -1);
+    require(
+        grossUnits == transfer.withdrawal().amount()
+            && line.currency().equals(transfer.withdrawal().token()),
+        "its amount must differ from the transfer's by exactly the charge");
+    // Equal amounts hide a mix-up from the balance. A transfer by hand may quote an earlier one.
+    String named = PayoutEndToEndId.find(entry.any(each -> each.references().endToEndId()));
+    for (Transfer other : named.equals(transfer.id()) ? List.<Transfer>of() : transfers()) {
+      boolean isSibling = other.attempt().withdrawalId() == transfer.attempt().withdrawalId();
+      require(
+          !other.id().equals(named) || (isSibling && transfer.attempt().number() == 0),
+          "the bank says that it belongs to transfer " + named);
+      if (isSibling && line.isCredit() && transfer.attempt().isLive()) {
+        confirm(
+            isConfirmed || !ledger.payouts().isMarkedFailed(other.attempt()),
+            "it may be the return of " + other.id() + ", which was marked as failed");
+      }
+    }
+    String party = entry.any(BankLine::partyAccount);
+    if (!party.isEmpty() && !named.equals(transfer.id())) {
+      BankRecipient payee = BankRecipient.find(transfer.to());
+      confirm(
+          isConfirmed || (payee != null && payee.iban().equalsIgnoreCase(party)),
+          "the entry names the account " + party + ", but this transfer went to " + transfer.to());
+    }
+    String reference =
+        line.reference().substring(0, Math.min(line.reference().length(), Credit.TEXT_MAX));
+    LocalDate day = Objects.requireNonNullElse(line.day(), LocalDate.EPOCH);
+    require(
+        ledger
+            .payouts()
+            .link(
+                transfer.attempt(),
+                new BankEntry(line.isCredit(), 0, entry.id(), List.of(reference), day)),
+        "another entry already shows that for this transfer");
+    return list.repository.bookings().stream()
+        .filter(each -> !each.isUndone() && each.decision().subject().equals(transfer.id()))
+        .map(BankBooking::link)
+        .findFirst()
+        .orElse(transfer.attempt().state().name());
+  }
+
+  private String linkDeposit(
+      WaitingList list, StatementEntry entry, Decision decision, boolean isConfirmed)
+      throws SiteRefusal {
+    long grossUnits = units(entry) + decision.chargeUnits();
+    require(Long.signum(grossUnits) == Long.signum(units(entry)), "the charge is too large");
+    List<Long> recorded =
+        list.openDeposits().stream()
+            .filter(
+                each ->
+                    each.channel() == decision.choice().source()
+                        && each.token().equals(entry.line().currency()))
+            .map(Posting::units)
+            .toList();
+    if (recorded.contains(grossUnits)) {
+      return BankBooking.LINKED;
+    }
+    confirm(
+        isConfirmed || recorded.isEmpty(),
+        "a deposit of another amount is recorded, and may be this one before a charge");
+    return "";
+  }
+
+  /**
+   * Posts what credits and {@link Payouts} do not post themselves.
+   *
+   * @param sign -1 to reverse it
+   */
+  private void post(StatementEntry entry, Decision decision, String link, int sign)
+      throws SiteRefusal, LedgerException {
+    Choice choice = decision.choice();
+    Channel source = choice.source();
+    long chargeUnits = choice == Choice.CHARGE ? -units(entry) : decision.chargeUnits();
+    if (source != null && !link.equals(BankBooking.LINKED)) {
+      ledger
+          .journal()
+          .post(
+              new Posting(
+                  Posting.Kind.TO_BANK,
+                  source,
+                  Channel.BANK.account(),
+                  source.account(),
+                  entry.line().currency(),
+                  sign * (units(entry) + chargeUnits),
+                  clockMillis.getAsLong()));
+    } else if (choice == Choice.OVERPAYMENT) {
+      postFromBank(entry, Posting.Kind.OVERPAYMENT, Posting.OVERPAYMENTS, -sign * units(entry));
+    }
+    String charges = source == Channel.TERMINAL ? Posting.TERMINAL_CHARGES : Posting.BANK_CHARGES;
+    postFromBank(entry, Posting.Kind.CHARGE, charges, sign * chargeUnits);
+  }
+
+  private void postFromBank(StatementEntry entry, Posting.Kind kind, String to, long units)
+      throws LedgerException {
+    String token = entry.line().currency();
+    long now = clockMillis.getAsLong();
+    ledger
+        .journal()
+        .post(new Posting(kind, Channel.BANK, to, Channel.BANK.account(), token, units, now));
+  }
+
+  private long units(StatementEntry entry) throws SiteRefusal {
+    Token token = committee.tokenBySymbol(entry.line().currency());
+    Long units = token == null ? null : entry.units(token);
+    require(units != null, "its amount is not one of the committee's tokens");
+    return Objects.requireNonNull(units);
+  }
+
+  private long loggedUnits(StatementEntry entry, Decision decision) throws SiteRefusal {
+    boolean isPosted = decision.choice() != Choice.NOT_OURS && decision.choice() != Choice.RECORDED;
+    return isPosted ? Math.abs(units(entry) + decision.chargeUnits()) : 0;
+  }
+
+  private void log(String caller, String action, long units, String details)
+      throws LedgerException {
+    String key = action + ":" + UUID.randomUUID();
+    new ActionTable(ledger.transactions())
+        .append(
+            new ActionTable.Action(key, caller, action, "", units, details),
+            clockMillis.getAsLong());
+  }
+
+  private static void require(boolean condition, String otherwise) throws SiteRefusal {
+    if (!condition) {
+      throw new SiteRefusal("BOOKING_MISMATCH", "cannot book the entry in this way: " + otherwise);
+    }
+  }
+
+  private static void confirm(boolean condition, String risk) throws SiteRefusal {
+    if (!condition) {
+      throw new SiteRefusal(
+          "NEEDS_CONFIRMATION",
+          "this may count money twice: " + risk + ". Check that, and confirm the booking");
+    }
+  }
+
+  private static SiteRefusal changed() {
+    return new SiteRefusal(
+        "ENTRY_CHANGED",
+        "the entry is unknown, or has been booked, matched or undone meanwhile; list the entries again");
+  }
+}

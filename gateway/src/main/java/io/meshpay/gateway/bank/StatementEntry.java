@@ -1,0 +1,127 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.ledger.BankBooking;
+import io.meshpay.gateway.ledger.BankBooking.Choice;
+import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Kind;
+import io.meshpay.gateway.list.ShortHash;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.text.SavedText;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One payment on a bank account, with the lines of all files that describe it.
+ *
+ * <pre>
+ * matched <-a later file removes the doubt- waiting -book-> booked -undo-> waiting
+ * </pre>
+ *
+ * <p>Only lines and bookings are stored, and {@link WaitingList} derives the state from them. An
+ * entry that a person has once booked never moves money by itself.
+ */
+public final class StatementEntry {
+  private static final int ID_DIGITS = 12;
+
+  final List<BankLine> lines = new ArrayList<>();
+  final List<BankBooking> bookings = new ArrayList<>();
+
+  /** The idempotency keys that a manual top-up of it can have. A new one gets the first. */
+  final List<String> creditKeys = new ArrayList<>();
+
+  /** Whether a credit, a reversal or a recorded deposit accounts for it. */
+  boolean isMatched;
+
+  /** Whether a restore has lost a manual top-up of it, or of a payment that equals it. */
+  boolean hasLostTopUp;
+
+  @Nullable WaitReason reason;
+
+  /** Explains the reason on the command line; may be empty. */
+  String remark = "";
+
+  StatementEntry() {}
+
+  public String id() {
+    return ShortHash.of(line().key(), ID_DIGITS);
+  }
+
+  /** Returns the line that was read first. */
+  public BankLine line() {
+    return lines.getFirst();
+  }
+
+  /** Returns the first value that any file has given for a field, made safe to display. */
+  public String any(Function<BankLine, String> field) {
+    return SavedText.visible(
+        lines.stream().map(field).filter(each -> !each.isEmpty()).findFirst().orElse(""));
+  }
+
+  public String text() {
+    return any(each -> each.details() == null ? "" : each.details().text().replace('\n', ' '));
+  }
+
+  public String describe() {
+    return ImportedBankLine.describe(line());
+  }
+
+  /** Returns null unless it waits. */
+  public @Nullable WaitReason reason() {
+    return isMatched || booking() != null ? null : reason;
+  }
+
+  /** Returns the booking that is in force, or null. */
+  public @Nullable BankBooking booking() {
+    return bookings.stream().filter(each -> !each.isUndone()).findFirst().orElse(null);
+  }
+
+  /** Returns what it adds to the account; null if that is no amount of the token. */
+  public @Nullable Long units(Token token) {
+    BigDecimal units = line().signedAmount().movePointRight(token.decimals());
+    boolean isValid = units.scale() <= 0 && units.toBigInteger().bitLength() < Long.SIZE - 2;
+    return isValid && token.symbol().equals(line().currency()) ? units.longValue() : null;
+  }
+
+  boolean isBookedAs(Choice choice) {
+    return bookings.stream()
+        .anyMatch(each -> !each.isUndone() && each.decision().choice() == choice);
+  }
+
+  /** Whether the treasurer can repeat its lost top-up, if need be after undoing another booking. */
+  boolean awaitsLostTopUp() {
+    return hasLostTopUp && reason != null && !isMatched && !isBookedAs(Choice.TOP_UP);
+  }
+
+  boolean wasBooked() {
+    return !bookings.isEmpty();
+  }
+
+  boolean has(Kind kind) {
+    return lines.stream().anyMatch(each -> each.kind() == kind);
+  }
+
+  void waitFor(WaitReason reason, String remark) {
+    this.reason = reason;
+    this.remark = remark;
+  }
+
+  /** Whether the files leave open that another entry of its amount is the same payment. */
+  boolean mayRepeat(StatementEntry other) {
+    LocalDate day = line().day();
+    LocalDate otherDay = other.line().day();
+    long days =
+        day == null || otherDay == null ? 0 : Math.abs(day.toEpochDay() - otherDay.toEpochDay());
+    BiPredicate<BankLine, BankLine> differ =
+        (a, b) ->
+            BankLineComparison.areCertainlyDistinct(a, b) || (days > 0 && a.format() == b.format());
+    return !equals(other)
+        && days <= PaymentGroup.SHIFT_DAYS_MAX
+        && BankLineComparison.mayShareAccount(line(), other.line())
+        && lines.stream().noneMatch(a -> other.lines.stream().anyMatch(b -> differ.test(a, b)));
+  }
+}

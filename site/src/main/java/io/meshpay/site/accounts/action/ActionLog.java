@@ -1,0 +1,348 @@
+package io.meshpay.site.accounts.action;
+
+import io.meshpay.gateway.ledger.ActionTable;
+import io.meshpay.gateway.ledger.ActionTable.Action;
+import io.meshpay.gateway.ledger.LedgerClock;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payees;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.gateway.site.SiteLedger;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.plan.CustodyJson;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of who did what at a site, from which the {@link SiteState} follows. An action is
+ * durable in the ledger and in the {@link LogCopy} before its caller gets a response.
+ *
+ * <p>Thread-safe. A caller that decides an action from the state does so in one transaction, in
+ * which it calls {@link #refresh}.
+ */
+public final class ActionLog {
+
+  private static final int PAGE_ACTIONS_MAX = 1_000;
+
+  private final TransactionRunner ledger;
+  private final LogCopy copy;
+  private final LedgerClock clock;
+  private final TransactionRunner.Task publication = this::refresh;
+
+  /** The state after the committed actions up to an id. */
+  private record Snapshot(SiteState state, long lastId) {
+    Snapshot after(List<SiteAction> actions) {
+      List<SiteAction> added = actions.stream().filter(each -> each.id() > lastId).toList();
+      return added.isEmpty() ? this : new Snapshot(state.after(added), added.getLast().id());
+    }
+  }
+
+  private volatile Snapshot committed = new Snapshot(SiteState.EMPTY, 0);
+
+  // Guarded by this, which no thread holds while it waits for the ledger.
+  private final List<SiteAction> uncopied = new ArrayList<>();
+
+  private ActionLog(SiteLedger ledger, LogCopy copy) {
+    this.ledger = ledger.transactions();
+    this.copy = copy;
+    clock = ledger.clock();
+  }
+
+  /**
+   * Opens the log, and gives the ledger and the copy each what only the other has.
+   *
+   * @param site identifies the site; a new log records it
+   * @throws IllegalArgumentException if either belongs to another site; nothing is changed
+   */
+  public static ActionLog open(SiteLedger ledger, LogCopy copy, String site)
+      throws LedgerException, IOException {
+    ActionLog log = new ActionLog(ledger, copy);
+    requireSite(site, log.find(SiteAction.OPEN_SITE), "the ledger");
+    log.reconcile(site);
+    log.committed = log.readAfter(log.committed);
+    log.ledger.run(log::restorePayees);
+    ledger.requests().beforeRepeat(log.publication);
+    log.record(SiteAction.OPEN_SITE, SiteAction.GATEWAY, SiteAction.OPEN_SITE, "", 0, site);
+    return log;
+  }
+
+  private static void requireSite(String site, @Nullable SiteAction action, String source) {
+    if (action != null
+        && action.action().equals(SiteAction.OPEN_SITE)
+        && !action.details().equals(site)) {
+      throw new IllegalArgumentException(
+          source + " belongs to a site with another secret or currency");
+    }
+  }
+
+  /** A site with many cards has a long log, so only its keys and the lost actions are in memory. */
+  private void reconcile(String site) throws LedgerException, IOException {
+    Map<String, Boolean> isCopied = new HashMap<>();
+    ledger
+        .query("SELECT request_key FROM site_action", row -> row.getString(1))
+        .forEach(key -> isCopied.put(key, false));
+    List<SiteAction> lost = new ArrayList<>();
+    copy.read(
+        LogCopy.Kind.ACTION,
+        json -> {
+          SiteAction each = CustodyJson.MAPPER.readValue(json, SiteAction.class);
+          requireSite(site, each, "the copy of the action log (the gateway's .site-log file)");
+          if (isCopied.put(each.key(), true) == null) {
+            lost.add(each);
+          }
+        });
+    long nowMillis = clock.steadyMillis();
+    ledger.run(() -> restore(lost, nowMillis));
+    if (isCopied.containsValue(false)) {
+      for (List<SiteAction> page = after(0); !page.isEmpty(); page = after(page.getLast().id())) {
+        copy(page.stream().filter(each -> !isCopied.getOrDefault(each.key(), true)).toList());
+      }
+    }
+  }
+
+  private void restore(List<SiteAction> lost, long nowMillis) throws LedgerException {
+    for (SiteAction each : lost) {
+      // An id is taken if the backup predates an earlier restore. The copy is then the newer one.
+      Long next =
+          ledger.first(
+              "SELECT (SELECT MAX(id) FROM site_action) + 1 FROM site_action WHERE id = ?",
+              row -> row.getLong(1),
+              each.id());
+      ledger.update(
+          """
+          INSERT INTO site_action
+            (id, request_key, at_millis, steady_millis, caller, action, stall_id, units, details, stall_json)
+          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (request_key) DO NOTHING""",
+          next == null ? each.id() : next,
+          each.key(),
+          each.atMillis(),
+          Math.min(each.atMillis(), nowMillis),
+          each.caller(),
+          each.action(),
+          each.stallId(),
+          each.units(),
+          each.details(),
+          each.stallJson());
+    }
+  }
+
+  /** An earlier version kept no payees, and a restore may have added changes of stalls. */
+  private void restorePayees() throws LedgerException {
+    for (CustodialStall each : state().stalls()) {
+      new Payees(ledger).set(each.address(), each.payee());
+    }
+  }
+
+  private Snapshot readAfter(Snapshot known) throws LedgerException {
+    Snapshot snapshot = known;
+    for (List<SiteAction> page = after(known.lastId());
+        !page.isEmpty();
+        page = after(snapshot.lastId())) {
+      snapshot = snapshot.after(page);
+    }
+    return snapshot;
+  }
+
+  /** Returns the state after the last action that this process has seen. It never blocks. */
+  public SiteState state() {
+    return committed.state();
+  }
+
+  /** Returns the state that the ledger has now. In a transaction, that includes its own actions. */
+  public SiteState refresh() throws LedgerException {
+    if (ledger.isInTransaction()) {
+      return readAfter(committed).state();
+    }
+    List<SiteAction> page;
+    do {
+      page = after(committed.lastId());
+      if (!page.isEmpty()) {
+        ledger.awaitBarrier();
+      }
+      publish(page);
+    } while (page.size() == PAGE_ACTIONS_MAX);
+    return state();
+  }
+
+  private synchronized void publish(List<SiteAction> page) throws LedgerException {
+    page.stream().filter(each -> each.id() > committed.lastId()).forEach(uncopied::add);
+    committed = committed.after(page);
+    try {
+      copy(uncopied);
+    } catch (IOException e) {
+      throw new LedgerException(
+          "cannot write the copy of the action log: " + FailureText.describe(e), e);
+    }
+    uncopied.clear();
+  }
+
+  private void copy(List<SiteAction> actions) throws IOException {
+    copy.append(
+        LogCopy.Kind.ACTION, actions.stream().map(CustodyJson.MAPPER::writeValueAsString).toList());
+  }
+
+  /** Runs a decision in one transaction of the ledger. */
+  public <T, E extends Exception> T atomically(TransactionRunner.Decision<T, E> decision)
+      throws E, LedgerException {
+    return ledger.atomically(decision);
+  }
+
+  boolean isInTransaction() {
+    return ledger.isInTransaction();
+  }
+
+  /**
+   * Records an action, unless one with this key is recorded.
+   *
+   * @param stallId empty if the action concerns no stall
+   * @param units the amount that it moved, or 0
+   * @param details a short text without sentences, which the console shows in any language
+   */
+  public void record(
+      String key, String caller, String action, String stallId, long units, String details)
+      throws LedgerException {
+    append(new Action(key, caller, action, stallId, units, details), "");
+  }
+
+  /** Records an action that needs no idempotency key and moves no money. */
+  public void record(String caller, String action, String stallId, String details)
+      throws LedgerException {
+    record(randomKey(), caller, action, stallId, 0, details);
+  }
+
+  /** Records a restore that nobody has announced, unless one is waiting for confirmation. */
+  public void suspectRollback() throws LedgerException {
+    ledger.run(
+        () -> {
+          if (!refresh().isRestoreUnconfirmed()) {
+            record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
+          }
+        });
+  }
+
+  /** Records an action that creates or changes a stall. */
+  public void change(String key, String caller, String action, CustodialStall stall, String details)
+      throws LedgerException {
+    ledger.run(
+        () -> {
+          append(
+              new Action(key, caller, action, stall.id(), 0, details),
+              CustodyJson.MAPPER.writeValueAsString(stall));
+          CustodialStall recorded = Objects.requireNonNull(refresh().find(stall.id()));
+          new Payees(ledger).set(recorded.address(), recorded.payee());
+        });
+  }
+
+  public void change(String caller, String action, CustodialStall stall, String details)
+      throws LedgerException {
+    change(randomKey(), caller, action, stall, details);
+  }
+
+  /** Records an action that changes a card. */
+  public void change(String key, String caller, String action, CustodialCard card, String details)
+      throws LedgerException {
+    append(
+        new Action(key, caller, action, card.subject(), 0, details),
+        CustodyJson.MAPPER.writeValueAsString(card));
+  }
+
+  public static String randomKey() {
+    return UUID.randomUUID().toString();
+  }
+
+  private void append(Action action, String stallJson) throws LedgerException {
+    ledger.run(
+        () -> {
+          new ActionTable(ledger).append(action, stallJson, nowMillis(), clock.stamp());
+          ledger.afterCommit(publication);
+        });
+  }
+
+  public long nowMillis() {
+    return clock.wallMillis();
+  }
+
+  /** Returns a subject's actions of one kind in the last so many milliseconds of steady time. */
+  public List<SiteAction> recent(String subject, String action, long windowMillis)
+      throws LedgerException {
+    return select(
+        "stall_id = ? AND action = ? AND steady_millis > ?",
+        subject,
+        action,
+        clock.steadyMillis() - windowMillis);
+  }
+
+  /** Returns the action with this key, or null. */
+  public @Nullable SiteAction find(String key) throws LedgerException {
+    return first("request_key = ?", key);
+  }
+
+  /** Returns the last action that changed a stall or card, or null. */
+  public @Nullable SiteAction lastChange(String subject) throws LedgerException {
+    return first("stall_id = ? AND stall_json <> '' ORDER BY id DESC LIMIT 1", subject);
+  }
+
+  /** Returns the last action before this one that changed its stall or card, or null. */
+  public @Nullable SiteAction changeBefore(SiteAction action) throws LedgerException {
+    return first(
+        "stall_id = ? AND stall_json <> '' AND id < ? ORDER BY id DESC LIMIT 1",
+        action.stallId(),
+        action.id());
+  }
+
+  /** Returns the last action of one kind about a stall or card, or null. */
+  public @Nullable SiteAction last(String subject, String action) throws LedgerException {
+    return first("stall_id = ? AND action = ? ORDER BY id DESC LIMIT 1", subject, action);
+  }
+
+  /** Returns the newest actions before an id, newest first. Times can tie, so they cannot page. */
+  public List<SiteAction> before(long endId, int actionsMax) throws LedgerException {
+    return select("id < ? ORDER BY id DESC LIMIT ?", endId, actionsMax);
+  }
+
+  /** Returns a stall's actions of one kind, from one time up to but excluding another. */
+  public List<SiteAction> of(String stallId, String action, long fromMillis, long toMillis)
+      throws LedgerException {
+    return select(
+        "stall_id = ? AND action = ? AND at_millis >= ? AND at_millis < ?",
+        stallId,
+        action,
+        fromMillis,
+        toMillis);
+  }
+
+  private List<SiteAction> after(long id) throws LedgerException {
+    return select("id > ? ORDER BY id LIMIT " + PAGE_ACTIONS_MAX, id);
+  }
+
+  private @Nullable SiteAction first(String condition, Object... parameters)
+      throws LedgerException {
+    return select(condition, parameters).stream().findFirst().orElse(null);
+  }
+
+  private List<SiteAction> select(String condition, Object... parameters) throws LedgerException {
+    return ledger.query(
+        "SELECT * FROM site_action WHERE " + condition, ActionLog::read, parameters);
+  }
+
+  private static SiteAction read(ResultSet row) throws SQLException {
+    return new SiteAction(
+        row.getLong("id"),
+        row.getString("request_key"),
+        row.getLong("at_millis"),
+        row.getString("caller"),
+        row.getString("action"),
+        row.getString("stall_id"),
+        row.getLong("units"),
+        row.getString("details"),
+        row.getString("stall_json"));
+  }
+}

@@ -1,0 +1,122 @@
+package io.meshpay.site.contract;
+
+import io.meshpay.gateway.site.Decimal;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteJson;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The console's operations that reconcile the ledger with the bank's statements. */
+@Request.Api("console")
+public sealed interface BankRequest {
+  /** The length of each list. So many ids also fit into a request. */
+  int LISTED_MAX = 200;
+
+  /** Lists the waiting and the booked entries that contain a text, or all. */
+  @Request.Query
+  @Request.Slow
+  record BankEntries(@Nullable String search) implements Request<EntryList>, BankRequest {}
+
+  /**
+   * Books waiting entries, all or none.
+   *
+   * @param as what they are, such as {@code failed-payout}
+   * @param confirmed true books although the money may count twice
+   */
+  @Request.Slow
+  record BookEntries(
+      @HexKey String key,
+      List<String> entries,
+      String as,
+      @Nullable String address,
+      @Nullable String transfer,
+      @Decimal @Nullable Long chargeUnits,
+      @Nullable Boolean confirmed)
+      implements Request<Request.Done>, BankRequest {
+    public BookEntries {
+      SiteJson.requireRange("the length of entries", entries.size(), 1, LISTED_MAX);
+      SiteJson.requireRange("chargeUnits", chargeUnits, 0, CashierRequest.CASH_UNITS_MAX);
+    }
+  }
+
+  @Request.Slow
+  record UndoBooking(@HexKey String key, String entry, long number)
+      implements Request<Request.Done>, BankRequest {}
+
+  /** Lists the transfers that contain a text: the newest first, or those nearest to an amount. */
+  @Request.Query
+  @Request.Slow
+  record Transfers(@Nullable String search, @Decimal @Nullable Long nearUnits)
+      implements Request<TransferList>, BankRequest {}
+
+  /** Marks a transfer as failed, or a failed one as paid after all. */
+  @Request.Slow
+  record MarkTransfer(@HexKey String key, String transfer, boolean failed)
+      implements Request<Request.Done>, BankRequest {}
+
+  /**
+   * The state of the reconciliation.
+   *
+   * @param deposits the recorded bank deposits that no statement shows yet
+   */
+  record EntryList(
+      boolean canBook,
+      int waitingCount,
+      List<Entry> waiting,
+      List<Entry> booked,
+      List<RecordedDeposit> deposits,
+      Balance balance) {}
+
+  /**
+   * A statement entry.
+   *
+   * @param units negative for a debit; absent in another currency
+   * @param risky whether paying for it needs a confirmation
+   */
+  record Entry(
+      String entry,
+      @Nullable String day,
+      String account,
+      boolean otherAccount,
+      String amount,
+      String currency,
+      @Decimal @Nullable Long units,
+      String party,
+      String partyAccount,
+      String text,
+      String reference,
+      String endToEndId,
+      String address,
+      @Nullable String reason,
+      boolean risky,
+      @Nullable Booking booking) {}
+
+  record Booking(
+      long number,
+      String as,
+      String subject,
+      @Decimal long chargeUnits,
+      String caller,
+      long atMillis) {}
+
+  record RecordedDeposit(PayoutRequest.BankSource source, @Decimal long units, long atMillis) {}
+
+  /** The ledger's bank account against the statements. The {@code text} explains it in English. */
+  record Balance(
+      String status,
+      String text,
+      int waiting,
+      @Decimal long ledgerUnits,
+      @Nullable StatementTotals statements) {}
+
+  record StatementTotals(
+      String lastDay,
+      @Decimal long openingUnits,
+      @Decimal long closingUnits,
+      @Decimal long otherUnits) {}
+
+  record TransferList(List<Transfer> transfers) {}
+
+  record Transfer(
+      String transfer, String withdrawal, String to, @Decimal long units, String state) {}
+}
