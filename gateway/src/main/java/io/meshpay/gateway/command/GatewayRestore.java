@@ -201,7 +201,7 @@ final class GatewayRestore extends GatewaySubcommand {
       throw new LogUnavailableException(
           "the restore needs the ledger's log: "
               + e.getMessage()
-              + ". See \"If the log is lost\" in docs/event/network.md");
+              + ". See \"If the log is lost\" in docs/event/restore.md");
     }
   }
 

@@ -21,7 +21,7 @@ public enum WriterRefusal {
       "the ledger on this machine is corrupt. Start the gateway again, which fetches a new copy"),
   LOG_LOST(
       "the log on the authorities' machines lacks changes that it has confirmed, so it is unknown"
-          + " whether this ledger is the newest; see \"If the log is lost\" in docs/event/network.md");
+          + " whether this ledger is the newest; see \"If the log is lost\" in docs/event/restore.md");
 
   private final String message;
 

@@ -105,7 +105,7 @@ record RestartPermit(Path file) {
    */
   String advice() {
     try {
-      return ", and can restart the log only with %s (if that machine is gone, see \"If the log is lost\" in docs/event/network.md)"
+      return ", and can restart the log only with %s (if that machine is gone, see \"If the log is lost\" in docs/event/restore.md)"
           .formatted(read().lines().findFirst().orElse(""));
     } catch (IOException _) {
       return "";

@@ -225,7 +225,7 @@ public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
                 CommandFailure.usage(
                     "the machine "
                         + manifest.name()
-                        + " runs no authority; see \"Replacing a machine\" in docs/event/network.md"));
+                        + " runs no authority; see \"Replacing a machine\" in docs/event/restore.md"));
   }
 
   private @Nullable String apply(MachineManifest manifest, PlanFile plan, ChangeDirectory change)

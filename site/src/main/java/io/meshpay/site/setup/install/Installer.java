@@ -134,7 +134,7 @@ public final class Installer {
             "ALREADY_INSTALLED",
             ("%s says that this bundle was installed on another machine, or before this one was"
                     + " wiped. A second %s could contradict the first. If that machine is lost, see"
-                    + " \"Replacing a machine\" in docs/event/network.md")
+                    + " \"Replacing a machine\" in docs/event/restore.md")
                 .formatted(receipt, service.directory()));
       }
       // A mistaken --replacement is corrected by installing without it, if the witnesses agree.
@@ -291,7 +291,7 @@ public final class Installer {
     }
     return ("%s stays off, because its key has been installed before. If the first machine still"
             + " exists, run \"meshpay site install --undo\" here. Otherwise see \"Replacing a"
-            + " machine\" in docs/event/network.md.")
+            + " machine\" in docs/event/restore.md.")
         .formatted(service.directory());
   }
 

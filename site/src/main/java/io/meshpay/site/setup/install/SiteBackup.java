@@ -180,7 +180,7 @@ public final class SiteBackup {
     host.run("systemctl", "stop", SystemSettings.unitOf(gateway));
     RollbackMarker.beside(gateway.wallet(host.data())).invalidate();
     throw new IOException(
-        "this machine is older than its latest backup, so it could pay twice, and its gateway has been stopped. See \"If an old disk image is put back\" in docs/event/network.md");
+        "this machine is older than its latest backup, so it could pay twice, and its gateway has been stopped. See \"If an old disk image is put back\" in docs/event/restore.md");
   }
 
   private Map<String, Path> otherFiles(MachineManifest manifest) throws IOException {
