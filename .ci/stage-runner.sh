@@ -17,6 +17,10 @@ begin_run() {
       { echo "the stage $stage has no budget: .ci/budgets.tsv needs a line with its name and three numbers, separated by tabs" >&2; exit 2; }
   done
   rm -f "$FAILURE"
+  # Holds the files that one stage passes to another.
+  MESHPAY_RUN_DIR=$(mktemp -d)
+  export MESHPAY_RUN_DIR
+  trap 'rm -rf --one-file-system "$MESHPAY_RUN_DIR"' EXIT
   printf 'stage\tresult\twall s\tCPU s\tJVMs\tsites\tcontexts\n' >"$REPORT"
   trap 'stop_lanes; exit 130' INT TERM HUP
 }

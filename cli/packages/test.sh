@@ -1,17 +1,22 @@
 #!/usr/bin/env bash
 # Tests the packages on a minimal Debian without Java or Maven. Runs the smoke test as root from the tarball, and as the service
 # user from the Debian package, which is then upgraded, removed and purged. The image is tested in a separate chroot.
-# The optional argument is the packages' directory, by default cli/target/packages.
+# Usage: test.sh [PACKAGES [SYSTEM]]. PACKAGES is the packages' directory, by default cli/target/packages. SYSTEM is an unused Debian
+# that "test.sh bootstrap SYSTEM" has created in advance.
 # Requires root, debootstrap and openssl. All processes run in private network and PID namespaces, and exit with this script.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 
-if [ "${1:-}" != inside ]; then
+if [ "${1:-}" = bootstrap ]; then
+  # The namespace releases debootstrap's mounts if it is interrupted.
+  output=$(unshare --mount debootstrap --variant=minbase stable "$2") || { echo "$output"; exit 1; }
+  exit
+elif [ "${1:-}" != inside ]; then
   work=$(mktemp -d)
   trap 'rm -rf --one-file-system "$work"' EXIT
-  debootstrap --variant=minbase stable "$work/root" >"$work/log" || { cat "$work/log"; exit 1; }
+  [ $# = 2 ] || "$0" bootstrap "$work/root"
   # Private namespaces release all mounts, processes and sockets when their last process exits.
-  unshare --mount --pid --net --fork --kill-child "$0" inside "$work/root" "${1:-$here/../target/packages}"
+  unshare --mount --pid --net --fork --kill-child "$0" inside "${2:-$work/root}" "${1:-$here/../target/packages}"
   exit
 fi
 
