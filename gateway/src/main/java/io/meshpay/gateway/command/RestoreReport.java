@@ -94,7 +94,7 @@ final class RestoreReport {
                   amount,
                   symbol,
                   isSite
-                      ? "docs/reference/event-rules.md#withdrawals-missing-after-a-restore shows how to search their accounts"
+                      ? "docs/event/restore.md#withdrawals-missing-after-a-restore shows how to search their accounts"
                       : "run this command again with --payer ADDRESS"));
     }
   }
