@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** The operations behind {@code meshpay site cards --list}. */
 @Request.Api("console")
 public sealed interface AidRequest {
-  /** Previews some lines of a list, or credits them. Each recipient is credited once a period. */
+  /**
+   * Previews some lines of a list, or credits them. Each recipient is credited once a period. It
+   * takes at most 100 lines.
+   *
+   * <p>Refusals: {@code SALES_ENDED}.
+   */
   @Request.Internal
   record Aid(String period, @Nullable Boolean pay, List<AidLine> lines)
       implements Request<AidResults>, AidRequest {

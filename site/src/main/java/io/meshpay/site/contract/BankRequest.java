@@ -12,7 +12,10 @@ public sealed interface BankRequest {
   /** The length of each list. So many ids also fit into a request. */
   int LISTED_MAX = 200;
 
-  /** Lists the waiting and the booked entries that contain a text, or all. */
+  /**
+   * Lists the waiting and the booked entries that contain a text, or all. Each list has at most
+   * 200.
+   */
   @Request.Query
   @Request.Slow
   record BankEntries(@Nullable String search) implements Request<EntryList>, BankRequest {}
@@ -39,11 +42,15 @@ public sealed interface BankRequest {
     }
   }
 
+  /** Undoes an entry's booking, which {@code number} names. */
   @Request.Slow
   record UndoBooking(@HexKey String key, String entry, long number)
       implements Request<Request.Done>, BankRequest {}
 
-  /** Lists the transfers that contain a text: the newest first, or those nearest to an amount. */
+  /**
+   * Lists the transfers that contain a text: the newest first, or those nearest to an amount. It
+   * lists at most 200.
+   */
   @Request.Query
   @Request.Slow
   record Transfers(@Nullable String search, @Decimal @Nullable Long nearUnits)

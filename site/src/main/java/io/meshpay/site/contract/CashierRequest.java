@@ -22,6 +22,7 @@ public sealed interface CashierRequest {
   @Request.Query
   record Login() implements Request<CashierSession>, CashierRequest {}
 
+  /** Describes the open shift, and what remains of the cashier's limit. */
   @Request.Query
   record Shift() implements Request<Standing>, CashierRequest {}
 
@@ -41,6 +42,7 @@ public sealed interface CashierRequest {
 
   /**
    * With a card's {@code serial}, it includes the top-ups of the cards that this one has replaced.
+   * It lists the newest 20.
    */
   @Request.Query
   record TopUps(PublicKey address, @Nullable String serial)
@@ -51,7 +53,8 @@ public sealed interface CashierRequest {
   }
 
   /**
-   * Books money that a visitor has paid in.
+   * Books money that a visitor has paid in. The gateway waits up to 2 s for the credit to arrive;
+   * repeat the request to ask again.
    *
    * @param card the scanned code, which the first top-up of a card registers
    * @param onTerminal true if they have paid by bank card, on the organiser's own terminal
@@ -72,7 +75,7 @@ public sealed interface CashierRequest {
 
   /**
    * Grants the payment of a withdrawal from the drawer. With a {@code serial}, that card makes the
-   * withdrawal first.
+   * withdrawal first. The {@code secret} may be empty in a repeat.
    */
   record CashOut(
       @HexKey String key,
@@ -113,7 +116,10 @@ public sealed interface CashierRequest {
     }
   }
 
-  /** Describes a card. A wrong PIN or stub code counts as a guess. */
+  /**
+   * Describes a card. A wrong PIN or stub code counts as a guess. One of {@code card}, {@code
+   * serial} and {@code recipient} names the card.
+   */
   record Card(
       @Nullable String card,
       @Nullable String serial,
@@ -123,7 +129,9 @@ public sealed interface CashierRequest {
       implements Request<CardFacts>, CashierRequest, Shown {}
 
   /**
-   * Changes a card without moving cash.
+   * Changes a card without moving cash. The kind is {@code CARD_BLOCK}, {@code CARD_UNBLOCK},
+   * {@code CARD_PIN} with {@code newPin}, {@code CARD_REPLACE} with {@code newCard}, or {@code
+   * CARD_MOVE} with {@code address}.
    *
    * @param newPin empty to remove the PIN
    * @param address the wallet that the card's money moves to
@@ -361,6 +369,7 @@ public sealed interface CashierRequest {
       @Nullable List<PastTopUp> topUps,
       @Nullable Boolean hasTerminal) {}
 
+  /** A paid withdrawal has {@code paidAtMillis}, and {@code paidBy} if a cashier paid it. */
   record CashWithdrawal(
       @Decimal long sequenceNumber,
       @Decimal long units,

@@ -10,6 +10,8 @@ public sealed interface ClockRequest {
    * The desk's web node moves the clocks by the difference between two readings of one moment. It
    * needs no idempotency key, because the readings are refused once the clock has moved.
    *
+   * <p>Refusals: {@code CLOCK_CHANGED}, {@code CLOCK_NOT_SETTABLE}, {@code DEVICE_CLOCK_WRONG}.
+   *
    * @param siteMillis the {@code nowMillis} of a recent {@code health} response
    * @param deviceMillis the right time when that response arrived
    */

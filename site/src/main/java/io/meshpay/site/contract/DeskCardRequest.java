@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface DeskCardRequest {
   /**
    * Finds a card by one of {@code card}, {@code serial} and {@code recipient}, and checks a {@code
-   * pin} and a {@code stubCode}.
+   * pin} and a {@code stubCode}. With {@code withoutBalance}, it needs no quorum. A typed card that
+   * has never had money is unknown.
+   *
+   * <p>Refusals: {@code UNKNOWN_CARD}, {@code WRONG_STUB_CODE}, {@code STUB_CODE_LOCKED}.
    */
   @Request.Internal
   record Card(
@@ -39,29 +42,57 @@ public sealed interface DeskCardRequest {
   @Request.Internal
   record CardAddress(String serial) implements Request<DeskCard>, DeskCardRequest {}
 
+  /**
+   * Sets a PIN of 4 to 8 digits. An empty one removes it.
+   *
+   * <p>Refusals: {@code CARD_REPLACED}, {@code KEY_REUSED}.
+   */
   @Request.Internal
   record CardPin(@HexKey String key, String serial, String pin)
       implements Request<DeskCard>, DeskCardRequest {}
 
+  /**
+   * Blocks a card.
+   *
+   * <p>Refusals: {@code CARD_REPLACED}, {@code KEY_REUSED}.
+   */
   @Request.Internal
   record CardBlock(@HexKey String key, String serial)
       implements Request<DeskCard>, DeskCardRequest {}
 
+  /**
+   * Ends a card's block.
+   *
+   * <p>Refusals: {@code CARD_REPLACED}, {@code KEY_REUSED}.
+   */
   @Request.Internal
   record CardUnblock(@HexKey String key, String serial)
       implements Request<DeskCard>, DeskCardRequest {}
 
-  /** The two cards are the idempotency key. */
+  /**
+   * The two cards are the idempotency key. The reply describes the new card, without its balance if
+   * the quorum is lost afterwards. The limit is 20 replacements in a row.
+   *
+   * <p>Refusals: {@code CARD_REPLACED}, {@code CARD_IN_USE}, {@code TOO_MANY}.
+   */
   @Request.Internal
   record CardReplace(String serial, String newCard) implements Request<DeskCard>, DeskCardRequest {}
 
+  /**
+   * Moves a card's balance to a wallet.
+   *
+   * <p>Refusals: {@code CARD_EMPTY}, {@code NOT_A_VISITOR}, {@code KEY_REUSED}.
+   */
   @Request.Internal
   record CardMove(@HexKey String key, String serial, PublicKey address)
       implements Request<MovedBalance>, DeskCardRequest {}
 
   /**
    * The sequence number is the idempotency key, so two cashiers who have read the same balance
-   * withdraw it once.
+   * withdraw it once. The recipient has the form {@code cash:HASH}. The reply comes once that
+   * number is used, and the desk then claims the withdrawal.
+   *
+   * <p>Refusals: {@code INSUFFICIENT_BALANCE}.
    */
   @Request.Internal
   record CardWithdraw(
@@ -79,7 +110,12 @@ public sealed interface DeskCardRequest {
   /** What a card's holder may do without a login. */
   @Request.Api("till")
   sealed interface Holder extends DeskCardRequest {
-    /** An {@code attempt} that has been refused stays refused, as that of a till does. */
+    /**
+     * An {@code attempt} that has been refused stays refused, as that of a till does.
+     *
+     * <p>Refusals: {@code WRONG_STUB_CODE}, {@code STUB_CODE_LOCKED}, {@code CARD_EMPTY}, {@code
+     * NOT_A_VISITOR}, {@code KEY_REUSED}.
+     */
     @Request.Internal
     record CardMove(
         @HexKey String key,
@@ -93,6 +129,9 @@ public sealed interface DeskCardRequest {
     /**
      * Withdraws the whole balance to a bank account, once for its key.
      *
+     * <p>Refusals: {@code WRONG_STUB_CODE}, {@code STUB_CODE_LOCKED}, {@code CARD_EMPTY}, {@code
+     * BAD_RECIPIENT}, {@code NO_BANK_ACCOUNT}, {@code PAYOUT_VOIDED}.
+     *
      * @param recipient an IBAN and a name, as a wallet writes them
      */
     @Request.Internal
@@ -105,7 +144,13 @@ public sealed interface DeskCardRequest {
         @HexKey String attempt)
         implements Request<MovedBalance>, Holder {}
 
-    /** Sends a withdrawal whose transfer has come back to another account. */
+    /**
+     * Sends a withdrawal whose transfer has come back to another account.
+     *
+     * <p>Refusals: {@code WRONG_STUB_CODE}, {@code STUB_CODE_LOCKED}, {@code UNKNOWN_PAYOUT},
+     * {@code NOT_RETURNED}, {@code BAD_RECIPIENT}, {@code NO_BANK_ACCOUNT}, {@code
+     * RESTORE_UNCONFIRMED}.
+     */
     @Request.Internal
     record CardRedirect(String card, String stubCode, @Nullable String pin, NewAccount to)
         implements Request<Request.Done>, Holder {}

@@ -18,6 +18,8 @@ public sealed interface DrawerRequest {
   /**
    * Adds a login under a new or revoked name.
    *
+   * <p>Refusals: {@code EXISTS}, {@code TOO_MANY}.
+   *
    * @param code the login code, which the web node derives from the key
    */
   record AddCashier(
@@ -29,6 +31,11 @@ public sealed interface DrawerRequest {
     }
   }
 
+  /**
+   * Changes a cashier's limit.
+   *
+   * <p>Refusals: {@code UNKNOWN_CASHIER}.
+   */
   record LimitCashier(@HexKey String key, String name, @Decimal long limitUnits)
       implements Request<ChangedCashier>, DrawerRequest {
     public LimitCashier {
@@ -36,6 +43,11 @@ public sealed interface DrawerRequest {
     }
   }
 
+  /**
+   * Revokes a cashier's login.
+   *
+   * <p>Refusals: {@code UNKNOWN_CASHIER}.
+   */
   record RevokeCashier(@HexKey String key, String name)
       implements Request<ChangedCashier>, DrawerRequest {}
 
@@ -44,6 +56,8 @@ public sealed interface DrawerRequest {
 
   /**
    * Records cash that moves between the safe and a drawer.
+   *
+   * <p>Refusals: {@code UNKNOWN_CASHIER}, {@code UNKNOWN_SHIFT}, {@code EXCEEDS_DRAWER}.
    *
    * @param shift a closed shift in which it has moved; by default the open one
    */
@@ -60,7 +74,11 @@ public sealed interface DrawerRequest {
     }
   }
 
-  /** It names its shift, because the cashier may close that at the same moment. */
+  /**
+   * It names its shift, because the cashier may close that at the same moment.
+   *
+   * <p>Refusals: {@code UNKNOWN_CASHIER}, {@code UNKNOWN_SHIFT}.
+   */
   record CountDrawer(
       @HexKey String key,
       String cashier,

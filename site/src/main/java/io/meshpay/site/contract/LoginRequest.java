@@ -18,7 +18,11 @@ public sealed interface LoginRequest {
   @Request.Query
   record Logins() implements Request<LoginList>, LoginRequest {}
 
-  /** The web node turns this into {@link RecordRevocation}. */
+  /**
+   * The web node turns this into {@link RecordRevocation}.
+   *
+   * <p>Refusals: {@code UNKNOWN_LOGIN}, {@code LAST_LOGIN}.
+   */
   record RevokeLogin(@HexKey @Nullable String key, String id)
       implements Request<Request.Done>, LoginRequest {}
 

@@ -9,7 +9,11 @@ public sealed interface PayeeRequest {
   @Request.Query
   record Payee() implements Request<StallPayee>, PayeeRequest {}
 
-  /** Confirms the payee that an organiser has entered, provided that it still is this one. */
+  /**
+   * Confirms the payee that an organiser has entered, provided that it still is this one.
+   *
+   * <p>Refusals: {@code WRONG_PIN}, {@code PIN_LOCKED}, {@code PAYEE_CHANGED}, {@code SAME_PERSON}.
+   */
   record ConfirmPayee(@HexKey String key, String payeeName, String iban, String pin)
       implements Request<StallPayee>, PayeeRequest {}
 

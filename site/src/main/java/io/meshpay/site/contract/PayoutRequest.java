@@ -13,6 +13,10 @@ import tools.jackson.databind.annotation.EnumNaming;
 /** The console's operations that pay stalls and visitors. */
 @Request.Api("console")
 public sealed interface PayoutRequest {
+  /**
+   * Lists each stall's figures, the latest 100 bank orders, and up to 100 manual and 100 held
+   * withdrawals.
+   */
   @Request.Query
   @Request.Slow
   record Payouts() implements Request<PayoutOverview>, PayoutRequest {}
@@ -21,7 +25,10 @@ public sealed interface PayoutRequest {
   @Request.Slow
   record Statement(String stall) implements Request<PrintedStatement>, PayoutRequest {}
 
-  /** Settles one stall, or all. A repeated key begins no further period. */
+  /**
+   * Settles one stall, or all. A repeated key begins no further period. The reply is {@code
+   * complete} if no stall has a problem.
+   */
   @Request.Slow
   record Settle(@HexKey String key, @Nullable String stall)
       implements Request<Settlements>, PayoutRequest {}
@@ -64,6 +71,7 @@ public sealed interface PayoutRequest {
 
   /**
    * Enters the account that bank files debit. It applies until {@code site.toml} has another IBAN.
+   * Only its name and IBAN must not be empty.
    */
   record SetBankAccount(@HexKey String key, BankAccount account)
       implements Request<Request.Done>, PayoutRequest {}
@@ -72,6 +80,7 @@ public sealed interface PayoutRequest {
   @Request.Query
   record BankTransfers(String order) implements Request<OpenTransfers>, PayoutRequest {}
 
+  /** Records a bank order as executed. */
   @Request.Slow
   record BankPaid(String order) implements Request<BankOrderSummary>, PayoutRequest {}
 
@@ -86,7 +95,10 @@ public sealed interface PayoutRequest {
     public static final int BYTES_MAX = 4 << 20;
   }
 
-  /** Records money that has moved between the bank account and another place of the organiser's. */
+  /**
+   * Records money that has moved between the bank account and another place of the organiser's. It
+   * has gone to the bank, unless {@code reversed} is true.
+   */
   record MoveToBank(
       @HexKey String key, BankSource source, @Decimal long units, @Nullable Boolean reversed)
       implements Request<Request.Done>, PayoutRequest {
@@ -106,11 +118,16 @@ public sealed interface PayoutRequest {
       @HexKey String key, String account, long number, PayoutMethod method, @Nullable String proof)
       implements Request<PaidWithdrawal>, PayoutRequest {}
 
-  /** A restore changes the ledger's ids, so this names the account and its sequence number. */
+  /**
+   * A restore changes the ledger's ids, so this names the account and its sequence number. A
+   * repeated key changes nothing. If the withdrawal is on hold even so, as after another restore,
+   * it is refused with {@code STILL_HELD}.
+   */
   @Request.Slow
   record HoldRelease(@HexKey String key, String account, long number)
       implements Request<HeldWithdrawal>, PayoutRequest {}
 
+  /** Records a held withdrawal as paid. A repeat is treated as for {@code hold-release}. */
   @Request.Slow
   record HoldPaid(@HexKey String key, String account, long number)
       implements Request<HeldWithdrawal>, PayoutRequest {}

@@ -9,7 +9,8 @@ import java.util.UUID;
 public sealed interface SaleRequest {
   /**
    * Has every payment for a sale refunded. It is refused with {@code SALE_PAID} if a payment came
-   * first, and with {@code NOT_OWN_SALE} unless this till has made the id for this amount.
+   * first, and with {@code NOT_OWN_SALE} unless this till has made the id for this amount. It needs
+   * a quorum.
    */
   record CancelSale(UUID orderId, @Decimal long units)
       implements Request<Request.Done>, SaleRequest {}

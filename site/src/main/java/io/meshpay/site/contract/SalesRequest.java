@@ -20,11 +20,14 @@ import tools.jackson.databind.annotation.EnumNaming;
 public sealed interface SalesRequest {
   String ALL_DAYS = "all";
 
-  /** Without a {@code day}, it reports today. */
+  /** Without a {@code day}, it reports today. It lists the newest 168 hours. */
   @Request.Query
   record Sales(@Nullable String day) implements Request<SalesReport>, SalesRequest {}
 
-  /** Reports the takings of one stall or of all, by what was sold. */
+  /**
+   * Reports the takings of one stall or of all, by what was sold. It lists the 300 products with
+   * the highest takings, by default of all days.
+   */
   @Request.Query
   record Products(@Nullable String day, @Nullable String stall)
       implements Request<ProductReport>, SalesRequest {}
@@ -36,7 +39,7 @@ public sealed interface SalesRequest {
   record Balance(PublicKey address) implements Request<AccountBalance>, SalesRequest {}
 
   /**
-   * Reads one part of a file.
+   * Reads one part of a file. A part has about 5,000 rows. By default, the file covers all days.
    *
    * @param language {@code en} (the default) or {@code de}
    * @param cells whether to return typed cells, from which the console builds a workbook

@@ -22,6 +22,11 @@ public sealed interface StallRequest {
   @Request.Query
   record Stalls() implements Request<StallList>, StallRequest {}
 
+  /**
+   * Adds a stall with its first till.
+   *
+   * <p>Refusals: {@code NAME_TAKEN}, {@code SALES_ENDED}, {@code TOO_MANY}, {@code KEY_REUSED}.
+   */
   record AddStall(
       @HexKey String key,
       String name,
@@ -41,6 +46,8 @@ public sealed interface StallRequest {
   /**
    * Changes the settings that are given. An empty {@code iban} means cash. Another payee is only
    * pending until {@link ConfirmPayee}, and naming the current one cancels that.
+   *
+   * <p>Refusals: {@code UNKNOWN_STALL}, {@code NAME_TAKEN}.
    */
   record EditStall(
       @HexKey @Nullable String key,
@@ -59,18 +66,35 @@ public sealed interface StallRequest {
     }
   }
 
-  /** Confirms the payee that another login has entered, provided that it still is this one. */
+  /**
+   * Confirms the payee that another login has entered, provided that it still is this one.
+   *
+   * <p>Refusals: {@code UNKNOWN_STALL}, {@code PAYEE_CHANGED}, {@code SAME_PERSON}.
+   */
   record ConfirmPayee(@HexKey @Nullable String key, String stallId, String payeeName, String iban)
       implements Request<Stall>, StallRequest {}
 
+  /**
+   * Closes a stall.
+   *
+   * <p>Refusals: {@code UNKNOWN_STALL}, {@code STALL_CLOSED}.
+   */
   record RevokeStall(@HexKey @Nullable String key, String stallId)
       implements Request<Stall>, StallRequest {}
 
+  /**
+   * Lists a stall's products.
+   *
+   * <p>Refusals: {@code UNKNOWN_STALL}.
+   */
   @Request.Query
   record PriceList(String stallId) implements Request<Prices>, StallRequest {}
 
   /**
    * Replaces one product, provided that it still is what the caller has seen.
+   *
+   * <p>Refusals: {@code UNKNOWN_STALL}, {@code PRODUCT_CHANGED}, {@code PRODUCT_EXISTS}, {@code
+   * TOO_MANY}.
    *
    * @param before null to add a product
    * @param after null to remove one
@@ -84,9 +108,19 @@ public sealed interface StallRequest {
       @Nullable Integer position)
       implements Request<Prices>, StallRequest {}
 
+  /**
+   * Adds a till.
+   *
+   * <p>Refusals: {@code UNKNOWN_STALL}, {@code STALL_CLOSED}, {@code TOO_MANY}, {@code KEY_REUSED}.
+   */
   record AddTerminal(@HexKey String key, String stallId, @Nullable String name)
       implements Request<NewTerminal>, StallRequest {}
 
+  /**
+   * Revokes a till's login.
+   *
+   * <p>Refusals: {@code UNKNOWN_TERMINAL}.
+   */
   record RevokeTerminal(@HexKey @Nullable String key, String terminalId)
       implements Request<Stall>, StallRequest {}
 
@@ -102,7 +136,7 @@ public sealed interface StallRequest {
       implements Request<RestoreState>, StallRequest {}
 
   /**
-   * Reads the action log, newest first.
+   * Reads the action log, newest first. The {@code limit} is at most 500.
    *
    * @param before the {@code id} of an action, the {@code next} of a reply, or an empty string for
    *     the newest

@@ -20,6 +20,7 @@ import tools.jackson.databind.annotation.EnumNaming;
  */
 @Request.Api("till")
 public sealed interface TillRequest {
+  /** Describes the till and its stall. */
   @Request.Query
   record Login() implements Request<Session>, TillRequest {}
 
@@ -29,7 +30,12 @@ public sealed interface TillRequest {
   record StallNames() implements Request<StallDirectory>, TillRequest {}
 
   /**
-   * Refunds a payment. The payment and the refund's number are the idempotency key.
+   * Refunds a payment. The payment and the refund's number are the idempotency key. The number is
+   * from 1 to 255.
+   *
+   * <p>Refusals: {@code WRONG_PIN}, {@code PIN_LOCKED}, {@code UNKNOWN_PAYMENT}, {@code
+   * MORE_THAN_PAID}, {@code OTHER_REFUND}, {@code REFUND_LIMIT}, {@code INSUFFICIENT_BALANCE},
+   * {@code RESTORE_UNCONFIRMED}.
    *
    * @param orderId of the payment, because an unfreeze pays several orders with one sequence number
    */
@@ -51,6 +57,8 @@ public sealed interface TillRequest {
   /**
    * Itemises a sale.
    *
+   * <p>Refusals: {@code UNKNOWN_PRODUCT}, {@code UNKNOWN_DEPOSIT}.
+   *
    * @param otherUnits the part of it that the customer has paid by other means
    */
   record Basket(
@@ -65,6 +73,11 @@ public sealed interface TillRequest {
   /**
    * Pays out a basket whose returned deposits exceed its price, to an address or a card. Without a
    * basket, it asks for the outcome, and a sale that is not paid then never will be.
+   *
+   * <p>Refusals: {@code RETURNS_ENDED}, {@code UNKNOWN_PRODUCT}, {@code UNKNOWN_DEPOSIT}, {@code
+   * NOT_A_VISITOR}, {@code CARD_MISREAD}, {@code UNKNOWN_CARD}, {@code CARD_BLOCKED}, {@code
+   * OTHER_RETURN}, {@code NOT_PAID}, {@code REFUND_LIMIT}, {@code INSUFFICIENT_BALANCE}, {@code
+   * RESTORE_UNCONFIRMED}.
    *
    * @param pin ignored; the tills of 1.0.0 send it
    */
@@ -95,7 +108,13 @@ public sealed interface TillRequest {
   @Request.Query
   record Card(String card) implements Request<CardDetails>, TillRequest {}
 
-  /** Pays a sale. Its id is the idempotency key. */
+  /**
+   * Pays a sale. Its id is the idempotency key. A repeat of a paid sale succeeds even if the card
+   * has been blocked since, and another card gets {@code SALE_PAID}.
+   *
+   * <p>Refusals: {@code SALE_LIMIT}, {@code DAY_LIMIT}, {@code INSUFFICIENT_BALANCE}, {@code
+   * SALES_ENDED}, {@code SALE_PAID}, {@code SALE_REUSED}, {@code ATTEMPT_ENDED}.
+   */
   record CardPay(
       String card,
       UUID orderId,
@@ -109,14 +128,15 @@ public sealed interface TillRequest {
   }
 
   /**
-   * Asks whether a card has paid a sale. If none has, the attempt can no longer pay it.
+   * Asks whether a card has paid a sale. If none has, the attempt can no longer pay it. It never
+   * starts a payment.
    *
    * @param serial the card that was shown, which a restored ledger may not know
    */
   record CardSale(UUID orderId, @Nullable String serial, @HexKey @Nullable String attempt)
       implements Request<CardOutcome>, TillRequest {}
 
-  /** Needs no login. */
+  /** Needs no login. Lists the newest 50 payments. */
   @Request.Query
   @Request.Internal
   record CardHistory(String card) implements Request<CardStatement>, TillRequest {}

@@ -19,7 +19,11 @@ import tools.jackson.databind.annotation.EnumNaming;
 public sealed interface WithdrawalRequest {
   int NUMBERS_MAX = 50;
 
-  /** Reads the progress of the withdrawals with these sequence numbers. */
+  /**
+   * Reads the progress of the withdrawals with these sequence numbers. It takes up to 50.
+   *
+   * <p>Refusals: {@code WRONG_PROOF}.
+   */
   @Request.Internal
   @Request.Query
   record WalletWithdrawals(PublicKey account, List<Long> numbers, String signature)
@@ -34,7 +38,13 @@ public sealed interface WithdrawalRequest {
     }
   }
 
-  /** Sends a withdrawal whose transfer has come back to another account. */
+  /**
+   * Sends a withdrawal whose transfer has come back to another account. A repeat with the same
+   * recipient succeeds, and changes nothing.
+   *
+   * <p>Refusals: {@code WRONG_PROOF}, {@code UNKNOWN_PAYOUT}, {@code NOT_RETURNED}, {@code
+   * BAD_RECIPIENT}, {@code NO_BANK_ACCOUNT}, {@code RESTORE_UNCONFIRMED}.
+   */
   @Request.Internal
   record WalletRedirect(PublicKey account, NewAccount to, String signature)
       implements Request<Request.Done>, WithdrawalRequest {}

@@ -1,12 +1,8 @@
 package io.meshpay.site.contract;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.meshpay.gateway.site.Decimal;
 import io.meshpay.gateway.site.Operation;
 import io.meshpay.gateway.site.SiteJson;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +11,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the TypeScript types of the JSON that {@link SiteJson} gives the operations: a namespace
@@ -92,16 +87,14 @@ final class TypeScriptTypes {
   private String fields(Class<?> record) {
     List<String> unwrapped = new ArrayList<>();
     StringBuilder fields = new StringBuilder();
-    for (RecordComponent each : record.getRecordComponents()) {
-      String type =
-          each.isAnnotationPresent(Decimal.class) ? "Decimal" : typeOf(each.getGenericType());
-      boolean isNullable = each.getAnnotatedType().isAnnotationPresent(Nullable.class);
-      if (each.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
-        unwrapped.add(isNullable ? "Partial<" + type + ">" : type);
-      } else if (isNullable && each.getAccessor().isAnnotationPresent(JsonInclude.class)) {
-        fields.append("\n  %s: %s | null;".formatted(each.getName(), type));
+    for (JsonField each : JsonField.allOf(record)) {
+      String type = each.isDecimal() ? "Decimal" : typeOf(each.component().getGenericType());
+      if (each.isUnwrapped()) {
+        unwrapped.add(each.mayBeAbsent() ? "Partial<" + type + ">" : type);
+      } else if (each.mayBeNull()) {
+        fields.append("\n  %s: %s | null;".formatted(each.name(), type));
       } else {
-        fields.append("\n  %s%s: %s;".formatted(each.getName(), isNullable ? "?" : "", type));
+        fields.append("\n  %s%s: %s;".formatted(each.name(), each.mayBeAbsent() ? "?" : "", type));
       }
     }
     return "interface %s%s {%s}"
