@@ -2,7 +2,6 @@ import { randomUUID } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../browser/client/src/index.js';
 import { typeCode, writeCameraFile } from './fake-camera.js';
-import { createWallet } from './onboarding.js';
 import { type Site, expect, expectAccessible, meshpay, test } from './site.js';
 import {
   button,
@@ -468,7 +467,7 @@ test('a holder sees a card without a wallet, and moves its money once @https', a
   expect(JSON.stringify(stored) + session).not.toContain(card.serial);
 
   await tap(page, 'Move the money to this phone');
-  await createWallet(page);
+  await tap(page, 'Create wallet');
   await page.getByLabel('Code on the stub').fill((await site.newCard()).stubCode);
   await tap(page, 'Move the money');
   await expect(page.getByRole('alert')).toContainText('This code is wrong');
@@ -490,6 +489,7 @@ test('a holder sees a card without a wallet, and moves its money once @https', a
   await expect(page.locator('.outcome')).toContainText('16.50');
   await tap(page, 'Open my wallet');
   await expectBalance(page, '16.50');
+  await expect(page.getByText('Save recovery card')).toBeVisible();
   await page.goto(card.link);
   await expectCard(page, '1.00');
 });

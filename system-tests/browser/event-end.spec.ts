@@ -142,8 +142,15 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     await site.restartWeb({ refundsOnly: true }, '/health');
     await home.goto(site.url);
     await expectScreen(home, 'Get your money back');
+    await expect(home.getByRole('main')).toContainText(/August 31, 2099.*help@festival\.example/);
     await inspect(home, 'welcome');
-    await home.goto(card.link);
+    await press(home, 'Scan your card');
+    await home.getByLabel('Paste a code or link').fill(account.address);
+    await press(home, 'Continue');
+    await expect(home.getByText('This is not a payment card')).toBeVisible();
+    await home.getByLabel('Paste a code or link').fill(card.link);
+    await press(home, 'Continue');
+    await expectScreen(home, 'Your card');
     await expect(home.getByText('help@festival.example')).toBeVisible();
     await expect(home.getByRole('main')).not.toContainText('desk');
     await inspect(home, 'card');

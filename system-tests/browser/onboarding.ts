@@ -26,9 +26,10 @@ export async function confirmBackup(page: Page, words: readonly string[]): Promi
   await expect(page.getByRole('heading', { name: 'Check your backup' })).toBeHidden();
 }
 
-/** Creates and backs up a wallet from the welcome screen of the wallet or the till. */
+/** Creates and backs up a wallet from the welcome screen. */
 export async function createWallet(page: Page): Promise<string[]> {
   await page.getByRole('button', { name: 'Create wallet' }).click();
+  await page.getByRole('button', { name: 'Backup', exact: true }).click();
   const words = await recoveryWords(page);
   await confirmBackup(page, words);
   return words;

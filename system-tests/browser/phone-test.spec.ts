@@ -20,6 +20,7 @@ test('the test page examines a phone', { tag: '@https' }, async ({ page, context
   await expect(part('Connection')).toContainText('You are connected');
   await context.setOffline(true);
   await expect(part('Connection')).toContainText('The connection is gone');
+  await expect(part('Connection')).toContainText('Don’t ask again for this network');
   await context.setOffline(false);
   await expect(part('Connection')).toContainText('come back by itself');
 });

@@ -41,6 +41,7 @@ test('the words and the saved card each restore the money after storage is clear
 }) => {
   await page.goto('/');
   await button(page, 'Create wallet').click();
+  await button(page, 'Backup').click();
   const words = await recoveryWords(page);
   const [card] = await Promise.all([page.waitForEvent('download'), button(page, 'Save').click()]);
   await confirmBackup(page, words);
@@ -49,6 +50,7 @@ test('the words and the saved card each restore the money after storage is clear
   await clearStorageAndReload(page);
   await restoreFromWords(page, words);
   await expect(page.getByText('12.34 USD').first()).toBeVisible();
+  await expect(button(page, 'Save recovery card')).toBeHidden();
 
   await clearStorageAndReload(page);
   await button(page, 'Restore from backup').click();
@@ -57,11 +59,24 @@ test('the words and the saved card each restore the money after storage is clear
   await expect(page.getByText(addressOf(words))).toBeVisible();
   await button(page, 'Restore wallet').click();
   await expect(page.getByText('12.34 USD').first()).toBeVisible();
+
+  // A visitor who has tapped the wrong button still gets the money.
+  await clearStorageAndReload(page);
+  await button(page, 'Create wallet').click();
+  await expect(heading(page, 'Wallet')).toBeVisible();
+  await button(page, 'Restore from backup').click();
+  await page.getByLabel('Recovery words').fill(words.join(' '));
+  await button(page, 'Continue').click();
+  await button(page, 'Move its money to my wallet').click();
+  await expect(page.getByText('12.34 USD').first()).toBeVisible();
 });
 
-test('no wallet exists until the backup is confirmed, and wrong words restore nothing @https', async ({
+test('in a web view, no wallet exists until the backup is confirmed, and wrong words restore nothing @https', async ({
   page,
 }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'userAgent', { value: 'Android; wv)' }),
+  );
   await page.goto('/');
   await expect(heading(page, 'Pay with your phone')).toBeFocused();
   await expectAccessible(page);
@@ -142,6 +157,7 @@ test('two tabs that create a wallet at once get the same key', async ({ page, co
     await expect(button(tab, 'Create wallet')).toBeVisible();
   }
   await Promise.all(tabs.map((tab) => button(tab, 'Create wallet').dispatchEvent('click')));
+  for (const tab of tabs) await button(tab, 'Backup').click();
   const [words = [], otherWords] = await Promise.all(tabs.map(recoveryWords));
   expect(otherWords).toEqual(words);
   await confirmBackup(page, words);

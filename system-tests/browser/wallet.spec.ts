@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../browser/client/src/index.js';
 import { writeCameraFile } from './fake-camera.js';
-import { confirmBackup, recoveryWords } from './onboarding.js';
 import { type Site, expect, expectAccessible, meshpay, test } from './site.js';
 import {
   type TestWallet,
@@ -65,7 +64,7 @@ test('a visitor scans a verified stall with the camera and pays @https', async (
   const screen = page.getByRole('main');
   await expect(screen).toContainText(/4\.50 USD.*Café <b>Nord<\/b>\s*Verified stall/);
   await expect(screen).toContainText(reference);
-  await expect(screen).not.toContainText('not verified');
+  await expect(screen).not.toContainText(/not verified|is final/);
   await expectAccount(site, payer, { balance: '20.00', orders: 0 });
   await payButton(page).click();
   await expectUsableScreen(page, 'Paid');
@@ -117,17 +116,17 @@ test('a pasted address gets a warning, and double taps pay once', async ({ page,
   await expectScreen(page, 'Wallet');
 });
 
-test('a link survives onboarding, and the top-up code needs a backup', async ({ page, site }) => {
+test('a link survives onboarding, and the wallet asks for a backup once it has money', async ({
+  page,
+  site,
+}) => {
   const stall = newAccount();
   const request = requestFor(site, stall, '2.00');
   await openLink(page, request);
-  await button(page, 'Create wallet').click();
-  const words = await recoveryWords(page);
+  await expect(page.getByText('The code you scanned opens afterwards')).toBeVisible();
   expect(page.url()).toBe(`${site.url}/`);
   await page.reload();
-  expect(await recoveryWords(page)).toEqual(words);
-  await expect(page.locator('[data-text*="meshpay:"]')).toHaveCount(0);
-  await confirmBackup(page, words);
+  await button(page, 'Create wallet').click();
 
   await expect(page.getByText('Your balance is only 0.00')).toBeVisible();
   await expectUsableScreen(page, 'Confirm payment');
@@ -135,22 +134,31 @@ test('a link survives onboarding, and the top-up code needs a backup', async ({ 
   await expect(payButton(page)).toHaveCount(0);
   await goHome(page);
   await expectUsableScreen(page, 'Wallet');
+  const reminder = button(page, 'Save recovery card');
+  await expect(reminder).toBeHidden();
   const [, address = ''] = (await walletCode(page)).split(`${site.url}/#meshpay:`);
   await button(page, 'Top up or receive').click();
   await expectUsableScreen(page, 'Top up or receive');
   await site.fund(address, '5.00');
   await expect(page.getByText('Received 5.00')).toBeVisible();
+  await expect(reminder).toBeVisible();
   await payLink(page, request);
   await expectAccount(site, stall, { balance: '2.00', orders: 0 });
 
   await openLink(page, request);
   await expectUsableScreen(page, 'Already paid');
   await page.reload();
-  await button(page, 'Backup').click();
-  expect(await recoveryWords(page)).toEqual(words);
+  await expect(reminder).toBeVisible();
+  await expectUsableScreen(page, 'Wallet');
+  await Promise.all([page.waitForEvent('download'), reminder.click()]);
+  await button(page, 'I have saved it').click();
+  await expectScreen(page, 'Wallet');
+  await page.reload();
+  await expectBalance(page, '3.00');
+  await expect(reminder).toBeHidden();
 });
 
-test('a new visitor pays after four taps, or five with a voucher @https', async ({
+test('a new visitor pays after three taps, or four with a voucher @https', async ({
   newPhone,
   site,
 }) => {
@@ -159,9 +167,7 @@ test('a new visitor pays after four taps, or five with a voucher @https', async 
   for (const hasVoucher of [false, true]) {
     const page = await newPhone();
     await page.goto('/');
-    await Promise.all([page.waitForEvent('download'), button(page, 'Create wallet').click()]);
-    await expect(page.locator('[data-text*="meshpay:"]')).toHaveCount(0);
-    await button(page, 'I have saved it').click();
+    await button(page, 'Create wallet').click();
     const [, address = ''] = (await shownCode(page, 'Your wallet’s code')).split('#meshpay:');
     if (hasVoucher) {
       await button(page, 'Redeem a voucher').click();
@@ -170,6 +176,7 @@ test('a new visitor pays after four taps, or five with a voucher @https', async 
     } else {
       await site.fund(address, '5.00');
     }
+    await expect(button(page, 'Save recovery card')).toBeVisible();
     await button(page, 'Scan to pay').click();
     await preparePayment(page, requestFor(site, newAccount(), '2.00'));
     await payButton(page).click();
@@ -189,6 +196,7 @@ test('the wallet shows codes while the node is silent or away, and catches up @h
   frames.loses = () => true;
   const request = requestFor(site, stall, '4.50', '2× Beer · Cola');
   const first = await showOrderCode(page, request);
+  await expect(page.getByText('You pay even if no till scans')).toBeVisible();
 
   let isAway = true;
   await page.context().setOffline(true);

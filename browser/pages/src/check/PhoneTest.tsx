@@ -108,7 +108,7 @@ export function PhoneTest(): VNode {
           {camera === 'cameraOn' && <CodeReader onCode={() => setCamera('cameraOk')} />}
         </>,
       )}
-      {part('connection')}
+      {part('connection', <p>{t.rejoin}</p>)}
       <CopyButton text={summary} label={t.copy} />
     </Screen>
   );

@@ -29,9 +29,13 @@ export const useText = defineText(
     cameraOk: 'The camera has read a code.',
     connection: 'Connection',
     unreachable: 'There is no connection. Join the event’s Wi-Fi, and turn off any VPN.',
-    connected: 'You are connected. Now turn Wi-Fi off for ten seconds, and then on again.',
+    connected:
+      'You are connected. Now turn Wi-Fi off for ten seconds, and then on again. Do not choose the network yourself.',
     interrupted: 'The connection is gone. Turn Wi-Fi on, and wait a moment.',
     reconnected: 'The connection has come back by itself.',
+    // ClientModeImpl in AOSP disables auto-join for a network without internet, unless that was accepted for good.
+    rejoin:
+      'Android rejoins this Wi-Fi by itself only if you tick “Don’t ask again for this network” when it asks whether to stay connected. If you missed that, forget the network, join it again, and tap the notification.',
   },
   {
     title: 'Dieses Handy testen',
@@ -64,8 +68,10 @@ export const useText = defineText(
     unreachable:
       'Es gibt keine Verbindung. Wählen Sie das WLAN der Veranstaltung und schalten Sie jedes VPN aus.',
     connected:
-      'Sie sind verbunden. Schalten Sie das WLAN jetzt für zehn Sekunden aus und dann wieder ein.',
+      'Sie sind verbunden. Schalten Sie das WLAN jetzt für zehn Sekunden aus und dann wieder ein. Wählen Sie das Netz nicht selbst aus.',
     interrupted: 'Die Verbindung ist weg. Schalten Sie das WLAN ein und warten Sie einen Moment.',
     reconnected: 'Die Verbindung ist von selbst zurückgekommen.',
+    rejoin:
+      'Android kehrt nur dann von selbst in dieses WLAN zurück, wenn Sie bei der Frage nach der Verbindung „Nicht mehr fragen“ ankreuzen. Verpasst? Entfernen Sie das Netz, verbinden Sie sich neu und tippen Sie auf die Benachrichtigung.',
   },
 );

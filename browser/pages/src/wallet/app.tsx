@@ -1,15 +1,10 @@
 import { type SigningKey, equalBytes, formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import {
-  BackupScreen,
-  DefaultBack,
-  RemoveKeyScreen,
-  WalletGate,
-  openLink,
-  useSite,
-} from '../common/index.js';
+import { DefaultBack, RemoveKeyScreen, WalletGate, openLink, useSite } from '../common/index.js';
+import { RestoreScreen } from '../common/onboarding/Restore.js';
 import { useText } from '../common/text.js';
+import { WalletBackupScreen } from './backup.js';
 import { FrozenBanner, LazyUnfreezeScreen } from './frozen.js';
 import { HistoryScreen } from './history.js';
 import { HomeScreen } from './home.js';
@@ -19,7 +14,9 @@ import { HOME, type Route, type ScreenProps, useNavigation } from './navigation.
 import { OrderScreen } from './order.js';
 import { AmountScreen, ConfirmScreen } from './pay.js';
 import { ReceiveScreen } from './receive.js';
-import { BadLinkScreen, ScanScreen } from './scan.js';
+import { RefundTerms } from './refund-terms.js';
+import { useEnding } from './sales-ended.js';
+import { BadLinkScreen, CardScanScreen, ScanScreen } from './scan.js';
 import { VoucherScreen } from './voucher.js';
 import { codeIn, useWaitingLink } from './waiting-link.js';
 import { useWalletView } from './wallet-view.js';
@@ -27,7 +24,7 @@ import { ConfirmWithdrawal, WithdrawScreen } from './withdraw.js';
 
 const EXPLAINS_FREEZE: readonly Route['screen'][] = ['home', 'unfreeze'];
 
-/** The wallet page. The gate shows no screen, and so no top-up code, until the key has a backup. */
+/** The wallet page. */
 export function App(): VNode {
   const [link, clearLink] = useWaitingLink();
   const [backup, setBackup] = useState<Uint8Array>();
@@ -35,6 +32,8 @@ export function App(): VNode {
     setBackup(publicKey);
     openLink(formatLink('', { kind: 'voucher', seed }));
   };
+  const [isScanningCard, setScanningCard] = useState(false);
+  const refund = useEnding() && { terms: <RefundTerms />, onScanCard: () => setScanningCard(true) };
 
   // A card's page needs no wallet, and its secret stays out of every storage.
   const t = useText();
@@ -54,8 +53,9 @@ export function App(): VNode {
       </Lazy>
     );
   }
+  if (isScanningCard) return <CardScanScreen onClose={() => setScanningCard(false)} />;
   return (
-    <WalletGate role="wallet" onSweep={sweep}>
+    <WalletGate role="wallet" refund={refund} onSweep={sweep}>
       {(key: SigningKey) => (
         <Screens signingKey={key} backup={backup} link={link} clearLink={clearLink} />
       )}
@@ -143,6 +143,14 @@ function RoutedScreen(props: ScreenProps & { route: Route; visit: number }): VNo
         />
       );
     case 'backup':
-      return <BackupScreen role="wallet" signingKey={signingKey} onBack={() => navigate(HOME)} />;
+      return <WalletBackupScreen {...common} savesAtOnce={route.savesAtOnce} />;
+    case 'restore': {
+      // The gate never replaces a key, and offers to move the backup's money here instead.
+      const offer = ({ seed }: SigningKey): void => {
+        navigate(HOME);
+        openLink(formatLink('', { kind: 'restore', seed }));
+      };
+      return <RestoreScreen onKey={offer} onBack={() => navigate(HOME)} />;
+    }
   }
 }

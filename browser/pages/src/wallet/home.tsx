@@ -12,7 +12,9 @@ import {
   useSite,
 } from '../common/index.js';
 import { useConnectionState } from '../common/connection.js';
+import { useOnboardingText } from '../common/onboarding/text.js';
 import { type AccountView, holdings } from './account-view.js';
+import { BackupReminder } from './backup.js';
 import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
@@ -41,7 +43,7 @@ const useText = defineText(
     pay: 'Scan to pay',
     payOffline: 'You can still pay at a till, even without a connection.',
     voucher: 'Redeem a voucher',
-    scan: 'Scan a voucher or code',
+    scan: 'Scan a card or voucher',
     receive: 'Top up or receive',
     recent: 'Latest payments',
     history: 'History',
@@ -71,7 +73,7 @@ const useText = defineText(
     pay: 'Scannen und zahlen',
     payOffline: 'An einer Kasse können Sie auch ohne Verbindung zahlen.',
     voucher: 'Gutschein einlösen',
-    scan: 'Gutschein oder Code scannen',
+    scan: 'Karte oder Gutschein scannen',
     receive: 'Aufladen, empfangen',
     recent: 'Letzte Zahlungen',
     history: 'Verlauf',
@@ -91,6 +93,7 @@ const useText = defineText(
 export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
   const { committee, refundsOnly, refunds } = useSite();
+  const { haveBackup } = useOnboardingText();
   const stages = useStageText();
   const ending = useEnding();
   const hasGateway = committee.gateways.some(({ retired }) => !retired);
@@ -139,6 +142,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <TopUpCode view={view} />
         </div>
       )}
+      <BackupReminder view={view} navigate={navigate} />
       {view.storage === 'failed' && <Notice kind="error">{t.storage}</Notice>}
       {returned.length > 0 && (
         <section class="stack" aria-label={stages.returned}>
@@ -197,6 +201,9 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <Row icon="bank" title={t.withdraw} onClick={() => navigate({ screen: 'withdraw' })} />
         )}
         <Row icon="key" title={t.backup} onClick={() => navigate({ screen: 'backup' })} />
+        {view.isNew && (
+          <Row icon="download" title={haveBackup} onClick={() => navigate({ screen: 'restore' })} />
+        )}
         <Row icon="close" title={t.remove} onClick={() => navigate({ screen: 'remove' })} />
       </List>
       <PrivacyNote />

@@ -18,8 +18,9 @@ export interface Payment {
 }
 
 export type Route = Readonly<
-  | { screen: 'home' | 'receive' | 'history' | 'withdraw' | 'backup' | 'unfreeze' }
-  | { screen: 'remove' }
+  | { screen: 'home' | 'receive' | 'history' | 'withdraw' | 'unfreeze' }
+  | { screen: 'remove' | 'restore' }
+  | { screen: 'backup'; savesAtOnce?: boolean }
   | { screen: 'scan'; isForVoucher?: boolean }
   | { screen: 'amount'; payee: Uint8Array }
   | { screen: 'confirm'; payment: Payment }

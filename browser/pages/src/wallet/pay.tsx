@@ -218,6 +218,8 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   const items = reference.split(ITEM_SEPARATOR);
   const isUnsynced = isOffline && view.storage === 'ready' && !view.offline.isSynced;
   const showsCode = isOffline && hasSale && !isUnsynced && !isTooLow;
+  const mayShowCode =
+    showsCode || (!isOffline && view.freshness === 'stale' && hasSale && !isTooLow);
   // A stall with its own key has no gateway that refunds for it, and uses other ids.
   const isCompensated = isVerified && hasSale && isSaleOf(orderId, saleAmount);
   const action =
@@ -276,9 +278,8 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         <p class="center muted small">{t.to}</p>
         <Party address={payee} />
       </Card>
-      {isCompensated && <p class="center muted small">{t.compensated}</p>}
-      {/* Any payment of a sale can end as a shown code, whatever the connection seems to be. */}
-      {hasSale && !showsCode && !isCompensated && <p class="center small">{t.finalSale}</p>}
+      {mayShowCode && isCompensated && <p class="center muted small">{t.compensated}</p>}
+      {mayShowCode && !showsCode && !isCompensated && <p class="center small">{t.finalSale}</p>}
       {!isVerified && <Notice kind="warning">{t.unverified}</Notice>}
       {isVerified && !hasSale && <p class="center muted small">{t.final}</p>}
       {items.length > 1 ? (

@@ -12,6 +12,7 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
+import { BackupReminder } from './backup.js';
 import { ConditionNotice } from './failure.js';
 import { HOME, type ScreenProps } from './navigation.js';
 
@@ -101,6 +102,7 @@ export function ReceiveScreen({ view, navigate }: ScreenProps): VNode {
           <strong>{t.received(format.money(amount, token))}</strong>
         </Notice>
       ))}
+      {arrivals.length > 0 && <BackupReminder view={view} navigate={navigate} />}
       <TopUpCode view={view} />
       <p class="center">
         <Address address={view.wallet.publicKey} />

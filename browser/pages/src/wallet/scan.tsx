@@ -1,6 +1,9 @@
 import type { VNode } from 'preact';
-import { Button, Notice, Scanner, Screen, defineText, openLink } from '../common/index.js';
+import { useState } from 'preact/hooks';
+import { Button, Notice, Scanner, Screen, defineText, openLink, useSite } from '../common/index.js';
+import { useOnboardingText } from '../common/onboarding/text.js';
 import { HOME, type LinkProblem, type Navigate } from './navigation.js';
+import { codeIn } from './waiting-link.js';
 
 const useText = defineText(
   'scan',
@@ -38,6 +41,28 @@ export function ScanScreen({ navigate }: { navigate: Navigate }): VNode {
   return (
     <Screen title={t.title} onBack={() => navigate(HOME)}>
       <Scanner onScan={openLink} />
+    </Screen>
+  );
+}
+
+/** Scans whatever holds money, on a phone that has no wallet. */
+export function CardScanScreen({ onClose }: { onClose: () => void }): VNode {
+  const t = useOnboardingText();
+  const { committee } = useSite();
+  const [isRefused, setRefused] = useState(false);
+  const open = (text: string): void => {
+    const kind = codeIn(text, committee)?.kind;
+    if (kind !== 'card' && kind !== 'restore' && kind !== 'voucher') return setRefused(true);
+    openLink(text);
+    onClose();
+  };
+  return (
+    <Screen
+      title={t.scanPaymentCard}
+      onBack={onClose}
+      actions={isRefused && <Notice kind="error">{t.notAPaymentCard}</Notice>}
+    >
+      <Scanner onScan={open} />
     </Screen>
   );
 }

@@ -11,6 +11,7 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
+import { isSaleOf } from '../common/sale-id.js';
 import { useWakeLock } from '../till/wake-lock.js';
 import { OrderList, useOrderTitle } from './history.js';
 import type { WalletView } from './wallet-view.js';
@@ -21,6 +22,7 @@ const useText = defineText(
     title: 'Show this code at the till',
     code: 'Payment code',
     hint: 'The till tells you whether it has worked. Do not pay again. If it cannot read the code, turn up the brightness.',
+    final: 'You pay even if no till scans this code. Only the payee can refund it.',
     number: 'Payment number',
     showEarlier: 'Show earlier codes',
     earlierTitle: (position: number, count: number) => `Earlier code ${position} of ${count}`,
@@ -38,6 +40,7 @@ const useText = defineText(
     title: 'Code an der Kasse zeigen',
     code: 'Zahlungscode',
     hint: 'Die Kasse sagt Ihnen, ob es geklappt hat. Zahlen Sie nicht noch einmal. Wird der Code nicht erkannt, stellen Sie den Bildschirm heller.',
+    final: 'Sie zahlen auch, wenn keine Kasse den Code scannt. Nur der Empfänger kann erstatten.',
     number: 'Zahlungsnummer',
     showEarlier: 'Frühere Codes zeigen',
     earlierTitle: (position, count) => `Früherer Code ${position} von ${count}`,
@@ -62,7 +65,7 @@ export function CodeScreen(props: {
   const { view, order, onClose } = props;
   const t = useText();
   const titleOf = useOrderTitle();
-  const { tokens } = useSite().committee;
+  const { committee, stalls } = useSite();
   useWakeLock();
   const earlier = view.offline.undelivered.filter(
     ({ sequenceNumber }) => sequenceNumber < order.order.sequenceNumber,
@@ -72,7 +75,7 @@ export function CodeScreen(props: {
   const index = earlier.findIndex((each) => from !== undefined && each.sequenceNumber >= from);
   const current = earlier[index];
   if (current !== undefined) {
-    const token = tokens.find(({ id }) => id === current.token);
+    const token = committee.tokens.find(({ id }) => id === current.token);
     return (
       <Screen
         title={t.earlierTitle(index + 1, earlier.length)}
@@ -89,6 +92,9 @@ export function CodeScreen(props: {
     );
   }
   if (order.order.kind !== 'transfer') return null;
+  // The gateway refunds such a sale by itself if the till has cancelled it.
+  const isCompensated =
+    stalls.nameOf(order.order.recipient) !== undefined && isSaleOf(order.id, order.amount);
   return (
     <Screen title={t.title} actions={<Button onClick={onClose}>{t.done}</Button>}>
       <QrCode text={formatOrderCode(order.order)} label={t.code} />
@@ -99,6 +105,7 @@ export function CodeScreen(props: {
         · {titleOf(order)}
       </p>
       <p class="center muted small">{t.hint}</p>
+      {!isCompensated && <p class="center small">{t.final}</p>}
       {earlier.length > 0 && (
         <Button kind="secondary" onClick={() => setFrom(0n)}>
           {t.showEarlier}

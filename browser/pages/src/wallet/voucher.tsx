@@ -21,6 +21,7 @@ import {
   useSite,
 } from '../common/index.js';
 import type { Holding } from './account-view.js';
+import { BackupReminder } from './backup.js';
 import { ConditionNotice, FailureNotice } from './failure.js';
 import { HOME, type ScreenProps } from './navigation.js';
 import { ReadyToPay } from './receive.js';
@@ -142,6 +143,7 @@ export function VoucherScreen(
       >
         {isNew ? <Outcome kind="success">{amounts}</Outcome> : amounts}
         {!isNew && <Notice kind="info">{t.repeatedHint}</Notice>}
+        <BackupReminder view={view} navigate={navigate} />
       </Screen>
     );
   }

@@ -13,6 +13,7 @@ import {
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { useAccount, useResume, useVisible, walletStore } from '../common/index.js';
 import { type AccountView, useAccountView } from './account-view.js';
+import { type BackupState, useBackupState } from './backup.js';
 import { type Payouts, usePayouts } from './payout-progress.js';
 
 /** The pause between attempts to finish a payment or withdrawal. */
@@ -33,6 +34,7 @@ interface Stored {
 export interface WalletView extends AccountView, Stored, Payouts {
   readonly wallet: Wallet;
   readonly signingKey: SigningKey;
+  readonly backup: BackupState;
   /** Whether `entries` has been complete since the page opened, so that additions are news. */
   readonly isInSync: boolean;
   /** Whether the wallet has never had a payment, so that a top-up comes next. */
@@ -59,6 +61,7 @@ export function useWalletView(
   const [stored, reload] = useStored(wallet);
   const [account, onState] = useAccountView(wallet);
   const payouts = usePayouts(signingKey, stored.entries, shownOrderKey);
+  const backup = useBackupState(signingKey);
   const [isInSync, setInSync] = useState(false);
   const [unconfirmedKey, setUnconfirmedKey] = useState<string>();
   const [resumptions, setResumptions] = useState(0);
@@ -118,7 +121,7 @@ export function useWalletView(
   }, [wallet, isVisible, isWaiting]);
 
   const state = withoutUndelivered(account.state, stored.offline);
-  const progress = { isInSync, isNew, undelivered };
+  const progress = { isInSync, isNew, undelivered, backup };
   return { wallet, signingKey, ...account, state, ...stored, ...payouts, ...progress, reload, run };
 }
 

@@ -11,43 +11,53 @@ import { Screen } from '../ui/Screen.js';
 import { BackupScreen } from './Backup.js';
 import { useReloadOnRemoval } from './removal.js';
 import { keyFromLink, RestoreScreen } from './Restore.js';
-import { ConfirmRestore, DamagedLink, KeyConflict, StorageFailure, Welcome } from './screens.js';
+import {
+  ConfirmRestore,
+  DamagedLink,
+  KeyConflict,
+  type RefundOffer,
+  StorageFailure,
+  Welcome,
+} from './screens.js';
 import { isInAppBrowser } from './web-view.js';
 
 type Stage =
   | { kind: 'loading' | 'welcome' | 'restore' }
   | { kind: 'failed'; reason: string }
-  | { kind: 'backup'; draft: SigningKey; isNew?: true }
+  | { kind: 'backup'; draft: SigningKey }
   | { kind: 'ready'; key: SigningKey };
 
 export interface WalletGateProps {
   role: Role;
   /** Further actions for the welcome screen. */
   extra?: ComponentChildren;
+  /** What the welcome screen offers once sales have ended. */
+  refund?: RefundOffer;
   /** If given, a backup of another wallet can be emptied into this one. */
   onSweep?: (key: SigningKey) => void;
   children: (key: SigningKey) => ComponentChildren;
 }
 
 /**
- * Renders its child with the role's key, after the user has backed it up or restored it.
+ * Renders its child with the role's key, after the user has created or restored it.
  *
  * ```
- * loading -> welcome -create-> backup -the user confirms it-> ready
+ * loading -> welcome -create-> ready
+ *               +-create, where the backup comes first-> backup -the user confirms it-> ready
  *               +-> restore -the user confirms the key-> ready
  * ```
  *
- * `loading` goes straight to `ready` with a stored key, and to `backup` with a stored draft. A
+ * `loading` goes straight to `ready` with a stored key, and resumes an interrupted `backup`. A
  * storage error leads to `failed`, from which the user can load again.
  *
  * - `ready` is final, and its key is always the stored one.
  * - A key from a link or a backup never replaces the stored key.
  */
-export function WalletGate({ role, extra, onSweep, children }: WalletGateProps): VNode {
+export function WalletGate({ role, extra, refund, onSweep, children }: WalletGateProps): VNode {
   const { committee } = useSite();
   const relay = useRelay();
-  // An app's built-in browser may drop a download without a word, and a till holds far more money.
-  const trustsDownload = role === 'wallet' && !isInAppBrowser();
+  // An app's built-in browser may forget the key when it closes, and a till holds far more money.
+  const isBackupFirst = role === 'till' || isInAppBrowser();
   const keys = useMemo(() => new KeyStore(database, role), [role]);
   const [stage, setStage] = useState<Stage>({ kind: 'loading' });
   /** A key from a link, a card or words, which is not stored yet. */
@@ -63,7 +73,7 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
     guarded(async () => {
       const key = await keys.load();
       if (key) return show({ kind: 'ready', key });
-      const draft = await keys.loadDraft();
+      const draft = isBackupFirst && (await keys.loadDraft());
       const start: Stage = draft ? { kind: 'backup', draft } : { kind: 'welcome' };
       setStage((old) => (old.kind === 'loading' || old.kind === 'failed' ? start : old));
     });
@@ -71,11 +81,12 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
   const create = (): Promise<void> =>
     guarded(async () => {
       const key = await keys.load();
-      show(
-        key
-          ? { kind: 'ready', key }
-          : { kind: 'backup', draft: await keys.createDraft(), isNew: true },
-      );
+      if (key) return show({ kind: 'ready', key });
+      const draft = await keys.createDraft();
+      if (isBackupFirst) return show({ kind: 'backup', draft });
+      await keys.markUnsaved(draft);
+      await keys.adopt(draft);
+      await load();
     });
 
   const adopt = (key: SigningKey): Promise<void> =>
@@ -89,6 +100,7 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
     guarded(async () => {
       // The key may have been here before, and has been used elsewhere since.
       await new Wallet(committee, relay, walletStore, key).forgetLastState();
+      await keys.markSaved(key);
       await adopt(key);
     });
 
@@ -99,7 +111,7 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
 
   const ready = stage.kind === 'ready';
   useEffect(() => {
-    // Asks the browser not to evict the key. It may refuse, which is why the backup comes first.
+    // Asks the browser not to evict the key. It may refuse, which is why a key needs a backup.
     if (ready) navigator.storage?.persist?.().catch(console.warn);
   }, [ready]);
 
@@ -148,8 +160,6 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
         signingKey={draft}
         onBack={welcome}
         onConfirmed={() => adopt(draft)}
-        trustsDownload={trustsDownload}
-        savesAtOnce={trustsDownload && stage.isNew}
       />
     );
   }
@@ -158,7 +168,7 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
     <Welcome
       role={role}
       linkWaiting={link !== undefined}
-      savesCard={trustsDownload}
+      refund={refund}
       extra={extra}
       onCreate={create}
       onRestore={() => show({ kind: 'restore' })}

@@ -13,30 +13,50 @@ import { isInAppBrowser } from './web-view.js';
 
 type Action = () => unknown;
 
+export interface RefundOffer {
+  readonly terms: VNode;
+  readonly onScanCard: Action;
+}
+
 export function Welcome(props: {
   role: Role;
   linkWaiting: boolean;
-  savesCard: boolean;
+  refund: RefundOffer | undefined;
   extra: ComponentChildren;
   onCreate: Action;
   onRestore: Action;
 }): VNode {
   const t = useOnboardingText();
   const isInApp = isInAppBrowser();
-  const topic = useSite().refundsOnly && props.role === 'wallet' ? 'over' : props.role;
+  const { refund } = props;
+  const topic = refund ? 'over' : props.role;
+  // After the event, a wallet that takes a card's money has no desk and no stall to introduce.
+  const hasIntro = !useSite().refundsOnly || topic !== 'wallet';
   const actions = (
     <>
-      <Button kind={isInApp || topic === 'over' ? 'secondary' : 'primary'} onClick={props.onCreate}>
-        {t.create}
-      </Button>
-      <Button kind={topic === 'over' ? 'primary' : 'secondary'} onClick={props.onRestore}>
+      {refund ? (
+        <Button key="scan" icon="scan" onClick={refund.onScanCard}>
+          {t.scanPaymentCard}
+        </Button>
+      ) : (
+        <Button key="create" kind={isInApp ? 'secondary' : 'primary'} onClick={props.onCreate}>
+          {t.create}
+        </Button>
+      )}
+      <Button kind="secondary" onClick={props.onRestore}>
         {t.haveBackup}
       </Button>
+      {/* A voucher can be paid out only through a wallet. */}
+      {refund && (
+        <Button kind="quiet" onClick={props.onCreate}>
+          {t.create}
+        </Button>
+      )}
       {props.extra}
     </>
   );
   return (
-    <Screen title={t[`${topic}Title`]} actions={actions}>
+    <Screen title={hasIntro ? t[`${topic}Title`] : t.create} actions={actions}>
       {isInApp && (
         <>
           <Notice kind="warning">{t.webView}</Notice>
@@ -44,11 +64,13 @@ export function Welcome(props: {
         </>
       )}
       {props.linkWaiting && <Notice>{t.linkWaiting}</Notice>}
-      <span class="hero-mark">
-        <Icon name={props.role === 'till' ? 'receive' : 'scan'} />
-      </span>
-      <p class="hero-text">{t[`${topic}Intro`]}</p>
-      {props.savesCard && <p class="center">{t.savesCard}</p>}
+      {!refund && (
+        <span class="hero-mark">
+          <Icon name={props.role === 'till' ? 'receive' : 'scan'} />
+        </span>
+      )}
+      {hasIntro && <p class="hero-text">{t[`${topic}Intro`]}</p>}
+      {refund?.terms}
       <p class="center muted small">{t.usedBefore}</p>
     </Screen>
   );

@@ -7,8 +7,9 @@ export const useOnboardingText = defineText(
     walletIntro:
       'Top up at the cash desk, then scan and pay at any stall. You need no app and no internet.',
     overTitle: 'Get your money back',
-    overIntro:
-      'The event is over. Open the wallet that you used there, or scan your card with the camera app.',
+    overIntro: 'Did you pay with a card? Scan it, and have its stub ready.',
+    scanPaymentCard: 'Scan your card',
+    notAPaymentCard: 'This is not a payment card. Scan the code on the card that you paid with.',
     tillTitle: 'Set up your till',
     tillIntro: 'Your till needs its own wallet, which receives the stall’s takings.',
     usedBefore:
@@ -18,8 +19,8 @@ export const useOnboardingText = defineText(
       'This page is open inside another app, which may forget your wallet. Open it in your browser, such as Safari or Chrome, before you create one.',
     copyPage: 'Copy the page’s address',
     create: 'Create wallet',
-    savesCard:
-      'A new wallet comes with a secret recovery card, which your browser saves as an image.',
+    unsaved: 'If this phone loses your wallet, only a recovery card gets your money back.',
+    saveCard: 'Save recovery card',
     checkDownload:
       'Check that your browser has saved the card with your downloads. If not, choose “Save”, or show the card and write down its words.',
     haveBackup: 'Restore from backup',
@@ -82,8 +83,10 @@ export const useOnboardingText = defineText(
     walletTitle: 'Mit dem Handy bezahlen',
     walletIntro: 'Am Schalter aufladen, am Stand scannen und bezahlen. Ohne App und ohne Internet.',
     overTitle: 'Geld zurückholen',
-    overIntro:
-      'Die Veranstaltung ist vorbei. Öffnen Sie das Wallet, das Sie dort benutzt haben, oder scannen Sie Ihre Karte mit der Kamera-App.',
+    overIntro: 'Mit Karte bezahlt? Scannen Sie sie und halten Sie den Abschnitt bereit.',
+    scanPaymentCard: 'Karte scannen',
+    notAPaymentCard:
+      'Das ist keine Bezahlkarte. Scannen Sie den Code der Karte, mit der Sie bezahlt haben.',
     tillTitle: 'Standkasse einrichten',
     tillIntro: 'Ihre Standkasse braucht ein eigenes Wallet, das die Einnahmen erhält.',
     usedBefore:
@@ -93,8 +96,8 @@ export const useOnboardingText = defineText(
       'Diese Seite ist in einer anderen App geöffnet, die Ihr Wallet vergessen kann. Öffnen Sie sie in Ihrem Browser, etwa Safari oder Chrome, bevor Sie eines erstellen.',
     copyPage: 'Adresse der Seite kopieren',
     create: 'Wallet erstellen',
-    savesCard:
-      'Zu einem neuen Wallet gehört eine geheime Sicherungskarte, die Ihr Browser als Bild speichert.',
+    unsaved: 'Geht Ihr Wallet verloren, bringt nur eine Sicherungskarte Ihr Geld zurück.',
+    saveCard: 'Sicherungskarte speichern',
     checkDownload:
       'Prüfen Sie, ob Ihr Browser die Karte bei den Downloads gespeichert hat. Wenn nicht, wählen Sie „Speichern“ oder zeigen Sie die Karte an und notieren Sie die Wörter.',
     haveBackup: 'Sicherung verwenden',

@@ -1,4 +1,4 @@
-import { equalBytes, SigningKey } from '@meshpay/client';
+import { equalBytes, formatAddress, SigningKey } from '@meshpay/client';
 import { storedBytes, type Database } from './database.js';
 
 /** The wallet and the till keep separate keys, even in one browser. */
@@ -6,8 +6,9 @@ export type Role = 'wallet' | 'till';
 
 /**
  * The key of one role. Keys are never overwritten, so neither a second tab nor a restore can
- * replace one. A new key is a draft until its backup is confirmed; a draft's address is never shown,
- * so it holds no money and the user can still restore another key instead.
+ * replace one. A new key is a draft until it is adopted; a draft's address is never shown, so it
+ * holds no money and the user can still restore another key instead. An adopted key has a backup,
+ * unless it is marked as unsaved.
  */
 export class KeyStore {
   private readonly draftSlot: string;
@@ -38,6 +39,19 @@ export class KeyStore {
     return equalBytes((await this.insert(this.role, key)).publicKey, key.publicKey);
   }
 
+  /** Call this before adopting the key, so that no crash leaves it in use without the mark. */
+  markUnsaved(key: SigningKey): Promise<void> {
+    return this.database.write('values', (store) => store.put(true, this.unsavedMark(key)));
+  }
+
+  markSaved(key: SigningKey): Promise<void> {
+    return this.database.write('values', (store) => store.delete(this.unsavedMark(key)));
+  }
+
+  async isUnsaved(key: SigningKey): Promise<boolean> {
+    return (await this.database.get('values', this.unsavedMark(key))) !== undefined;
+  }
+
   /** Removes `key` and the draft, which is usually the same key. Leaves another key alone. */
   async remove(key: SigningKey): Promise<void> {
     await this.database.write('keys', (store) => {
@@ -48,6 +62,10 @@ export class KeyStore {
         store.delete(this.draftSlot);
       };
     });
+  }
+
+  private unsavedMark(key: SigningKey): string {
+    return `${this.role}/unsaved/${formatAddress(key.publicKey)}`;
   }
 
   /** Returns the key that the slot holds afterwards, read back from the storage. */
