@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 
-/** Tests that each fee and payout is made once. Every stall has a fee of 2.5 %. */
+/** Tests that each fee and payout is made once. A new stall has a fee of 2.5 %. */
 @Execution(ExecutionMode.SAME_THREAD)
 final class StallPayoutIT {
   private static final String WRONG_IBAN = "DE02120300000000202051";
@@ -68,6 +68,20 @@ final class StallPayoutIT {
     awaitAllPayable(stall);
     organiser.assertRefused("UNKNOWN_STALL", "settle", Map.of("key", newKey(), "stall", "none"));
     organiser.assertRefused("INVALID_REQUEST", "settle", Map.of("key", "1"));
+  }
+
+  @Test
+  void theOrganisersOwnBarTurnsItsTakingsIntoFees() throws Exception {
+    String stall = organiser.addStall("Own", "");
+    organiser.call("edit-stall", Map.of("stallId", stall, "feeBasisPoints", 10_000));
+    long feesBefore = organiser.feeAccountCents();
+    for (int days = 1; days <= 2; days++) {
+      organiser.sell(stall, 450);
+      JsonNode reply = organiser.call("settle", Map.of("key", newKey(), "stall", stall));
+      assertTrue(reply.path("complete").asBoolean(), reply::toString);
+      assertEquals(feesBefore + 450L * days, organiser.feeAccountCents());
+    }
+    assertEquals("900 900 0", figures(statement(stall)));
   }
 
   @Test
