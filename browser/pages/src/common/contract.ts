@@ -84,6 +84,7 @@ export interface TillOperations {
   'payee': { request: PayeeRequest.Payee; reply: PayeeRequest.StallPayee; isQuery: true };
   'refund': { request: TillRequest.Refund; reply: TillRequest.Refunded; isQuery: false };
   'return': { request: TillRequest.Return; reply: TillRequest.Returned; isQuery: false };
+  'sold-out': { request: TillRequest.SoldOut; reply: Request.Done; isQuery: false };
   'stall-names': { request: TillRequest.StallNames; reply: TillRequest.StallDirectory; isQuery: true };
   'wallet-redirect': { request: WithdrawalRequest.WalletRedirect; reply: Request.Done; isQuery: false };
   'wallet-withdrawals': { request: WithdrawalRequest.WalletWithdrawals; reply: WithdrawalRequest.Progresses; isQuery: true };
@@ -980,6 +981,8 @@ export declare namespace StallRequest {
     name: string;
     priceUnits: Decimal;
     depositUnits: Decimal;
+    category?: string;
+    colour?: string;
   }
   interface ProductChange {
     removed: StallRequest.Product[];
@@ -1174,6 +1177,7 @@ export declare namespace TillRequest {
     token: string;
     refundRemainingUnits: Decimal;
     salesEnded: boolean;
+    soldOut: string[];
     deposits: TillRequest.Deposit[];
     returnRemainingUnits: Decimal;
     restores: number;
@@ -1189,6 +1193,10 @@ export declare namespace TillRequest {
     products: StallRequest.Product[];
     gateway: number;
     signature: string;
+  }
+  interface SoldOut {
+    name: string;
+    soldOut: boolean;
   }
   interface StallDirectory {
     stalls: TillRequest.SignedName[];

@@ -66,6 +66,8 @@ function useDetails(): (entry: Action) => string {
         return lookUp({ cash, bank }, details) ?? details;
       case 'set-bank-account':
         return formatIban((JSON.parse(details) as { iban: string }).iban);
+      case 'sold-out':
+        return details.replaceAll('\n', '; ') || '–';
       case 'set-clock':
         return `→ ${dateTime(Number(details))}`;
       case 'refund':

@@ -44,10 +44,24 @@ final class DemoSite {
           new ExampleStall(
               "bar",
               "Bar",
-              new Product("Beer", 450, 200),
-              new Product("Wine", 500, 200),
-              new Product("Lemonade", 300, 200),
-              new Product("Pretzel", 250)),
+              new Product("Beer", 450, 200, "On tap", "yellow"),
+              new Product("Pale ale", 500, 200, "On tap", "yellow"),
+              new Product("Stout", 500, 200, "On tap", "yellow"),
+              new Product("Shandy", 400, 200, "On tap", "yellow"),
+              new Product("Cider", 450, 200, "On tap", "yellow"),
+              new Product("Alcohol-free", 400, 200, "On tap", "yellow"),
+              new Product("Wine", 500, 200, "Wines", "red"),
+              new Product("Rosé", 500, 200, "Wines", "red"),
+              new Product("Spritz", 600, 200, "Wines", "red"),
+              new Product("Lemonade", 300, 200, "Soft", "blue"),
+              new Product("Cola", 300, 200, "Soft", "blue"),
+              new Product("Water", 150, 200, "Soft", "blue"),
+              new Product("Apple juice", 300, 200, "Soft", "blue"),
+              new Product("Iced tea", 300, 200, "Soft", "blue"),
+              new Product("Mate", 350, 200, "Soft", "blue"),
+              new Product("Pretzel", 250, 0, "Snacks", "purple"),
+              new Product("Crisps", 200, 0, "Snacks", "purple"),
+              new Product("Peanuts", 200, 0, "Snacks", "purple")),
           new ExampleStall(
               "pizza", "Pizza Oven", new Product("Margherita", 600), new Product("Funghi", 700)),
           new ExampleStall(
@@ -175,10 +189,12 @@ final class DemoSite {
   }
 
   private static String toml(Product product) {
-    return "{ name = \"%s\", price = %s, deposit = %s }"
+    return "{ name = \"%s\", price = %s, deposit = %s, category = \"%s\", colour = \"%s\" }"
         .formatted(
             product.name(),
             LocalCommittee.TOKEN.format(product.priceUnits()),
-            LocalCommittee.TOKEN.format(product.depositUnits()));
+            LocalCommittee.TOKEN.format(product.depositUnits()),
+            product.category(),
+            product.colour());
   }
 }

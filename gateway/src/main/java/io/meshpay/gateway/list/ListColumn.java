@@ -38,6 +38,8 @@ enum ListColumn {
   PRODUCT("product,product name,item,article,produkt,produktname,artikel,bezeichnung"),
   PRICE("price,unit price,preis,einzelpreis,verkaufspreis"),
   DEPOSIT("deposit,cup deposit,pfand,becherpfand"),
+  CATEGORY("category,product group,kategorie,warengruppe"),
+  COLOUR("colour,color,farbe"),
 
   // A column of a RecipientList.
   GIVEN_NAME("first name,given name,vorname,prenom");
@@ -65,6 +67,11 @@ enum ListColumn {
       case ID -> Content.ID;
       default -> Content.OTHER;
     };
+  }
+
+  /** Whether it decides only how a till's button looks, so that no list is refused for it. */
+  boolean isAppearance() {
+    return this == CATEGORY || this == COLOUR;
   }
 
   boolean hasTitle(String title) {

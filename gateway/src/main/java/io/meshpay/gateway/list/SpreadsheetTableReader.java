@@ -161,7 +161,8 @@ final class SpreadsheetTableReader {
     }
 
     /**
-     * A merged value is only in its first row, and may be meant for each row or for all together.
+     * A merged value is only in its first row, and may be meant for each row or for all together. A
+     * category or colour is meant for each.
      */
     @Override
     public void merged(CellRangeAddress range) {
@@ -175,12 +176,24 @@ final class SpreadsheetTableReader {
           .columns()
           .forEach(
               (column, index) -> {
-                if (index == range.getFirstColumn() && !first.cell(column).isEmpty()) {
+                if (index == range.getFirstColumn() && column.isAppearance()) {
+                  fillDown(at, range.getLastRow() + 1L, index, first.cell(column));
+                } else if (index == range.getFirstColumn() && !first.cell(column).isEmpty()) {
                   throw new IllegalArgumentException(
                       "the cells of lines %d to %d under %s are merged; unmerge them, and write each line's own value"
                           .formatted(first.number(), range.getLastRow() + 1, header.title(index)));
                 }
               });
+    }
+
+    private void fillDown(int from, long lastNumber, int index, String text) {
+      for (int i = from; i < rows.size() && rows.get(i).number() <= lastNumber; i++) {
+        Row row = rows.get(i);
+        List<String> cells = new ArrayList<>(row.cells());
+        cells.addAll(Collections.nCopies(Math.max(0, index + 1 - cells.size()), ""));
+        cells.set(index, text);
+        rows.set(i, new Row(row.number(), cells, header, row.isHidden()));
+      }
     }
 
     List<Row> finish(String where) {
@@ -312,7 +325,7 @@ final class SpreadsheetTableReader {
   private void requireUnambiguous(Header header) {
     for (int i = 0; i < header.titles().size(); i++) {
       ListColumn column = titled.apply(header.titles().get(i));
-      if (column != null && unique.contains(column)) {
+      if (column != null && unique.contains(column) && !column.isAppearance()) {
         int first = header.columns().getOrDefault(column, i);
         if (first != i
             && (ListColumn.isSecondTitle(header.titles().get(first))

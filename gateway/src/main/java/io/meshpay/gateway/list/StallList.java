@@ -58,7 +58,11 @@ public final class StallList {
               ListColumn.PRICE,
               "price",
               ListColumn.DEPOSIT,
-              "deposit"),
+              "deposit",
+              ListColumn.CATEGORY,
+              "category",
+              ListColumn.COLOUR,
+              "colour"),
           ListColumn.PRODUCT,
           Set.of(ListColumn.STALL, ListColumn.PRODUCT, ListColumn.PRICE),
           "stall,product,price");
@@ -170,7 +174,7 @@ public final class StallList {
     Map<String, String> settings = new HashMap<>();
     settingNames.forEach((column, name) -> settings.put(name, row.cell(column)));
     // A long name is often wrapped inside its cell.
-    for (String name : List.of("name", "stall")) {
+    for (String name : List.of("name", "stall", "category")) {
       settings.computeIfPresent(name, (_, text) -> text.replaceAll("\\h*+\\R\\s*+", " "));
     }
     settings.values().removeIf(String::isEmpty);
@@ -215,13 +219,14 @@ public final class StallList {
         token.decimals() > 0
             && header.columns().getOrDefault(ListColumn.DEPOSIT, -1) == next
             && row.cell(ListColumn.DEPOSIT).matches("\\d\\d");
+    boolean isNextChecked =
+        header.columns().entrySet().stream()
+            .anyMatch(each -> each.getValue() == next && !each.getKey().isAppearance());
     if (header.isCommaSeparated()
         && next < row.cells().size()
         && row.cell(column).matches("\\D*\\d+")
         && row.cells().get(next).matches("\\d{1,3}\\h?[%\\p{Sc}]?")
-        && (mayBeCents
-            || row.cells().size() != header.titles().size()
-            || !header.columns().containsValue(next))) {
+        && (mayBeCents || row.cells().size() != header.titles().size() || !isNextChecked)) {
       throw new IllegalArgumentException(
           "%s,%s may be one number or two cells; write the first number with a point, such as 2.50"
               .formatted(row.cell(column), row.cells().get(next)));

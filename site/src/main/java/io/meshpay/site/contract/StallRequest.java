@@ -210,7 +210,20 @@ public sealed interface StallRequest {
   record NewTerminal(
       String stallId, String terminalId, String terminalName, String login, String pin) {}
 
-  record Product(String name, @Decimal long priceUnits, @Decimal long depositUnits) {}
+  /**
+   * An entry of a price list. In an edit, an absent category or colour stays as it is, and an empty
+   * one is removed.
+   */
+  record Product(
+      String name,
+      @Decimal long priceUnits,
+      @Decimal long depositUnits,
+      @Nullable String category,
+      @Nullable String colour) {
+    public Product(String name, long priceUnits, long depositUnits) {
+      this(name, priceUnits, depositUnits, null, null);
+    }
+  }
 
   record Prices(int revision, List<Product> products) {}
 

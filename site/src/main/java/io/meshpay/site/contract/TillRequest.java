@@ -105,6 +105,13 @@ public sealed interface TillRequest {
     }
   }
 
+  /**
+   * Marks a product as sold out at all tills of the stall, or puts it back on sale.
+   *
+   * <p>Refusals: {@code UNKNOWN_PRODUCT}, {@code TOO_MANY}.
+   */
+  record SoldOut(String name, boolean soldOut) implements Request<Request.Done>, TillRequest {}
+
   @Request.Query
   record Card(String card) implements Request<CardDetails>, TillRequest {}
 
@@ -152,6 +159,7 @@ public sealed interface TillRequest {
    * @param deposits those that the till may take back; none once returns have ended
    * @param restores how many restores of the ledger are confirmed. After another one, the till
    *     reports its baskets again
+   * @param soldOut the names of the products that a seller has marked
    */
   record Session(
       Terminal terminal,
@@ -161,6 +169,7 @@ public sealed interface TillRequest {
       String token,
       @Decimal long refundRemainingUnits,
       boolean salesEnded,
+      List<String> soldOut,
       List<Deposit> deposits,
       @Decimal long returnRemainingUnits,
       int restores) {}

@@ -6,7 +6,6 @@ import io.meshpay.site.accounts.plan.CustodyJson;
 import io.meshpay.site.accounts.plan.PriceList;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
-import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.StallRequest.ProductChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The stalls' price lists. Each revision is an entry of the action log whose key contains its
@@ -26,15 +26,23 @@ public final class PriceLists {
   public static final String ACTION = "edit-prices";
 
   /** The details of an entry in the action log. */
-  private record Revision(PriceList list, ProductChange changes) {}
+  private record Revision(PriceList list, Changes changes) {
+    static Revision of(SiteAction action) {
+      JsonNode details = CustodyJson.MAPPER.readTree(action.details());
+      Product.addDefaults(details);
+      return CustodyJson.MAPPER.treeToValue(details, Revision.class);
+    }
+  }
+
+  private record Changes(List<Product> removed, List<Product> added) {}
 
   /** A stall's current list, and the products of all its revisions. */
   private record History(PriceList current, Set<Product> listed) {
     History after(SiteAction action) {
-      PriceList list = CustodyJson.MAPPER.readValue(action.details(), Revision.class).list();
+      PriceList list = Revision.of(action).list();
       return new History(
           list.revision() > current.revision() ? list : current,
-          Stream.concat(listed.stream(), list.products().stream())
+          Stream.concat(listed.stream(), list.products().stream().map(Product::withoutAppearance))
               .collect(Collectors.toUnmodifiableSet()));
     }
   }
@@ -139,19 +147,18 @@ public final class PriceLists {
 
   private void record(String caller, String stallId, PriceList known, PriceList next)
       throws LedgerException {
-    ProductChange changes = new ProductChange(onlyIn(known, next), onlyIn(next, known));
+    Changes changes = new Changes(onlyIn(known, next), onlyIn(next, known));
     String details = CustodyJson.MAPPER.writeValueAsString(new Revision(next, changes));
     actions.record(key(stallId, next.revision()), caller, ACTION, stallId, 0, details);
   }
 
-  private static List<StallRequest.Product> onlyIn(PriceList list, PriceList other) {
-    return PriceList.describe(
-        list.products().stream().filter(each -> !other.products().contains(each)).toList());
+  private static List<Product> onlyIn(PriceList list, PriceList other) {
+    return list.products().stream().filter(each -> !other.products().contains(each)).toList();
   }
 
   /** Returns the deposits in the list that an entry of the log has stored. */
   static Set<Long> depositsIn(SiteAction action) {
-    return CustodyJson.MAPPER.readValue(action.details(), Revision.class).list().products().stream()
+    return Revision.of(action).list().products().stream()
         .map(Product::depositUnits)
         .filter(each -> each > 0)
         .collect(Collectors.toUnmodifiableSet());
@@ -159,7 +166,9 @@ public final class PriceLists {
 
   /** Returns what an entry of the log has changed. */
   public static ProductChange changesIn(SiteAction action) {
-    return CustodyJson.MAPPER.readValue(action.details(), Revision.class).changes();
+    Changes changes = Revision.of(action).changes();
+    return new ProductChange(
+        PriceList.describe(changes.removed()), PriceList.describe(changes.added()));
   }
 
   private static String key(String stallId, int revision) {

@@ -22,6 +22,7 @@ import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.plan.CustodialStall.Status;
 import io.meshpay.site.accounts.plan.CustodialStall.Terminal;
 import io.meshpay.site.accounts.plan.PriceList;
+import io.meshpay.site.accounts.plan.ProductColours;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.contract.ClockRequest.RecordClockChange;
@@ -46,7 +47,9 @@ import io.meshpay.site.contract.StallRequest.StallStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@link StallRequest}. */
@@ -242,24 +245,47 @@ public final class StallOperations {
   private Prices editProduct(String caller, EditProduct request)
       throws SiteRefusal, LedgerException, IOException {
     SiteJson.requireRange("position", request.position(), 0, SitePlan.PRODUCTS_MAX);
-    SitePlan.Product before = product(request.before());
-    SitePlan.Product after = product(request.after());
     return changes.once(
         Call.of(caller, request.key(), request, PriceLists.ACTION),
         Prices.class,
-        (state, _) ->
-            prices.edit(
-                caller, state.stall(request.stallId()).id(), before, after, request.position()),
+        (state, _) -> editProduct(caller, state.stall(request.stallId()).id(), request),
         state -> prices(state, request.stallId()));
   }
 
-  private static SitePlan.@Nullable Product product(StallRequest.@Nullable Product product) {
+  private void editProduct(String caller, String stallId, EditProduct request)
+      throws SiteRefusal, LedgerException {
+    List<SitePlan.Product> products = prices.current(stallId).products();
+    // A repeated edit finds the product under its new name.
+    SitePlan.Product listed =
+        Stream.of(product(request.before(), null), product(request.after(), null))
+            .filter(Objects::nonNull)
+            .map(each -> PriceList.named(products, each))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    prices.edit(
+        caller,
+        stallId,
+        product(request.before(), listed),
+        product(request.after(), listed),
+        request.position());
+  }
+
+  /** Takes the category and colour that a request omits from the listed product. */
+  private static SitePlan.@Nullable Product product(
+      StallRequest.@Nullable Product product, SitePlan.@Nullable Product listed) {
     if (product == null) {
       return null;
     }
     SiteJson.requireRange("priceUnits", product.priceUnits(), 0, StallRequest.UNITS_MAX);
     SiteJson.requireRange("depositUnits", product.depositUnits(), 0, StallRequest.UNITS_MAX);
-    return new SitePlan.Product(product.name(), product.priceUnits(), product.depositUnits());
+    return new SitePlan.Product(
+        product.name(),
+        product.priceUnits(),
+        product.depositUnits(),
+        Objects.requireNonNullElse(product.category(), listed == null ? "" : listed.category()),
+        ProductColours.parse(
+            Objects.requireNonNullElse(product.colour(), listed == null ? "" : listed.colour())));
   }
 
   private NewTerminal addTerminal(String caller, AddTerminal request)

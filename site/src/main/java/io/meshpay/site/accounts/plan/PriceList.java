@@ -69,7 +69,9 @@ public record PriceList(int revision, List<Product> products, List<Product> plan
     return new Product(
         after.name(),
         (before.priceUnits() == after.priceUnits() ? current : after).priceUnits(),
-        (before.depositUnits() == after.depositUnits() ? current : after).depositUnits());
+        (before.depositUnits() == after.depositUnits() ? current : after).depositUnits(),
+        (before.category().equals(after.category()) ? current : after).category(),
+        (before.colour().equals(after.colour()) ? current : after).colour());
   }
 
   /** Returns the entry of a list that has this product's name, or null. */
@@ -88,7 +90,10 @@ public record PriceList(int revision, List<Product> products, List<Product> plan
     return names(list).stream().filter(names(other)::contains).toList();
   }
 
-  /** Returns the list as a till receives it. The signed bytes are in docs/spec/encoding.md. */
+  /**
+   * Returns the list as a till receives it. The signed bytes are in docs/spec/encoding.md. They
+   * omit categories and colours, so that earlier tills verify them too.
+   */
   public TillRequest.SignedPriceList sign(Committee committee, Signer gateway, PublicKey stall) {
     ByteBuffer body =
         ByteBuffer.allocate(PublicKey.BYTES + Long.BYTES + products.size() * PRODUCT_BYTES_MAX)
@@ -114,7 +119,14 @@ public record PriceList(int revision, List<Product> products, List<Product> plan
   /** Returns products as the API has them. */
   public static List<StallRequest.Product> describe(List<Product> products) {
     return products.stream()
-        .map(each -> new StallRequest.Product(each.name(), each.priceUnits(), each.depositUnits()))
+        .map(
+            each ->
+                new StallRequest.Product(
+                    each.name(),
+                    each.priceUnits(),
+                    each.depositUnits(),
+                    each.category().isEmpty() ? null : each.category(),
+                    each.colour().isEmpty() ? null : each.colour()))
         .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.plan;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.site.accounts.sales.BusinessDays;
@@ -84,9 +85,17 @@ public record SitePlan(
    * An entry of a stall's price list.
    *
    * @param depositUnits is charged on top of the price, and returned for the cup or bottle
+   * @param category groups the till's buttons; may be empty
+   * @param colour of its button, one of {@link ProductColours}; may be empty
    */
-  public record Product(String name, long priceUnits, long depositUnits) {
+  public record Product(
+      String name,
+      long priceUnits,
+      long depositUnits,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String category,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String colour) {
     public Product {
+      category = category.isEmpty() ? "" : StallName.normalize(category, "category");
       name = StallName.normalize(name, "product name");
       require(priceUnits >= 0, "invalid price: it must not be negative");
       require(depositUnits >= 0, "invalid deposit: it must not be negative");
@@ -94,6 +103,26 @@ public record SitePlan(
 
     public Product(String name, long priceUnits) {
       this(name, priceUnits, 0);
+    }
+
+    public Product(String name, long priceUnits, long depositUnits) {
+      this(name, priceUnits, depositUnits, "", "");
+    }
+
+    /** Returns the product as a basket names it. */
+    public Product withoutAppearance() {
+      return new Product(name, priceUnits, depositUnits);
+    }
+
+    /** Adds the optional fields to each product of a stored document. Release 1.1.0 skips them. */
+    public static void addDefaults(JsonNode document) {
+      for (JsonNode each : document.findParents("priceUnits")) {
+        for (String field : List.of("category", "colour")) {
+          if (!each.has(field)) {
+            ((ObjectNode) each).put(field, "");
+          }
+        }
+      }
     }
   }
 
@@ -146,6 +175,7 @@ public record SitePlan(
       require(version.isInt() && version.intValue() > 0, "it has no version");
       require(
           version.intValue() == VERSION, "it was written by a newer version; upgrade MeshPay here");
+      Product.addDefaults(tree);
       // The plans of 1.0.0 lack these fields.
       ObjectNode fields = CustodyJson.object().put("cardTerminal", false).put("feeOnTips", true);
       fields.set("refunds", CustodyJson.MAPPER.valueToTree(RefundTerms.NONE));

@@ -25,6 +25,7 @@ public final class TillOperations {
   private final Committee committee;
   private final Signer gateway;
   private final PriceLists prices;
+  private final SoldOutProducts soldOut;
 
   /** The last signed name of each stall, because every web node polls all of them. */
   private final Map<String, SignedName> signedNames = new ConcurrentHashMap<>();
@@ -34,6 +35,7 @@ public final class TillOperations {
     committee = site.committee(); // Names, prices and read keys are signed for the genesis.
     this.gateway = gateway;
     prices = new PriceLists(site.actions());
+    soldOut = new SoldOutProducts(site, prices);
   }
 
   /**
@@ -49,6 +51,7 @@ public final class TillOperations {
         .serve(TillRequest.Login.class, (login, _) -> till.login(login))
         .serve(TillRequest.StallNames.class, (_, _) -> till.stallNames())
         .serve(TillRequest.Refund.class, new TillRefunds(site, deposits)::refund)
+        .serve(TillRequest.SoldOut.class, till.soldOut::mark)
         .serve(TillRequest.Basket.class, baskets::report)
         .serve(TillRequest.Return.class, baskets::returnDeposits);
   }
@@ -67,6 +70,7 @@ public final class TillOperations {
         site.plan().token(),
         site.refundLimit().remainingUnits(stall),
         state.hasSalesEnded(),
+        soldOut.of(stall.id()),
         state.returns().accepted().stream().map(TillRequest.Deposit::new).toList(),
         site.refundLimit().remainingReturnUnits(stall),
         state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0));

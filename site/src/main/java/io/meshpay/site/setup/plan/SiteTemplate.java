@@ -126,12 +126,13 @@ public enum SiteTemplate {
     refundLimit = 50             # the most that its tills may refund in a day
     returnLimit = 200            # and the most cup deposits that they may give back
     # The buttons on its tills. A deposit is charged on top of the price.
+    # To group them, add category = "Drinks" to a product, and optionally colour = "blue".
     # products = [{ name = "Tea", price = 2.50, deposit = 1 }, { name = "Cake", price = 3 }]
 
     # Or list stalls and products in CSV or XLSX files.
     [lists]
     # stalls = "stalls.xlsx"       # columns: stall, fee, iban, payee, tills
-    # products = "products.xlsx"   # columns: stall, product, price, deposit
+    # products = "products.xlsx"   # columns: stall, product, price, deposit, category, colour
     """
         .formatted(BACKUP_PLACE, machines);
   }

@@ -11,6 +11,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.Spelling;
 import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.plan.ProductColours;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
 import io.meshpay.site.accounts.plan.StallSettings;
@@ -193,7 +194,21 @@ final class StallReader {
     String name = fields.required("name", NAME, "");
     long price = fields.required("price", Values.amountOrZero(token), -1L);
     long deposit = fields.optional("deposit", Values.amountOrZero(token), 0L);
-    return name.isEmpty() || price < 0 ? null : new Product(name, price, deposit);
+    String category = appearance(fields, "category", NAME, name);
+    String colour = appearance(fields, "colour", ProductColours::parse, name);
+    return name.isEmpty() || price < 0 ? null : new Product(name, price, deposit, category, colour);
+  }
+
+  /** A wrong value is only a warning, because lists that 1.1.0 accepts may have such a column. */
+  private String appearance(
+      Fields fields, String key, Function<String, String> parser, String product) {
+    String text = fields.optional(key, Function.identity(), "");
+    try {
+      return text.isEmpty() ? "" : parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      warnings.add("the %s of %s is ignored: %s".formatted(key, product, e.getMessage()));
+      return "";
+    }
   }
 
   private void forEachRow(Fields lists, String key, StallList list, Consumer<Fields> action) {

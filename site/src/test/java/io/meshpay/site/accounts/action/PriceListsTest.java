@@ -10,6 +10,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.plan.CustodyJson;
 import io.meshpay.site.accounts.plan.PriceList;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
@@ -167,5 +168,24 @@ final class PriceListsTest {
       }
     }
     assertTrue(refused > 0);
+  }
+
+  @Test
+  void appearanceIsMergedByFieldAndDoesNotConcernBaskets() throws Exception {
+    edit(BEER, new Product("Beer", 450, 200, "", "red"));
+    assertEquals(
+        List.of(new Product("Beer", 450, 200, "On tap", "red")),
+        plan(new Product("Beer", 400, 200, "On tap", "")));
+    assertEquals(Set.of(BEER, DEARER, TEA), prices.everListed("bar"));
+  }
+
+  @Test
+  void theRecordOfEarlierReleasesReadsAStoredProduct() {
+    record Earlier(String name, long priceUnits, long depositUnits) {}
+    Earlier tea = new Earlier("Tea", 250, 0);
+    String stored = CustodyJson.MAPPER.writeValueAsString(new Product("Tea", 250, 0, "Hot", "red"));
+    assertEquals(tea, CustodyJson.MAPPER.readValue(stored, Earlier.class));
+    assertEquals(
+        CustodyJson.MAPPER.writeValueAsString(tea), CustodyJson.MAPPER.writeValueAsString(TEA));
   }
 }

@@ -70,6 +70,25 @@ final class SiteFileTest {
   }
 
   @Test
+  void productsHaveACategoryAndAColour() throws Exception {
+    site.replace("price = 3", "price = 3, category = 'Food', colour = 'Gray'");
+    String stalls = "stall,fee\nGrill,5\n";
+    addLists(
+        stalls,
+        "Stand;Artikel;Preis;Kategorie;Farbe\nGrill;Wurst;4;Essen;Grün\nGrill;Shirt;9;;black\n");
+    SiteFile read = read();
+    assertEquals(
+        new Product("Cake", 300, 0, "Food", "grey"), read.stalls().getFirst().products().getLast());
+    assertEquals(
+        List.of(new Product("Wurst", 400, 0, "Essen", "green"), new Product("Shirt", 900)),
+        read.stalls().getLast().products());
+    assertTrue(read.warnings().toString().contains("the colour of Shirt is ignored: choose one"));
+
+    addLists(stalls, "stall,product,price,category\nGrill,Wurst,2,50\n");
+    assertOnly("products.csv, line 2: ", "one number or two cells");
+  }
+
+  @Test
   void aPriceMayBeZeroAndWhatABankMayRefuseIsAWarning() throws Exception {
     site.replace("price = 2.50", "price = 0")
         .replace("price = 3", "price = 0")

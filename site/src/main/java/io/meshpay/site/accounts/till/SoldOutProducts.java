@@ -1,0 +1,60 @@
+package io.meshpay.site.accounts.till;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.action.PriceLists;
+import io.meshpay.site.accounts.action.SiteAction;
+import io.meshpay.site.accounts.action.SiteState.Till;
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.plan.SitePlan.Product;
+import io.meshpay.site.contract.TillRequest;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The operation {@code till/sold-out}. A stall's last such entry in the action log lists its
+ * sold-out products, one on each line. A mark only disables a button, and never refuses a basket or
+ * a payment.
+ */
+record SoldOutProducts(Custody site, PriceLists prices) {
+  /** Keeps a till from filling the action log. */
+  static final int CHANGES_PER_HOUR_MAX = 200;
+
+  private static final String ACTION = "sold-out";
+
+  List<String> of(String stallId) throws LedgerException {
+    SiteAction last = site.actions().last(stallId, ACTION);
+    return last == null ? List.of() : last.details().lines().toList();
+  }
+
+  Request.Done mark(String login, TillRequest.SoldOut request) throws SiteRefusal, LedgerException {
+    Till till = site.till(login);
+    return site.actions().atomically(() -> mark(till, request));
+  }
+
+  private Request.Done mark(Till till, TillRequest.SoldOut request)
+      throws SiteRefusal, LedgerException {
+    String stallId = till.stall().id();
+    List<String> listed = prices.current(stallId).products().stream().map(Product::name).toList();
+    if (!listed.contains(request.name())) {
+      throw new SiteRefusal(
+          "UNKNOWN_PRODUCT", "this product is not on the price list; reload the till");
+    }
+    List<String> before = of(stallId);
+    if (before.contains(request.name()) == request.soldOut()) {
+      return new Request.Done();
+    }
+    if (site.actions().recent(stallId, ACTION, TimeUnit.HOURS.toMillis(1)).size()
+        >= CHANGES_PER_HOUR_MAX) {
+      throw new SiteRefusal(
+          "TOO_MANY", "this stall has marked too many products; try again in an hour");
+    }
+    List<String> after =
+        listed.stream()
+            .filter(name -> name.equals(request.name()) ? request.soldOut() : before.contains(name))
+            .toList();
+    site.actions().record(till.caller(), ACTION, stallId, String.join("\n", after));
+    return new Request.Done();
+  }
+}
