@@ -83,6 +83,7 @@ export interface TillOperations {
   'login': { request: TillRequest.Login; reply: TillRequest.Session; isQuery: true };
   'payee': { request: PayeeRequest.Payee; reply: PayeeRequest.StallPayee; isQuery: true };
   'refund': { request: TillRequest.Refund; reply: TillRequest.Refunded; isQuery: false };
+  'refundable-items': { request: TillRequest.RefundableItems; reply: TillRequest.RefundableLines; isQuery: true };
   'return': { request: TillRequest.Return; reply: TillRequest.Returned; isQuery: false };
   'sold-out': { request: TillRequest.SoldOut; reply: Request.Done; isQuery: false };
   'stall-names': { request: TillRequest.StallNames; reply: TillRequest.StallDirectory; isQuery: true };
@@ -191,6 +192,7 @@ export declare namespace CashierRequest {
   }
   interface CardFacts extends DeskCardRequest.DeskCard {
     withdrawals: CashierRequest.CashWithdrawal[];
+    payable: CashierRequest.Payable;
   }
   interface CashOut {
     key: string;
@@ -203,6 +205,7 @@ export declare namespace CashierRequest {
     recipient?: string;
     pin?: string;
     stubCode?: string;
+    onTerminal?: boolean;
   }
   interface CashWithdrawal {
     sequenceNumber: Decimal;
@@ -231,6 +234,7 @@ export declare namespace CashierRequest {
     key: string;
     countedUnits?: Decimal;
     terminalUnits?: Decimal;
+    terminalRefundUnits?: Decimal;
   }
   interface Completed extends CashierRequest.DeskEntry {
     repeat: boolean;
@@ -278,6 +282,10 @@ export declare namespace CashierRequest {
   interface PastTopUps {
     topUps: CashierRequest.PastTopUp[];
   }
+  interface Payable {
+    drawerUnits: Decimal;
+    terminalUnits: Decimal;
+  }
   interface Shift {}
   interface ShiftTotals {
     shift: Decimal;
@@ -311,6 +319,7 @@ export declare namespace CashierRequest {
     expectedUnits: Decimal;
     countedUnits?: Decimal;
     differenceUnits?: Decimal;
+    refundUnits?: Decimal;
   }
   interface TopUp {
     key: string;
@@ -343,6 +352,7 @@ export declare namespace CashierRequest {
     roomUnits?: Decimal;
     topUps?: CashierRequest.PastTopUp[];
     hasTerminal?: boolean;
+    payable?: CashierRequest.Payable;
   }
 }
 
@@ -402,6 +412,7 @@ export declare namespace DrawerRequest {
     shift: Decimal;
     countedUnits: Decimal;
     terminalUnits?: Decimal;
+    terminalRefundUnits?: Decimal;
   }
   interface DeskReplay {
     topUps: number;
@@ -826,6 +837,7 @@ export declare namespace SalesRequest {
     signedUnits: Decimal | null;
     differenceUnits: Decimal;
     safePayoutsUnits: Decimal;
+    stallDepositsUnits: Decimal;
     owed: SalesRequest.Owed;
     held: SalesRequest.Funds;
     reasons: SalesRequest.MoneyReason[];
@@ -1050,6 +1062,12 @@ export declare namespace StallRequest {
 }
 
 export declare namespace TillRequest {
+  interface Accounting {
+    timeZone: string;
+    dayStart: string;
+    feeAccount: string;
+    terminals: TillRequest.Terminal[];
+  }
   interface Basket {
     orderId: string;
     lines: TillRequest.Line[];
@@ -1135,11 +1153,19 @@ export declare namespace TillRequest {
     number: number;
     pin: string;
     attempt?: string;
+    lines?: TillRequest.Line[];
   }
   interface RefundTerms {
     contact: string;
     deadline: string;
     terms: string;
+  }
+  interface RefundableItems {
+    orderId: string;
+    units: Decimal;
+  }
+  interface RefundableLines {
+    lines: TillRequest.Line[];
   }
   interface Refunded {
     units: Decimal;
@@ -1181,6 +1207,7 @@ export declare namespace TillRequest {
     deposits: TillRequest.Deposit[];
     returnRemainingUnits: Decimal;
     restores: number;
+    accounting: TillRequest.Accounting;
   }
   interface SignedName {
     address: string;

@@ -3,7 +3,7 @@ import type { TillOperations, TillRequest } from '../common/contract.js';
 import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
 
-type LaterFields = 'deposits' | 'returnRemainingUnits' | 'restores';
+type LaterFields = 'deposits' | 'returnRemainingUnits' | 'restores' | 'accounting';
 
 /** The fields of a session that the till stores. An earlier page has stored fewer. */
 export type LoginResponse = Omit<TillRequest.Session, 'priceList' | LaterFields> &

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /** All money of one token that has entered and left, summed from the {@link Journal}. */
 public final class CashFlow {
   /**
-   * The sums. Each top-up is in one {@code _IN}, and each payout that was made in one {@code _OUT}.
+   * The sums. Each top-up is in one {@code _IN}, and each payout that was made in one {@code _OUT}
+   * or in {@link #terminalRefundUnits}.
    */
   public enum Item {
     /** Less the corrections, for which no cash has moved. */
@@ -80,6 +81,7 @@ public final class CashFlow {
   }
 
   private final Map<Item, Long> sums = new EnumMap<>(Item.class);
+  private long terminalRefundUnits;
 
   private CashFlow() {}
 
@@ -106,7 +108,9 @@ public final class CashFlow {
       case "WITHDRAWAL" -> add(Item.WITHDRAWN, units).add(Item.UNPAID, units);
       case "PAYOUT", "CORRECTION" -> {
         add(Item.UNPAID, -units).add(Item.FROM_SAFE, row.channel() == Channel.SAFE ? units : 0);
-        if (row.kind().equals("PAYOUT")) {
+        if (row.kind().equals("PAYOUT") && row.channel() == Channel.TERMINAL) {
+          terminalRefundUnits += units;
+        } else if (row.kind().equals("PAYOUT")) {
           add(toVisitors, units);
         } else {
           add(row.channel() == Channel.TERMINAL ? Item.TERMINAL_IN : Item.CASH_IN, -units);
@@ -178,14 +182,20 @@ public final class CashFlow {
         Item.OTHER_IN);
   }
 
+  /** Returns the withdrawals that were paid as refunds on the card terminal. */
+  public long terminalRefundUnits() {
+    return terminalRefundUnits;
+  }
+
   /** Returns all payouts that were made, and what was returned to a gateway. */
   public long outUnits() {
-    return units(
-        Item.VISITORS_CASH_OUT,
-        Item.VISITORS_BANK_OUT,
-        Item.STALLS_CASH_OUT,
-        Item.STALLS_BANK_OUT,
-        Item.RETURNED);
+    return terminalRefundUnits
+        + units(
+            Item.VISITORS_CASH_OUT,
+            Item.VISITORS_BANK_OUT,
+            Item.STALLS_CASH_OUT,
+            Item.STALLS_BANK_OUT,
+            Item.RETURNED);
   }
 
   /** Returns the organiser's funds: the money that they should have. */

@@ -121,6 +121,7 @@ final class Cashier {
     if (isOnTerminal) {
       terminalTopUps.add(request.body().required("key").asString());
       terminalUnits += units;
+      visitor.terminalUnits += units;
     } else {
       drawerUnits += units;
     }
@@ -129,23 +130,38 @@ final class Cashier {
     return use;
   }
 
-  /** Hands out cash if the gateway grants a cash-out or a correction. */
+  /** Pays a cash-out or a correction that the gateway grants, in cash or on the card terminal. */
   void payOut(Party visitor, Call request) {
     long units = units(request.body(), "units");
-    if (!world.site.change(request).isDone()) {
+    boolean isRefund =
+        !request.body().has("topUp")
+            && visitor.terminalUnits > 0
+            && random.nextBoolean()
+            && refundOnTerminal(request);
+    if (!isRefund && !world.site.change(request).isDone()) {
       return;
     }
     world
         .claim(
             request.body().required("address").asString(), units(request.body(), "sequenceNumber"))
         .payInCash();
-    if (terminalTopUps.contains(request.body().path("topUp").asString(""))) {
+    if (isRefund) {
+      terminalUnits -= units;
+      visitor.receiveTerminalRefund(units);
+    } else if (terminalTopUps.contains(request.body().path("topUp").asString(""))) {
       terminalUnits -= units;
       visitor.receiveOnBankCard(units);
     } else {
       drawerUnits -= units;
       visitor.receiveCash(units, request.body().has("topUp"));
     }
+  }
+
+  private boolean refundOnTerminal(Call cashOut) {
+    Call refund = call("cash-out");
+    refund.body().setAll(cashOut.body());
+    refund.body().put("key", world.site.key()).put("onTerminal", true);
+    return world.site.change(refund).isDone();
   }
 
   /** Does something that needs the drawer or the login to itself, unless a visitor is waiting. */
@@ -208,8 +224,9 @@ final class Cashier {
     boolean isMiscounted = world.strikes(Fault.MISTAKES, 4, random);
     long countedUnits = drawerUnits + (isMiscounted ? 10_00 : 0);
     long unchargedUnits =
-        world.strikes(Fault.MISTAKES, 3, random) ? Math.min(terminalUnits, 1_00) : 0;
-    Long chargedUnits = terminalUnits == 0 ? null : terminalUnits - unchargedUnits;
+        world.strikes(Fault.MISTAKES, 3, random) ? Math.clamp(terminalUnits, 0, 1_00) : 0;
+    Long chargedUnits = terminalUnits == 0 ? null : Math.abs(terminalUnits - unchargedUnits);
+    String terminalField = terminalUnits < 0 ? "terminalRefundUnits" : "terminalUnits";
     JsonNode totals =
         SeededRandom.oneIn(4, random)
             ? console(
@@ -220,7 +237,7 @@ final class Cashier {
                 shift,
                 "countedUnits",
                 countedUnits,
-                "terminalUnits",
+                terminalField,
                 chargedUnits)
             : world
                 .site
@@ -231,7 +248,7 @@ final class Cashier {
                         world.site.key(),
                         "countedUnits",
                         countedUnits,
-                        "terminalUnits",
+                        terminalField,
                         chargedUnits))
                 .required()
                 .required("totals");

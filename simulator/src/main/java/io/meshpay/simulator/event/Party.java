@@ -24,6 +24,9 @@ final class Party {
   /** What it has paid in or earned, less what it has spent. A stall's fees are not deducted. */
   long creditUnits;
 
+  /** What it has topped up by bank card, less the refunds on the terminal. */
+  long terminalUnits;
+
   /** What it has got in cash or by bank, less what its bank has returned. */
   private long receivedUnits;
 
@@ -47,6 +50,17 @@ final class Party {
   void receiveOnBankCard(long units) {
     receive(units);
     world.count.report("in/terminal", -units);
+  }
+
+  /** Takes a withdrawal as a refund on the card terminal. */
+  void receiveTerminalRefund(long units) {
+    receive(units);
+    world.count.report("out/visitorsTerminal", units);
+    terminalUnits -= units;
+    if (terminalUnits < 0) {
+      throw Invariant.NO_OVERPAYMENT.violation(
+          name + " gets more on a bank card than it has paid with one");
+    }
   }
 
   /** Takes a bank transfer, or gives one back. */

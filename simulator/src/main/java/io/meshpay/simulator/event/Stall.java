@@ -33,7 +33,10 @@ final class Stall {
 
   private static final long TEA_UNITS = 3_00;
 
-  /** What a sale has beside its goods: at most one cup each way, a tip, and cash for the rest. */
+  /**
+   * What a sale has beside its goods: the cups of its teas, at most one cup back, a tip, and cash
+   * for the rest.
+   */
   private record Basket(long takenUnits, long returnedUnits, long tipUnits, long otherUnits) {
     static final Basket NONE = new Basket(0, 0, 0, 0);
 
@@ -41,7 +44,7 @@ final class Stall {
     long depositUnits(long paidUnits, long keptUnits) {
       long depositlessUnits = paidUnits + returnedUnits + otherUnits - takenUnits;
       long refundedUnits = Math.clamp(paidUnits - keptUnits - depositlessUnits, 0, takenUnits);
-      return keptUnits == 0 ? 0 : takenUnits - refundedUnits - returnedUnits;
+      return keptUnits == 0 && paidUnits > 0 ? 0 : takenUnits - refundedUnits - returnedUnits;
     }
   }
 
@@ -51,17 +54,36 @@ final class Stall {
     private final TransferOrder payment;
     private long unrefundedUnits;
     private int refunds;
-    private final Basket basket;
+
+    /** The sale as it would be without the teas that refunds have named. */
+    private Basket basket;
+
+    private long paidUnits;
 
     private Sale(Stall stall, TransferOrder payment, Basket basket) {
       this.basket = basket;
       this.stall = stall;
       this.payment = payment;
-      unrefundedUnits = payment.amount();
+      paidUnits = payment.amount();
+      unrefundedUnits = paidUnits;
+    }
+
+    private long depositUnits() {
+      return basket.depositUnits(paidUnits, unrefundedUnits);
+    }
+
+    private void removeTea() {
+      paidUnits -= TEA_UNITS + DEPOSIT_UNITS;
+      basket =
+          new Basket(
+              basket.takenUnits() - DEPOSIT_UNITS,
+              basket.returnedUnits(),
+              basket.tipUnits(),
+              basket.otherUnits());
     }
 
     private long cashDepositUnits() {
-      return Math.max(0, basket.depositUnits(payment.amount(), unrefundedUnits) - unrefundedUnits);
+      return Math.max(0, depositUnits() - unrefundedUnits);
     }
   }
 
@@ -148,40 +170,31 @@ final class Stall {
     }
     long returnedUnits = !isReturnLimitLow && SeededRandom.oneIn(3, random) ? DEPOSIT_UNITS : 0;
     long otherUnits = SeededRandom.oneIn(5, random) ? 1_50 : 0;
-    boolean hasTea =
-        units + returnedUnits + otherUnits > TEA_UNITS + DEPOSIT_UNITS && random.nextBoolean();
-    Basket basket =
-        new Basket(hasTea ? DEPOSIT_UNITS : 0, returnedUnits, random.nextInt(2) * 40L, otherUnits);
+    long tipUnits = random.nextInt(2) * 40L;
+    long teas =
+        Math.min(
+            random.nextInt(4),
+            (units + returnedUnits + otherUnits - tipUnits) / (TEA_UNITS + DEPOSIT_UNITS));
+    Basket basket = new Basket(teas * DEPOSIT_UNITS, returnedUnits, tipUnits, otherUnits);
     baskets.put(sale, basket);
     report(sale, units, basket);
   }
 
   private void report(UUID sale, long units, Basket basket) {
-    boolean hasTea = basket.takenUnits() > 0;
+    int teas = (int) (basket.takenUnits() / DEPOSIT_UNITS);
     long keypadUnits =
         units
             + basket.returnedUnits()
             + basket.otherUnits()
             - basket.tipUnits()
-            - (hasTea ? TEA_UNITS + DEPOSIT_UNITS : 0);
+            - teas * (TEA_UNITS + DEPOSIT_UNITS);
     Call request =
         call(
             "basket",
             "orderId",
             sale,
             "lines",
-            hasTea
-                ? List.of(
-                    SiteClient.object(
-                        "name",
-                        "Tea",
-                        "priceUnits",
-                        TEA_UNITS,
-                        "depositUnits",
-                        DEPOSIT_UNITS,
-                        "quantity",
-                        1))
-                : List.of(),
+            teas > 0 ? teaLines(teas) : List.of(),
             "returns",
             basket.returnedUnits() > 0 ? List.of(oneCup()) : List.of(),
             "keypadUnits",
@@ -191,6 +204,19 @@ final class Stall {
             "otherUnits",
             basket.otherUnits());
     var _ = world.site.change(request).required();
+  }
+
+  private static List<JsonNode> teaLines(int quantity) {
+    return List.of(
+        SiteClient.object(
+            "name",
+            "Tea",
+            "priceUnits",
+            TEA_UNITS,
+            "depositUnits",
+            DEPOSIT_UNITS,
+            "quantity",
+            quantity));
   }
 
   private static JsonNode oneCup() {
@@ -292,10 +318,16 @@ final class Stall {
     return world.site.change(call("cancel-sale", "orderId", sale, "units", units)).isDone();
   }
 
-  /** Refunds a part of a sale, or all of it. The seller may type too much. */
+  /** Refunds a tea, a part of a sale, or all of it. The seller may ask for too much. */
   void refund(Party visitor, Sale sale) {
     TransferOrder payment = sale.payment;
-    long units = random.nextBoolean() ? payment.amount() : 1 + random.nextLong(payment.amount());
+    boolean namesTea =
+        sale.basket.takenUnits() > 0
+            ? !SeededRandom.oneIn(3, random)
+            : world.strikes(Fault.MISTAKES, 8, random);
+    long typedUnits =
+        random.nextBoolean() ? payment.amount() : 1 + random.nextLong(payment.amount());
+    long units = namesTea ? TEA_UNITS + DEPOSIT_UNITS : typedUnits;
     Reply reply =
         world.site.change(
             call(
@@ -313,16 +345,20 @@ final class Stall {
                 "attempt",
                 world.site.key(),
                 "number",
-                ++sale.refunds));
+                ++sale.refunds,
+                "lines",
+                namesTea ? teaLines(1) : null));
     if (reply.isDone()) {
-      long paidUnits = payment.amount();
-      take(
-          visitor,
-          -units,
-          sale.basket.depositUnits(paidUnits, sale.unrefundedUnits - units)
-              - sale.basket.depositUnits(paidUnits, sale.unrefundedUnits));
+      long depositUnits = sale.depositUnits();
       cashDepositUnits -= sale.cashDepositUnits();
       sale.unrefundedUnits -= units;
+      if (namesTea) {
+        if (sale.basket.takenUnits() == 0) {
+          throw Invariant.NO_OVERPAYMENT.violation(id + " has refunded a tea that it has not sold");
+        }
+        sale.removeTea();
+      }
+      take(visitor, -units, sale.depositUnits() - depositUnits);
       cashDepositUnits += sale.cashDepositUnits();
     }
     if (sale.unrefundedUnits < 0) {

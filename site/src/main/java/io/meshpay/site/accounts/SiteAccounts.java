@@ -173,6 +173,7 @@ public final class SiteAccounts implements GatewaySite {
             host.readers(),
             host.ledger().waiting());
     CupDeposits deposits = new CupDeposits(custody, sales, host.onCreditBooked());
+    sales.countDeposits(deposits::dueFromAllUnits);
     TillOperations.register(operations, custody, host.gateway(), deposits);
     new StallOperations(custody).register(operations);
     operations.serve(DeskNodeRequest.Vouchers.class, (_, request) -> custody.vouchers(request));

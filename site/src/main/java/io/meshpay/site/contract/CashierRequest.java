@@ -75,7 +75,10 @@ public sealed interface CashierRequest {
 
   /**
    * Grants the payment of a withdrawal from the drawer. With a {@code serial}, that card makes the
-   * withdrawal first. The {@code secret} may be empty in a repeat.
+   * withdrawal first.
+   *
+   * @param onTerminal true to refund it on the card terminal instead, which is possible up to what
+   *     the account has topped up there The {@code secret} may be empty in a repeat.
    */
   record CashOut(
       @HexKey String key,
@@ -87,7 +90,8 @@ public sealed interface CashierRequest {
       @Nullable String serial,
       @Nullable String recipient,
       @Nullable String pin,
-      @Nullable String stubCode)
+      @Nullable String stubCode,
+      @Nullable Boolean onTerminal)
       implements Request<Completed>, CashierRequest, Shown {
     public CashOut {
       requireMoney(address, units, serial);
@@ -173,15 +177,18 @@ public sealed interface CashierRequest {
    * Closes the open shift.
    *
    * @param terminalUnits the total that the card terminal reports for it
+   * @param terminalRefundUnits its refunds, unless that total is already net of them
    */
   record CloseShift(
       @HexKey String key,
       @Decimal @Nullable Long countedUnits,
-      @Decimal @Nullable Long terminalUnits)
+      @Decimal @Nullable Long terminalUnits,
+      @Decimal @Nullable Long terminalRefundUnits)
       implements Request<Completed>, CashierRequest {
     public CloseShift {
       SiteJson.requireRange("countedUnits", countedUnits, 0, CASH_UNITS_MAX);
       SiteJson.requireRange("terminalUnits", terminalUnits, 0, CASH_UNITS_MAX);
+      SiteJson.requireRange("terminalRefundUnits", terminalRefundUnits, 0, CASH_UNITS_MAX);
     }
   }
 
@@ -264,7 +271,7 @@ public sealed interface CashierRequest {
    * @param sequenceNumber that of a withdrawal, or the shift that an organiser has named; otherwise
    *     0
    * @param topUp the key of the top-up that a correction reduces
-   * @param onTerminal true for a top-up by bank card and its corrections, and otherwise absent
+   * @param onTerminal true if the money has moved on the card terminal, and otherwise absent
    * @param terminalUnits the card terminal's total, if a closing or a count has one
    */
   record DeskEntry(
@@ -330,14 +337,16 @@ public sealed interface CashierRequest {
   /**
    * The card terminal in one shift.
    *
-   * @param expectedUnits the top-ups less their corrections
+   * @param expectedUnits the top-ups less their corrections and the refunds
    * @param countedUnits the total that the terminal has reported, if somebody has entered it
+   * @param refundUnits the withdrawals that were refunded on it; absent without any
    */
   record TerminalTotals(
       long topUps,
       @Decimal long expectedUnits,
       @Decimal @Nullable Long countedUnits,
-      @Decimal @Nullable Long differenceUnits) {}
+      @Decimal @Nullable Long differenceUnits,
+      @Decimal @Nullable Long refundUnits) {}
 
   /**
    * A cashier's open shift. The pages of version 1.0 need {@code unjournaledUnits} and {@code
@@ -354,7 +363,8 @@ public sealed interface CashierRequest {
       List<DeskEntry> recent) {}
 
   /**
-   * A visitor's account. With a pickup secret, it has only the first two fields.
+   * A visitor's account. With a pickup secret, it has only the first two fields and {@code
+   * payable}.
    *
    * @param largeUnits the smallest top-up about which the page asks again
    * @param roomUnits what the account can take below the balance cap, if there is one
@@ -367,7 +377,17 @@ public sealed interface CashierRequest {
       @Decimal @Nullable Long largeUnits,
       @Decimal @Nullable Long roomUnits,
       @Nullable List<PastTopUp> topUps,
-      @Nullable Boolean hasTerminal) {}
+      @Nullable Boolean hasTerminal,
+      @Nullable Payable payable) {}
+
+  /**
+   * How much the cashier can pay to an account.
+   *
+   * @param drawerUnits what the drawer should hold. More is not refused, because a float may be
+   *     unrecorded
+   * @param terminalUnits what can be refunded on the card terminal
+   */
+  record Payable(@Decimal long drawerUnits, @Decimal long terminalUnits) {}
 
   /** A paid withdrawal has {@code paidAtMillis}, and {@code paidBy} if a cashier paid it. */
   record CashWithdrawal(
@@ -399,5 +419,7 @@ public sealed interface CashierRequest {
    * @param withdrawals interrupted cash-outs, which no cashier has paid
    */
   record CardFacts(
-      @JsonUnwrapped DeskCardRequest.DeskCard card, List<CashWithdrawal> withdrawals) {}
+      @JsonUnwrapped DeskCardRequest.DeskCard card,
+      List<CashWithdrawal> withdrawals,
+      Payable payable) {}
 }

@@ -84,12 +84,15 @@ public sealed interface DrawerRequest {
       String cashier,
       @Decimal long shift,
       @Decimal long countedUnits,
-      @Decimal @Nullable Long terminalUnits)
+      @Decimal @Nullable Long terminalUnits,
+      @Decimal @Nullable Long terminalRefundUnits)
       implements Request<ShiftTotals>, DrawerRequest {
     public CountDrawer {
       SiteJson.requireRange("shift", shift, 1, Integer.MAX_VALUE);
       SiteJson.requireRange("countedUnits", countedUnits, 0, CashierRequest.CASH_UNITS_MAX);
       SiteJson.requireRange("terminalUnits", terminalUnits, 0, CashierRequest.CASH_UNITS_MAX);
+      SiteJson.requireRange(
+          "terminalRefundUnits", terminalRefundUnits, 0, CashierRequest.CASH_UNITS_MAX);
     }
   }
 

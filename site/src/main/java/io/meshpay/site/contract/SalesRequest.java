@@ -136,6 +136,7 @@ public sealed interface SalesRequest {
    *
    * @param signedUnits the money in circulation according to a quorum; null without one
    * @param safePayoutsUnits the cash that was paid to stalls from the safe
+   * @param stallDepositsUnits the cup deposits that settling will move from the stalls to the fees
    */
   record MoneyReport(
       MoneyStatus status,
@@ -144,6 +145,7 @@ public sealed interface SalesRequest {
       @JsonInclude @Decimal @Nullable Long signedUnits,
       @Decimal long differenceUnits,
       @Decimal long safePayoutsUnits,
+      @Decimal long stallDepositsUnits,
       Owed owed,
       Funds held,
       List<MoneyReason> reasons) {}

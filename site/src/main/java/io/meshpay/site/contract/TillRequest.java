@@ -38,6 +38,8 @@ public sealed interface TillRequest {
    * {@code RESTORE_UNCONFIRMED}.
    *
    * @param orderId of the payment, because an unfreeze pays several orders with one sequence number
+   * @param lines the products that come back with their deposits, which must add up to {@code
+   *     units}
    */
   record Refund(
       PublicKey payer,
@@ -46,13 +48,19 @@ public sealed interface TillRequest {
       @Decimal long units,
       int number,
       String pin,
-      @HexKey @Nullable String attempt)
+      @HexKey @Nullable String attempt,
+      @Nullable List<Line> lines)
       implements Request<Refunded>, TillRequest {
     public Refund {
       SiteJson.requirePositive("units", units);
       SiteJson.requireRange("number", number, 1, RefundId.NUMBER_MAX);
     }
   }
+
+  /** Lists the products that a refund of the payment with this id and amount can still name. */
+  @Request.Query
+  record RefundableItems(UUID orderId, @Decimal long units)
+      implements Request<RefundableLines>, TillRequest {}
 
   /**
    * Itemises a sale.
@@ -150,6 +158,9 @@ public sealed interface TillRequest {
 
   record Line(String name, @Decimal long priceUnits, @Decimal long depositUnits, int quantity) {}
 
+  /** Empty if the payment can be refunded only by amount. */
+  record RefundableLines(List<Line> lines) {}
+
   record ReturnedDeposit(@Decimal long depositUnits, int quantity) {}
 
   /**
@@ -172,7 +183,18 @@ public sealed interface TillRequest {
       List<String> soldOut,
       List<Deposit> deposits,
       @Decimal long returnRemainingUnits,
-      int restores) {}
+      int restores,
+      Accounting accounting) {}
+
+  /**
+   * What a till needs to total its takings as the console does.
+   *
+   * @param dayStart the local time at which a business day starts, such as 06:00
+   * @param feeAccount receives the deposits that the stall hands over
+   * @param terminals all tills of the stall, including revoked ones
+   */
+  record Accounting(
+      String timeZone, String dayStart, PublicKey feeAccount, List<Terminal> terminals) {}
 
   record Deposit(@Decimal long units) {}
 

@@ -157,6 +157,7 @@ final class Desk {
             .units(request.units())
             .sequenceNumber(request.sequenceNumber())
             .serial(request.serial())
+            .onTerminal(request.onTerminal())
             .build();
     String recipient =
         draft.serial() == null
@@ -206,6 +207,17 @@ final class Desk {
     }
   }
 
+  /** Only money that came by bank card may go back to one. */
+  private void requireRefundable(DeskEntry draft) throws SiteRefusal, LedgerException {
+    if (draft.kind() == EntryKind.CASH_OUT
+        && draft.onTerminal() != null
+        && draft.units() > queries.terminalUnits(draft.address(), draft.serial(), draft.token())) {
+      throw new SiteRefusal(
+          "NOT_REFUNDABLE",
+          "the card terminal refunds only what this account has topped up there, and only once an upgrade is finalized; pay cash");
+    }
+  }
+
   /**
    * Cashiers who have scanned one card at the same time name the same sequence number, so there is
    * one withdrawal, and one of them is granted it.
@@ -217,6 +229,7 @@ final class Desk {
             draft,
             attempt -> {
               requireCorrectable(draft);
+              requireRefundable(draft);
               // A ledger that has lost entries lists withdrawals as payable that may have been
               // paid.
               host.ledgerCheck().requireVerified();
@@ -228,6 +241,7 @@ final class Desk {
               return () -> {
                 var _ = desk.authenticate(login);
                 requireCorrectable(draft);
+                requireRefundable(draft);
                 return reserve(
                     draft,
                     withdrawal ->
@@ -294,7 +308,7 @@ final class Desk {
     DeskEntry draft =
         new EntryDraft(EntryKind.CLOSE_SHIFT, request.key(), cashier)
             .countedUnits(request.countedUnits())
-            .terminalUnits(request.terminalUnits())
+            .terminalUnits(request.terminalUnits(), request.terminalRefundUnits())
             .build();
     Requests.Outcome<DeskRecord> outcome = desk.perform(draft, _ -> () -> desk.add(draft));
     return new Completed(

@@ -139,7 +139,7 @@ record DeskConsole(DeskLedger desk, String token) {
             .sequenceNumber(request.shift())
             .organiser(caller)
             .countedUnits(request.countedUnits())
-            .terminalUnits(request.terminalUnits())
+            .terminalUnits(request.terminalUnits(), request.terminalRefundUnits())
             .build();
     return changeDrawer(
         draft,

@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.desk;
 
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LedgerSchema;
 import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
@@ -27,6 +28,7 @@ public final class DeskOperations {
           SiteRefusal.UNAUTHORIZED,
           "NOT_CORRECTABLE",
           "NOT_PAYABLE",
+          "NOT_REFUNDABLE",
           "KEY_REUSED",
           "HOLDER_UNPROVEN",
           "OTHER_CURRENCY",
@@ -77,7 +79,8 @@ public final class DeskOperations {
     Custody site = host.site();
     DeskLedger ledger = new DeskLedger(host.ledger(), host.copy());
     CardCounter cards = new CardCounter(host.ledger(), site == null ? null : DeskCards.of(site));
-    DeskQueries queries = new DeskQueries(ledger, host, cards);
+    DeskQueries queries =
+        new DeskQueries(ledger, host, cards, LedgerSchema.levelOf(host.ledger().ledger()));
     Desk desk = new Desk(ledger, host, queries, cards);
     Token token = site == null ? host.calls().committee().tokens().getFirst() : site.token();
     DeskConsole console = new DeskConsole(ledger, token.symbol());

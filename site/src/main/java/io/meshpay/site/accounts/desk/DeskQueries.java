@@ -3,9 +3,11 @@ package io.meshpay.site.accounts.desk;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.CashFlow;
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.message.Balance;
@@ -32,7 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a cashier's page reads. */
-record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards) {
+record DeskQueries(
+    DeskLedger desk, DeskOperations.Host host, CardCounter cards, FormatLevel level) {
   private static final int LISTED_MAX = 20;
   private static final int WITHDRAWALS_MAX = 100_000;
   private static final BigDecimal LARGE_DEFAULT = BigDecimal.valueOf(100);
@@ -79,7 +82,8 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
           null,
           null,
           null,
-          null);
+          null,
+          payable(cashier, address, null));
     }
     boolean hasSalesEnded = host.hasSalesEnded();
     Long capUnits = capUnits(request.policy(), cashier);
@@ -90,7 +94,8 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
         largeUnits(request.policy(), cashier),
         capUnits == null || hasSalesEnded ? null : roomUnits(request.address(), cashier, capUnits),
         topUps(cashier, address, request.serial()),
-        host.hasTerminal() ? true : null);
+        host.hasTerminal() ? true : null,
+        null);
   }
 
   CashierRequest.PastTopUps pastTopUps(String login, CashierRequest.TopUps request)
@@ -141,7 +146,31 @@ record DeskQueries(DeskLedger desk, DeskOperations.Host host, CardCounter cards)
         withdrawals(cashier, card.address(), CashRecipients.CARD_RECIPIENT)
             .filter(each -> !Set.of("paid", "voided").contains(each.status()))
             .limit(LISTED_MAX)
-            .toList());
+            .toList(),
+        payable(cashier, card.address(), card.serial()));
+  }
+
+  private CashierRequest.Payable payable(
+      CashierLogin cashier, String address, @Nullable String serial) throws LedgerException {
+    return new CashierRequest.Payable(
+        desk.drawers().openUnits(cashier), terminalUnits(address, serial, cashier.token()));
+  }
+
+  /** Returns what an account has topped up by bank card, less what has gone back that way. */
+  long terminalUnits(String address, @Nullable String serial, String token) throws LedgerException {
+    // Release 1.1.0 would report a refund on the terminal as a bank transfer.
+    if (!host.hasTerminal() || !level.allows(FormatLevel.V1_2)) {
+      return 0;
+    }
+    long units = 0;
+    for (String account : cards.accounts(address, serial)) {
+      for (DeskRecord each : desk.tables().ofAddress(account)) {
+        if (each.channel() == Channel.TERMINAL && each.entry().token().equals(token)) {
+          units += each.isPayout() ? -each.entry().units() : each.entry().units();
+        }
+      }
+    }
+    return Math.max(0, units);
   }
 
   /** Without a secret, returns the empty string, which is no withdrawal's recipient. */

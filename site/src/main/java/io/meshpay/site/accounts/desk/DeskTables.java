@@ -119,6 +119,12 @@ record DeskTables(TransactionRunner transactions) {
         shift);
   }
 
+  long countTerminalRefunds(String cashier, long shift) throws LedgerException {
+    return select("cashier = ? AND kind = 'CASH_OUT' AND shift = ?", cashier, shift).stream()
+        .filter(each -> each.entry().onTerminal() != null)
+        .count();
+  }
+
   long countTopUps() throws LedgerException {
     return transactions.number("SELECT COUNT(*) FROM desk_entry WHERE kind = 'TOP_UP'");
   }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cashiers' drawers, each of which is an account of the journal for one shift. A closing hands
  * the whole drawer in, so each shift starts empty, and neither a recount nor a late entry changes
- * another shift. Top-ups by bank card have a second account for each shift, which is closed in the
- * same way.
+ * another shift. Top-ups and refunds by bank card have a second account for each shift, which is
+ * closed in the same way.
  */
 record Drawers(DeskTables tables, Journal journal) {
   ShiftTotals totals(String cashier, String token, long shift) throws LedgerException {
@@ -36,6 +36,8 @@ record Drawers(DeskTables tables, Journal journal) {
         charged.isEmpty() ? 0 : tables.countOnTerminal(cashier, shift, EntryKind.TOP_UP);
     long terminalCorrections =
         charged.isEmpty() ? 0 : tables.countOnTerminal(cashier, shift, EntryKind.CORRECTION);
+    long refundUnits = -sum(charged, Kind.PAYOUT, Kind.OVERPAYMENT);
+    long terminalRefunds = refundUnits == 0 ? 0 : tables.countTerminalRefunds(cashier, shift);
     Long terminalUnits = terminalUnits(closings);
     return new ShiftTotals(
         shift,
@@ -46,7 +48,7 @@ record Drawers(DeskTables tables, Journal journal) {
         sum(moved, Kind.TOP_UP),
         tables.count(cashier, shift, EntryKind.CORRECTION) - terminalCorrections,
         -sum(moved, Kind.CORRECTION),
-        tables.count(cashier, shift, EntryKind.CASH_OUT),
+        tables.count(cashier, shift, EntryKind.CASH_OUT) - terminalRefunds,
         -sum(moved, Kind.PAYOUT, Kind.OVERPAYMENT),
         expectedUnits(moved),
         0,
@@ -60,7 +62,14 @@ record Drawers(DeskTables tables, Journal journal) {
                 terminalTopUps,
                 expectedUnits(charged),
                 terminalUnits,
-                terminalUnits == null ? null : sum(charged, Kind.DIFFERENCE)));
+                terminalUnits == null ? null : sum(charged, Kind.DIFFERENCE),
+                refundUnits == 0 ? null : refundUnits));
+  }
+
+  /** Returns what a cashier's drawer should hold now. */
+  long openUnits(CashierLogin cashier) throws LedgerException {
+    String drawer = Posting.drawer(cashier.name(), tables.openShift(cashier.name()));
+    return expectedUnits(journal.movements(drawer, cashier.token()));
   }
 
   /** Returns a cashier's shifts, oldest first. The last one is open, and may be empty. */

@@ -71,8 +71,12 @@ final class EntryDraft {
     return this;
   }
 
-  EntryDraft terminalUnits(@Nullable Long value) {
-    terminalUnits = value;
+  /** The total is negative if the terminal has refunded more than it has charged. */
+  EntryDraft terminalUnits(@Nullable Long charged, @Nullable Long refunded) {
+    terminalUnits = charged;
+    if (refunded != null) {
+      terminalUnits = Objects.requireNonNullElse(charged, 0L) - refunded;
+    }
     return this;
   }
 

@@ -49,6 +49,20 @@ record FinalReport(
     if (flow.units(Item.TERMINAL_IN) != 0) {
       cameIn.add(new ReportRow("terminal", "Top-ups by bank card", flow.units(Item.TERMINAL_IN)));
     }
+    List<ReportRow> wentOut =
+        new ArrayList<>(
+            List.of(
+                new ReportRow(
+                    "visitorsCash", "To visitors in cash", flow.units(Item.VISITORS_CASH_OUT)),
+                new ReportRow(
+                    "visitorsBank", "To visitors by bank", flow.units(Item.VISITORS_BANK_OUT)),
+                new ReportRow("stallsCash", "To stalls in cash", flow.units(Item.STALLS_CASH_OUT)),
+                new ReportRow("stallsBank", "To stalls by bank", flow.units(Item.STALLS_BANK_OUT)),
+                new ReportRow("returned", "Returned to the gateway", flow.units(Item.RETURNED))));
+    if (flow.terminalRefundUnits() != 0) {
+      wentOut.add(
+          new ReportRow("visitorsTerminal", "To visitors' bank cards", flow.terminalRefundUnits()));
+    }
     List<ReportRow> kept = new ArrayList<>();
     kept.add(
         new ReportRow("fees", "Fees from stalls", money.feesUnits() - money.cupDepositsUnits()));
@@ -57,16 +71,7 @@ record FinalReport(
     }
     return List.of(
         ReportSection.of("in", "Came in", cameIn.toArray(ReportRow[]::new)),
-        ReportSection.of(
-            "out",
-            "Went out",
-            new ReportRow(
-                "visitorsCash", "To visitors in cash", flow.units(Item.VISITORS_CASH_OUT)),
-            new ReportRow(
-                "visitorsBank", "To visitors by bank", flow.units(Item.VISITORS_BANK_OUT)),
-            new ReportRow("stallsCash", "To stalls in cash", flow.units(Item.STALLS_CASH_OUT)),
-            new ReportRow("stallsBank", "To stalls by bank", flow.units(Item.STALLS_BANK_OUT)),
-            new ReportRow("returned", "Returned to the gateway", flow.units(Item.RETURNED))),
+        ReportSection.of("out", "Went out", wentOut.toArray(ReportRow[]::new)),
         ReportSection.of("fees", "Fees", kept.toArray(ReportRow[]::new)),
         ReportSection.of(
             "unclaimed",

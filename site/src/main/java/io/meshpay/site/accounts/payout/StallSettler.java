@@ -9,6 +9,8 @@ import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.StallPeriods;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
+import io.meshpay.site.accounts.sales.index.SalesIndex;
+import io.meshpay.site.accounts.sales.index.StallTotals;
 import io.meshpay.site.accounts.till.CupDeposits;
 import java.io.IOException;
 import java.util.Optional;
@@ -28,7 +30,22 @@ record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits
   /** Reads a stall's statement. This needs a quorum. */
   StallStatement statement(String stallId) throws SiteRefusal, LedgerException, IOException {
     return site.accounts()
-        .withStall(stallId, account -> read(stallId, account, /* isSettling= */ false));
+        .withStall(
+            stallId,
+            account -> {
+              catchUp(stallId, account);
+              return read(stallId, account, /* isSettling= */ false);
+            });
+  }
+
+  /** The totals come from the account, but deposits and tips from the index, which may lag. */
+  private void catchUp(String stallId, CustodialAccount account)
+      throws SiteRefusal, LedgerException, IOException {
+    StallTotals indexed = new SalesIndex(site.ledger().ledger()).totals(stallId);
+    if (indexed.ordersSent() != account.nextSequenceNumber()
+        || indexed.balanceUnits() != account.balanceUnits()) {
+      var _ = deposits.sales().catchUp(site.state().stall(stallId).forSales());
+    }
   }
 
   private StallStatement read(String stallId, CustodialAccount account, boolean isSettling)

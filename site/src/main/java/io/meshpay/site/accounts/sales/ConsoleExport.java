@@ -256,7 +256,7 @@ record ConsoleExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource
           Long closedMillis = each.closedMillis();
           CashierRequest.TerminalTotals terminal =
               Objects.requireNonNullElse(
-                  each.terminal(), new CashierRequest.TerminalTotals(0, 0, null, null));
+                  each.terminal(), new CashierRequest.TerminalTotals(0, 0, null, null, null));
           if (closedMillis != null) {
             row(
                 site.days().dayOf(closedMillis),

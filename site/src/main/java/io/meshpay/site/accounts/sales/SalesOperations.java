@@ -98,6 +98,7 @@ record SalesOperations(
         money.signedUnits(),
         money.owedUnits() - flow.fundsUnits(),
         flow.units(Item.FROM_SAFE),
+        reading.stallDepositsUnits(),
         new Owed(
             money.visitorsUnits(),
             money.stallsUnits(),
@@ -116,7 +117,8 @@ record SalesOperations(
                     flow.units(Item.VISITORS_BANK_OUT, Item.STALLS_BANK_OUT))
                 .plus(flow.units(Item.SAFE_TO_BANK))
                 .plus(flow.units(Item.TERMINAL_TO_BANK)),
-            Flow.of(flow.units(Item.TERMINAL_IN), 0).plus(-flow.units(Item.TERMINAL_TO_BANK)),
+            Flow.of(flow.units(Item.TERMINAL_IN), flow.terminalRefundUnits())
+                .plus(-flow.units(Item.TERMINAL_TO_BANK)),
             Flow.of(flow.units(Item.VOUCHERS_IN), 0),
             Flow.of(flow.units(Item.AID_IN), 0),
             Flow.of(flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0),

@@ -21,6 +21,12 @@ public record SalesSite(Token token, BusinessDays days, PublicKey feeAccount, St
     DeskNodeRequest.AllShifts list() throws LedgerException;
   }
 
+  /** Sums the site's cup deposits that are still in stalls' accounts. */
+  @FunctionalInterface
+  public interface DepositSource {
+    long units() throws LedgerException;
+  }
+
   /** Lists the stalls. It is called about once a second. */
   @FunctionalInterface
   public interface StallSource {

@@ -48,7 +48,8 @@ public final class SalesSubsystem implements AutoCloseable {
   private static final long CLOSE_MILLIS = 2_000;
 
   /** A result of the audit, and when it and the last one with a quorum were taken. */
-  record Reading(MoneySummary money, long atNanos, @Nullable Long quorumAtNanos) {}
+  record Reading(
+      MoneySummary money, long stallDepositsUnits, long atNanos, @Nullable Long quorumAtNanos) {}
 
   /** Background work. */
   @FunctionalInterface
@@ -68,6 +69,7 @@ public final class SalesSubsystem implements AutoCloseable {
   private final Wakeup auditWakeup = new Wakeup();
   private volatile CompletableFuture<Boolean> nextReading = new CompletableFuture<>();
   private volatile @Nullable Reading reading;
+  private volatile SalesSite.DepositSource stallDeposits = () -> 0;
 
   /**
    * Creates a subsystem that starts no thread.
@@ -92,6 +94,11 @@ public final class SalesSubsystem implements AutoCloseable {
             waiting,
             this::differenceUnits,
             ledger.clock()::nanos);
+  }
+
+  /** Adds the deposits to each reading. Their rules need this subsystem, so they come after it. */
+  public void countDeposits(SalesSite.DepositSource source) {
+    stallDeposits = source;
   }
 
   /** Starts counting in the background. Close this before the client and the ledger. */
@@ -177,12 +184,17 @@ public final class SalesSubsystem implements AutoCloseable {
     }
   }
 
-  private MoneySummary publish(MoneySummary money) {
+  private MoneySummary publish(MoneySummary money) throws LedgerException {
+    long depositsUnits = stallDeposits.units();
     Reading last = reading;
     Long nowNanos = System.nanoTime();
     Long earlierQuorumNanos = last == null ? null : last.quorumAtNanos();
     reading =
-        new Reading(money, nowNanos, money.signedUnits() == null ? earlierQuorumNanos : nowNanos);
+        new Reading(
+            money,
+            depositsUnits,
+            nowNanos,
+            money.signedUnits() == null ? earlierQuorumNanos : nowNanos);
     CompletableFuture<Boolean> awaited = nextReading;
     nextReading = new CompletableFuture<>();
     awaited.complete(true);

@@ -62,6 +62,18 @@ public record CupDeposits(Custody site, SalesSubsystem sales, Runnable onCreditB
     return Math.min(owedUnits(stall, shares), account.refundableUnits());
   }
 
+  /** Returns what settling every stall would move to the site, according to the index. */
+  public long dueFromAllUnits() throws LedgerException {
+    SalesIndex index = new SalesIndex(site.ledger().ledger());
+    long units = 0;
+    for (CustodialStall each : site.state().stalls()) {
+      long owedUnits = owedUnits(each, shares(each));
+      units +=
+          owedUnits <= 0 ? owedUnits : Math.min(owedUnits, index.totals(each.id()).balanceUnits());
+    }
+    return units;
+  }
+
   /** Lowering a limit does not take back what was returned under it. */
   private long owedUnits(CustodialStall stall, StallShares shares) {
     return shares.dueUnits(site.state().returns().highestLimits().getOrDefault(stall.id(), 0L));
@@ -95,6 +107,14 @@ public record CupDeposits(Custody site, SalesSubsystem sales, Runnable onCreditB
         StallShares.depositUnits(site.ledger().transactions(), stall.id(), payment.digest());
     // A full refund also undoes a set-off, for which the stall may have been reimbursed.
     long undoneUnits = keptUnits == 0 ? depositUnits : Math.max(0, depositUnits - keptUnits);
+    return release(stall, account, units, undoneUnits);
+  }
+
+  /**
+   * Like {@link #reserveForRefund}, for a refund that gives back {@code undoneUnits} of deposits.
+   */
+  long release(CustodialStall stall, CustodialAccount account, long units, long undoneUnits)
+      throws SiteRefusal, LedgerException, IOException {
     StallShares shares = shares(stall);
     long owedUnits = owedUnits(stall, shares);
     long releasedUnits =

@@ -27,16 +27,10 @@ public record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem>
 
   /** Throws {@link IllegalArgumentException} if the request is malformed. */
   public static ReportedBasket of(TillRequest.Basket request) {
-    SiteJson.requireRange("the length of lines", request.lines().size(), 0, LINES_MAX);
+
     SiteJson.requireRange("the length of returns", request.returns().size(), 0, RETURNS_MAX);
-    List<Product> products = new ArrayList<>();
-    List<SaleItem> items = new ArrayList<>();
-    for (TillRequest.Line line : request.lines()) {
-      Product product = new Product(line.name(), line.priceUnits(), line.depositUnits());
-      products.add(product);
-      items.add(counted(Kind.PRODUCT, product.name(), product.priceUnits(), line.quantity()));
-      items.add(counted(Kind.DEPOSIT, "", product.depositUnits(), line.quantity()));
-    }
+    List<SaleItem> items = itemsOf(request.lines());
+    List<Product> products = request.lines().stream().map(ReportedBasket::product).toList();
     for (TillRequest.ReturnedDeposit line : request.returns()) {
       items.add(counted(Kind.RETURNED_DEPOSIT, "", line.depositUnits(), line.quantity()));
     }
@@ -47,6 +41,22 @@ public record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem>
     items.add(SaleItem.amount(Kind.OTHER_MEANS, -otherUnits));
     items.removeIf(each -> each.units() == 0 && each.kind() != Kind.PRODUCT);
     return new ReportedBasket(request.orderId(), products, items);
+  }
+
+  /** Checks the lines of a sale or a refund, and returns each product followed by its deposit. */
+  static List<SaleItem> itemsOf(List<TillRequest.Line> lines) {
+    SiteJson.requireRange("the length of lines", lines.size(), 0, LINES_MAX);
+    List<SaleItem> items = new ArrayList<>();
+    for (TillRequest.Line line : lines) {
+      Product product = product(line);
+      items.add(counted(Kind.PRODUCT, product.name(), product.priceUnits(), line.quantity()));
+      items.add(counted(Kind.DEPOSIT, "", product.depositUnits(), line.quantity()));
+    }
+    return items;
+  }
+
+  private static Product product(TillRequest.Line line) {
+    return new Product(line.name(), line.priceUnits(), line.depositUnits());
   }
 
   private static SaleItem counted(Kind kind, String name, long priceUnits, int quantity) {

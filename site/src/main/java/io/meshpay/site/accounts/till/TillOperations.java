@@ -12,6 +12,7 @@ import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.sales.BusinessDays;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.contract.TillRequest.SignedName;
 import java.util.ArrayList;
@@ -47,11 +48,13 @@ public final class TillOperations {
       SiteOperations operations, Custody site, Signer gateway, CupDeposits deposits) {
     TillOperations till = new TillOperations(site, gateway);
     TillBaskets baskets = new TillBaskets(site, new PriceLists(site.actions()), deposits);
+    TillRefunds refunds = new TillRefunds(site, deposits);
     operations
         .serve(TillRequest.Login.class, (login, _) -> till.login(login))
         .serve(TillRequest.StallNames.class, (_, _) -> till.stallNames())
-        .serve(TillRequest.Refund.class, new TillRefunds(site, deposits)::refund)
         .serve(TillRequest.SoldOut.class, till.soldOut::mark)
+        .serve(TillRequest.Refund.class, refunds::refund)
+        .serve(TillRequest.RefundableItems.class, refunds::refundableItems)
         .serve(TillRequest.Basket.class, baskets::report)
         .serve(TillRequest.Return.class, baskets::returnDeposits);
   }
@@ -73,7 +76,19 @@ public final class TillOperations {
         soldOut.of(stall.id()),
         state.returns().accepted().stream().map(TillRequest.Deposit::new).toList(),
         site.refundLimit().remainingReturnUnits(stall),
-        state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0));
+        state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0),
+        accounting(stall));
+  }
+
+  private TillRequest.Accounting accounting(CustodialStall stall) {
+    BusinessDays days = site.plan().businessDays();
+    return new TillRequest.Accounting(
+        days.zone().getId(),
+        days.start().toString(),
+        site.feeAccount(),
+        stall.terminals().stream()
+            .map(each -> new TillRequest.Terminal(each.id(), each.name()))
+            .toList());
   }
 
   TillRequest.StallDirectory stallNames() {

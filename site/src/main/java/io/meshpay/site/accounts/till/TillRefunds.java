@@ -2,17 +2,31 @@ package io.meshpay.site.accounts.till;
 
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LedgerSchema;
 import io.meshpay.gateway.site.Requests;
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.RefundLimit;
+import io.meshpay.site.accounts.plan.CustodialStall;
+import io.meshpay.site.accounts.sales.IndexState;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
+import io.meshpay.site.accounts.sales.index.NamedItems;
+import io.meshpay.site.accounts.sales.index.RefundedItems;
+import io.meshpay.site.accounts.sales.index.SaleItem;
+import io.meshpay.site.contract.TillRequest.Line;
 import io.meshpay.site.contract.TillRequest.Refund;
+import io.meshpay.site.contract.TillRequest.RefundableItems;
+import io.meshpay.site.contract.TillRequest.RefundableLines;
 import io.meshpay.site.contract.TillRequest.Refunded;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -23,25 +37,69 @@ import org.jspecify.annotations.Nullable;
 record TillRefunds(Custody site, CupDeposits deposits) {
   Refunded refund(String login, Refund request) throws SiteRefusal, LedgerException, IOException {
     Till till = site.till(login);
-    Requests.Key attempt =
-        till.attempt(
-            request.attempt(),
-            "refund",
-            request.payer(),
-            request.sequenceNumber(),
-            request.number(),
-            request.units());
+    NamedItems named = namedBy(request);
+    List<Object> fields =
+        new ArrayList<>(
+            List.of(
+                "refund",
+                request.payer(),
+                request.sequenceNumber(),
+                request.number(),
+                request.units()));
+    fields.addAll(named.lines());
+    Requests.Key attempt = till.attempt(request.attempt(), fields.toArray());
     return site.requests()
         .unlessRefused(
             attempt,
             () ->
                 site.accounts()
                     .withStall(
-                        till.stall().id(), account -> refund(account, login, request, attempt)));
+                        till.stall().id(),
+                        account -> refund(account, login, request, named, attempt)));
+  }
+
+  private static NamedItems namedBy(Refund request) {
+    List<Line> lines = request.lines();
+    if (lines == null || lines.isEmpty()) {
+      return NamedItems.NONE;
+    }
+    if (SaleItem.totalUnits(ReportedBasket.itemsOf(lines)) != request.units()) {
+      throw new IllegalArgumentException("units must be the sum of the lines, with their deposits");
+    }
+    return new NamedItems(lines);
+  }
+
+  RefundableLines refundableItems(String login, RefundableItems request)
+      throws SiteRefusal, LedgerException, IOException {
+    CustodialStall stall = site.till(login).stall();
+    RefundedItems sale =
+        canNameItems() ? findSale(stall, request.orderId(), request.units()) : null;
+    return new RefundableLines(
+        sale == null || sale.keptUnits() <= 0 || sale.keptUnits() > request.units()
+            ? List.of()
+            : sale.unnamed().lines());
+  }
+
+  /** Release 1.1.0 would take such a refund off the wrong items. */
+  private boolean canNameItems() throws LedgerException {
+    return LedgerSchema.levelOf(site.ledger().ledger()).allows(FormatLevel.V1_2);
+  }
+
+  private @Nullable RefundedItems findSale(CustodialStall stall, UUID orderId, long paidUnits)
+      throws LedgerException, IOException {
+    if (deposits.sales().catchUp(stall.forSales()) == IndexState.INCOMPLETE
+        && deposits.sales().differenceUnits(stall.forSales()) == 0) {
+      throw new IOException("cannot read the stall's sales yet; check the network and try again");
+    }
+    return new BasketIndex(site.ledger().transactions()).find(stall.id(), orderId, paidUnits);
   }
 
   private Refunded refund(
-      CustodialAccount account, String login, Refund request, Requests.@Nullable Key attempt)
+      CustodialAccount account,
+      String login,
+      Refund request,
+      NamedItems named,
+      Requests.@Nullable Key attempt)
       throws SiteRefusal, LedgerException, IOException {
     Certificate payment =
         site.payments()
@@ -58,12 +116,17 @@ record TillRefunds(Custody site, CupDeposits deposits) {
               attempt,
               site.keys().proofHasher(request.pin()),
               () -> site.checkPin(till, request.pin()));
-      long keptUnits = requireUnrefunded(account, payment.order(), units) - units;
-      limit.requireWithin(till.stall(), account, units);
-      requireFunds(
-          account,
-          units,
-          deposits.reserveForRefund(till.stall(), account, payment.order(), units, keptUnits));
+      Order paid = payment.order();
+      long unrefundedUnits = requireUnrefunded(account, paid, units);
+      CustodialStall stall = till.stall();
+      limit.requireWithin(stall, account, units);
+      long reservedUnits =
+          named.lines().isEmpty()
+              ? deposits.reserveForRefund(stall, account, paid, units, unrefundedUnits - units)
+              : deposits.release(
+                  stall, account, units, requireSold(stall, paid, unrefundedUnits, named));
+      requireFunds(account, units, reservedUnits);
+      record(till, orderId, named);
       var _ = account.refund(orderId, till.caller(), payment, units);
     } else if (earlier.amount() != units) {
       throw new SiteRefusal(
@@ -72,6 +135,43 @@ record TillRefunds(Custody site, CupDeposits deposits) {
               .formatted(request.number(), account.amount(earlier.amount())));
     }
     return new Refunded(units, earlier != null, limit.remainingUnits(till.stall()));
+  }
+
+  /** Returns the deposits that a refund of these products gives back. */
+  private long requireSold(
+      CustodialStall stall, Order payment, long unrefundedUnits, NamedItems named)
+      throws SiteRefusal, LedgerException, IOException {
+    if (!canNameItems()) {
+      throw new SiteRefusal(
+          "NOT_FINALIZED",
+          "a refund by item needs a finalized upgrade; refund an amount, or run \"meshpay site finalize\"");
+    }
+    RefundedItems sale = findSale(stall, payment.orderId(), payment.amount());
+    RefundedItems after = sale == null ? null : sale.after(named);
+    // While a sale is paid twice, nothing says which payment has bought its products.
+    if (sale != null && sale.keptUnits() == unrefundedUnits && after != null) {
+      return SaleItem.depositUnits(sale.kept()) - SaleItem.depositUnits(after.kept());
+    }
+    throw new SiteRefusal(
+        "NOT_IN_SALE",
+        "these items are not in the payment's basket, or are refunded already; list its items again, or refund an amount");
+  }
+
+  /** A refund by amount needs an entry only to override that of an attempt that has failed. */
+  private void record(Till till, UUID orderId, NamedItems named)
+      throws SiteRefusal, LedgerException {
+    List<NamedItems> entries = NamedItems.entries(site.ledger().transactions(), orderId);
+    if (!named.equals(entries.isEmpty() ? NamedItems.NONE : entries.getLast())) {
+      site.actions().refresh().requireRestoreConfirmed();
+      site.actions()
+          .record(
+              NamedItems.key(orderId, entries.size()),
+              till.caller(),
+              NamedItems.ACTION,
+              till.stall().id(),
+              0,
+              SiteJson.write(named));
+    }
   }
 
   private static void requireFunds(CustodialAccount account, long units, long reservedUnits)

@@ -66,12 +66,12 @@ final class DeskGuardsTest extends SiteFixture {
   }
 
   private static CashOut cashOut(String key, long number, long units, String secret) {
-    return new CashOut(key, WALLET, units, number, secret, null, null, null, null, null);
+    return new CashOut(key, WALLET, units, number, secret, null, null, null, null, null, null);
   }
 
   private CashOut cardCashOut(long units) {
     return new CashOut(
-        key(), CARD.account(), units, 0, "", CARD.digits(), CARD.serial(), null, null, null);
+        key(), CARD.account(), units, 0, "", CARD.digits(), CARD.serial(), null, null, null, null);
   }
 
   /** Books the withdrawal that confirms a correction, and returns the cashier's request. */
@@ -113,7 +113,7 @@ final class DeskGuardsTest extends SiteFixture {
 
     assertEquals(
         100_00,
-        requireNonNull(call(ANNA, new CashierRequest.CloseShift(key(), null, null)).totals())
+        requireNonNull(call(ANNA, new CashierRequest.CloseShift(key(), null, null, null)).totals())
             .expectedUnits());
   }
 

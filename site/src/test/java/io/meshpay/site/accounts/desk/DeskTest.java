@@ -146,7 +146,7 @@ final class DeskTest {
   }
 
   private CashOut cashOut(long number, long units, String secret) {
-    return new CashOut(key(), VISITOR, units, number, secret, null, null, null, null, null);
+    return new CashOut(key(), VISITOR, units, number, secret, null, null, null, null, null, null);
   }
 
   private long withdraw(long number, long units, String recipient) throws Exception {
@@ -197,7 +197,7 @@ final class DeskTest {
     assertRefused("KEY_REUSED", BEN, first);
     assertRefused(
         "KEY_REUSED", ANNA, new TopUp(first.key(), VISITOR, 6_001, null, null, null, null));
-    assertRefused("KEY_REUSED", ANNA, new CloseShift(first.key(), null, null));
+    assertRefused("KEY_REUSED", ANNA, new CloseShift(first.key(), null, null, null));
     assertEquals(
         List.of("cashier anna"),
         ledger.after(0, 9).stream().map(each -> each.credit().name()).toList());
@@ -218,7 +218,7 @@ final class DeskTest {
   @Test
   void theLimitSlidesAfterADayWhateverTheClockDoes() throws Exception {
     call(ANNA, topUp(10_000));
-    call(ANNA, new CloseShift(key(), null, null));
+    call(ANNA, new CloseShift(key(), null, null, null));
     long trueMillis = wallMillis.getAndSet(0);
     start("ledger");
     assertEquals(0, remainingUnits(ANNA));
@@ -255,12 +255,14 @@ final class DeskTest {
     assertRefused(
         "NOT_PAYABLE",
         ANNA,
-        new CashOut(granted.key(), VISITOR, 500, 1, "cd", null, null, null, null, null));
+        new CashOut(granted.key(), VISITOR, 500, 1, "cd", null, null, null, null, null, null));
     call(ANNA, granted);
 
     assertRefused("NOT_PAYABLE", BEN, cashOut(1, 500, SECRET));
     assertTrue(
-        call(ANNA, new CashOut(granted.key(), VISITOR, 500, 1, "", null, null, null, null, null))
+        call(
+                ANNA,
+                new CashOut(granted.key(), VISITOR, 500, 1, "", null, null, null, null, null, null))
             .path("repeat")
             .asBoolean());
     assertEquals(
@@ -300,7 +302,9 @@ final class DeskTest {
     call(ANNA, topUp(2_000));
     assertEquals(
         4_800,
-        call(ANNA, new CloseShift(key(), 6_800L, null)).at("/totals/differenceUnits").asLong());
+        call(ANNA, new CloseShift(key(), 6_800L, null, null))
+            .at("/totals/differenceUnits")
+            .asLong());
     call(ANNA, topUp(300));
 
     assertEquals(
@@ -311,7 +315,7 @@ final class DeskTest {
     assertEquals(200, balance(Posting.CASH_DIFFERENCES));
     assertEquals(
         0,
-        call("olga", new CountDrawer(key(), "anna", 1, 7_000, null))
+        call("olga", new CountDrawer(key(), "anna", 1, 7_000, null, null))
             .path("differenceUnits")
             .asLong());
 
@@ -360,7 +364,7 @@ final class DeskTest {
     call(ANNA, topUp);
     withdraw(0, 500, CashRecipients.cashRecipient(SECRET));
     call(ANNA, cashOut(0, 500, SECRET));
-    call(ANNA, new CloseShift(key(), 1_400L, null));
+    call(ANNA, new CloseShift(key(), 1_400L, null, null));
     call("olga", new RevokeCashier(key(), "ben"));
     JsonNode drawers = call("olga", new DrawerRequest.Drawers());
     Map<String, Long> balances = ledger.journal().balances("USD");
@@ -413,7 +417,7 @@ final class DeskTest {
             key(), byCard.key(), VISITOR, 1_000, 0, null, null, null, null, null));
     assertEquals(4_000, remainingUnits(ANNA));
 
-    JsonNode totals = call(ANNA, new CloseShift(key(), 2_000L, 3_900L)).path("totals");
+    JsonNode totals = call(ANNA, new CloseShift(key(), 2_000L, 3_900L, null)).path("totals");
     assertEquals(
         List.of(1, 0, 2_000, 0),
         Stream.of("topUps", "corrections", "expectedUnits", "differenceUnits")
@@ -422,7 +426,7 @@ final class DeskTest {
     assertEquals(
         "{\"topUps\":1,\"expectedUnits\":\"4000\",\"countedUnits\":\"3900\",\"differenceUnits\":\"-100\"}",
         totals.path("terminal").toString());
-    call("olga", new DrawerRequest.CountDrawer(key(), "anna", 1, 1_950, null));
+    call("olga", new DrawerRequest.CountDrawer(key(), "anna", 1, 1_950, null, null));
     List<String> accounts =
         List.of(
             Channel.SAFE.account(),
@@ -437,10 +441,47 @@ final class DeskTest {
     }
   }
 
+  private CashOut terminalRefund(long number, long units) {
+    return new CashOut(key(), VISITOR, units, number, SECRET, null, null, null, null, null, true);
+  }
+
+  @Test
+  void theTerminalRefundsOnlyWhatItHasChargedAndLeavesTheDrawerAlone() throws Exception {
+    hasTerminal = true;
+    start("ledger");
+    call(ANNA, topUp(2_000));
+    call(ANNA, new TopUp(key(), VISITOR, 4_000, null, null, null, true));
+    withdraw(0, 3_000, CashRecipients.cashRecipient(SECRET));
+    withdraw(1, 1_001, CashRecipients.cashRecipient(SECRET));
+
+    CashOut refund = terminalRefund(0, 3_000);
+    call(BEN, refund);
+    assertTrue(call(BEN, refund).path("repeat").asBoolean());
+    assertRefused("NOT_PAYABLE", ANNA, cashOut(0, 3_000, SECRET));
+    assertRefused("NOT_REFUNDABLE", BEN, terminalRefund(1, 1_001));
+    assertEquals(
+        SiteJson.write(new CashierRequest.Payable(2_000, 1_000)),
+        call(ANNA, new CashierRequest.Visitor(VISITOR, SECRET, null, null))
+            .path("payable")
+            .toString());
+
+    call(ANNA, new CloseShift(key(), 2_000L, 4_000L, null));
+    JsonNode totals = call(BEN, new CloseShift(key(), 0L, null, 3_000L)).path("totals");
+    assertEquals(
+        List.of(0, 0),
+        Stream.of("cashOuts", "expectedUnits").map(each -> totals.required(each).asInt()).toList());
+    assertEquals(
+        SiteJson.write(new CashierRequest.TerminalTotals(0, -3_000, -3_000L, 0L, 3_000L)),
+        totals.path("terminal").toString());
+    assertEquals(1_000, balance(Channel.TERMINAL.account()));
+    CashFlow flow = CashFlow.read(ledger, "USD");
+    assertEquals(List.of(3_000L, 3_000L), List.of(flow.terminalRefundUnits(), flow.outUnits()));
+  }
+
   @Test
   void aLostCopyIsWrittenAgainFromTheLedger() throws Exception {
     call(ANNA, topUp(2_000));
-    call(ANNA, new CloseShift(key(), 1_900L, null));
+    call(ANNA, new CloseShift(key(), 1_900L, null, null));
     JsonNode drawers = call("olga", new DrawerRequest.Drawers());
     Files.delete(folder.resolve("copy"));
     start("ledger");

@@ -1,19 +1,24 @@
 package io.meshpay.site.accounts.till;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.accounts.sales.index.SaleId;
 import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.SalesRequest;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.contract.TillRequest.Refund;
 import io.meshpay.site.contract.TillRequest.Refunded;
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class TillRefundsTest extends SiteFixture {
   private UUID sale(long units) throws SiteRefusal {
@@ -30,7 +35,7 @@ final class TillRefundsTest extends SiteFixture {
   }
 
   private Refund refund(int number, long units) {
-    return new Refund(CARD.account(), 0, null, units, number, PIN, key());
+    return new Refund(CARD.account(), 0, null, units, number, PIN, key(), null);
   }
 
   @Test
@@ -70,7 +75,7 @@ final class TillRefundsTest extends SiteFixture {
     sell(5_00);
 
     assertRefused("UNKNOWN_PAYMENT", GRILL, refund(1, 1));
-    assertRefused("WRONG_PIN", BAR, new Refund(CARD.account(), 0, null, 1, 1, "4321", null));
+    assertRefused("WRONG_PIN", BAR, new Refund(CARD.account(), 0, null, 1, 1, "4321", null, null));
     mesh.duringNextQuery(
         () -> call(ORGANISER, new StallRequest.RevokeTerminal(null, terminalOf(BAR))));
     assertRefused("UNAUTHORIZED", BAR, refund(1, 1));
@@ -114,6 +119,130 @@ final class TillRefundsTest extends SiteFixture {
     call(BAR, refund(1, 5_00));
 
     assertEquals(5_00, mesh.balance(CARD.account()));
+  }
+
+  private static List<TillRequest.Line> teas(int quantity) {
+    return List.of(new TillRequest.Line("Tea", 3_00, 2_00, quantity));
+  }
+
+  private TillRequest.Basket sellTeas(int quantity, int cupsBack) throws Exception {
+    listTea();
+    long units = quantity * 5_00L - cupsBack * 2_00L;
+    TillRequest.Basket basket =
+        new TillRequest.Basket(
+            sale(units),
+            teas(quantity),
+            cupsBack == 0 ? List.of() : List.of(new TillRequest.ReturnedDeposit(2_00, cupsBack)),
+            0,
+            0,
+            null);
+    call(BAR, basket);
+    sell(units);
+    return basket;
+  }
+
+  private Refund refund(int number, long units, List<TillRequest.Line> lines) {
+    return new Refund(CARD.account(), 0, null, units, number, PIN, key(), lines);
+  }
+
+  /** Reads the statement at once, without waiting for the sales index. */
+  private void assertShares(long stallUnits, long depositUnits) throws Exception {
+    JsonNode statement =
+        post(ORGANISER, "/console/statement", SiteJson.write(new PayoutRequest.Statement(BAR)));
+    assertEquals(stallUnits, statement.requiredAt("/next/payoutUnits").asLong());
+    assertEquals(depositUnits, statement.requiredAt("/next/depositsUnits").asLong());
+    SalesRequest.ItemTotals items = call(ORGANISER, new SalesRequest.Products(null, BAR)).total();
+    assertEquals(stallUnits, items.productUnits());
+    assertEquals(depositUnits, items.depositUnits() + items.returnedUnits());
+  }
+
+  @Test
+  void aNamedDrinkCostsTheStallItsPriceAndTheSiteItsDeposit() throws Exception {
+    UUID sale = sellTeas(3, 0).orderId();
+
+    call(BAR, refund(1, 5_00, teas(1)));
+    assertTrue(call(BAR, refund(1, 5_00, teas(1))).repeated());
+
+    assertShares(6_00, 4_00);
+    assertEquals(teas(2), call(BAR, new TillRequest.RefundableItems(sale, 15_00)).lines());
+    assertEquals(List.of(), call(GRILL, new TillRequest.RefundableItems(sale, 15_00)).lines());
+    post(ORGANISER, "/console/final-report", "{}");
+    assertEquals(4_00, call(ORGANISER, new SalesRequest.Money()).stallDepositsUnits());
+  }
+
+  @Test
+  void refundsByAmountComeOffTheGoodsThatNoRefundHasNamed() throws Exception {
+    sellTeas(3, 0);
+
+    call(BAR, refund(1, 5_00));
+    assertShares(4_00, 6_00);
+    call(BAR, refund(2, 5_00, teas(1)));
+    assertShares(1_00, 4_00);
+  }
+
+  @Test
+  void aNamedDrinkThatUsesUpThePaymentLeavesTheRestOfTheSale() throws Exception {
+    sellTeas(3, 5);
+    for (int i = 0; i < 3; i++) {
+      sellTea();
+    }
+
+    call(BAR, refund(1, 5_00, teas(1)));
+
+    assertShares(5 * 3_00, 0);
+  }
+
+  @Test
+  void aRefundNamesOnlyWhatIsLeftOfItsSale() throws Exception {
+    listTea();
+    call(BAR, new TillRequest.Basket(sale(15_00), teas(1), List.of(), 10_00, 0, null));
+    sell(15_00);
+
+    assertRefused("NOT_IN_SALE", BAR, refund(1, 10_00, teas(2)));
+    assertRefused(
+        "NOT_IN_SALE", BAR, refund(1, 5_00, List.of(new TillRequest.Line("Tea", 1_00, 4_00, 1))));
+    assertFails(IllegalArgumentException.class, () -> call(BAR, refund(1, 3_00, teas(1))));
+    call(BAR, refund(1, 5_00, teas(1)));
+    assertRefused("NOT_IN_SALE", BAR, refund(2, 5_00, teas(1)));
+  }
+
+  @Test
+  void theItemsOfAFailedAttemptDoNotApplyToTheNextRefund() throws Exception {
+    sellTeas(3, 0);
+    onLedgerCheck =
+        () -> {
+          throw new IOException("the ledger is not verified yet");
+        };
+    assertFails(IOException.class, () -> call(BAR, refund(1, 5_00, teas(1))));
+    onLedgerCheck = () -> {};
+
+    call(BAR, refund(1, 5_00));
+
+    assertShares(4_00, 6_00);
+  }
+
+  @Test
+  void namedItemsOutliveTheLedger() throws Exception {
+    TillRequest.Basket basket = sellTeas(3, 0);
+    call(BAR, refund(1, 5_00, teas(1)));
+
+    loseLedger();
+    indexSales();
+    call(BAR, basket);
+
+    assertShares(6_00, 4_00);
+  }
+
+  @Test
+  void itemsNeedAFinalizedUpgrade() throws Exception {
+    UUID sale = sellTeas(3, 0).orderId();
+    ledger()
+        .transactions()
+        .update("DELETE FROM flyway_schema_history WHERE CAST(version AS INTEGER) > 20");
+
+    assertEquals(List.of(), call(BAR, new TillRequest.RefundableItems(sale, 15_00)).lines());
+    assertRefused("NOT_FINALIZED", BAR, refund(1, 5_00, teas(1)));
+    assertEquals(5_00, call(BAR, refund(1, 5_00)).units());
   }
 
   @Test

@@ -13,10 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,20 @@ public record BasketIndex(TransactionRunner transactions) {
   private static final int BASKETS_PER_COMMIT = 500;
 
   private record Paid(String paymentId, List<SaleItem> items, long refundedUnits) {}
+
+  /** What the stall keeps of a sale's payments, and what their refunds name, by order id. */
+  private record Refunds(long keptUnits, SortedMap<UUID, NamedItems> named) {
+    List<NamedItems> namedExcept(@Nullable UUID refundId) {
+      return named.entrySet().stream()
+          .filter(each -> !each.getKey().equals(refundId))
+          .map(Map.Entry::getValue)
+          .toList();
+    }
+
+    RefundedItems of(Paid basket) {
+      return new RefundedItems(basket.items(), List.copyOf(named.values()), keptUnits);
+    }
+  }
 
   /**
    * Records a basket. It replaces an unpaid one with this order id, and never a paid one.
@@ -53,7 +68,7 @@ public record BasketIndex(TransactionRunner transactions) {
               encode(items));
           StallPayment paid = match(stall, orderId);
           if (paid != null) {
-            follow(stall, orderId, paid.dated().day().toString());
+            follow(stall, orderId, paid.dated().day().toString(), null);
           }
           transactions.update(
               """
@@ -71,7 +86,7 @@ public record BasketIndex(TransactionRunner transactions) {
     String day = payment.dated().day().toString();
     if (payment.kind() != StallPayment.Kind.REFUND) {
       var _ = match(payment.stall(), order.orderId());
-      follow(payment.stall(), order.orderId(), day);
+      follow(payment.stall(), order.orderId(), day, null);
       return;
     }
     for (UUID sale :
@@ -80,7 +95,7 @@ public record BasketIndex(TransactionRunner transactions) {
             row -> UUID.fromString(row.getString(1)),
             RefundId.group(order.orderId()).toString(),
             payment.stall())) {
-      follow(payment.stall(), sale, day);
+      follow(payment.stall(), sale, day, order.orderId());
     }
   }
 
@@ -144,34 +159,61 @@ public record BasketIndex(TransactionRunner transactions) {
         .toList();
   }
 
-  /** Brings the sums of a paid basket up to date with its refunds, on a business day. */
-  private void follow(String stall, UUID orderId, String day) throws LedgerException {
+  private List<Paid> paid(String stall, UUID orderId) throws LedgerException {
+    return transactions.query(
+        "SELECT * FROM basket WHERE order_id = ? AND stall = ? AND payment_id IS NOT NULL",
+        row ->
+            new Paid(
+                row.getString("payment_id"),
+                decode(row.getString("items")),
+                row.getLong("refunded_units")),
+        orderId.toString(),
+        stall);
+  }
+
+  /** Returns the basket of a sale's payment with its refunds; null if the payment has none. */
+  public @Nullable RefundedItems find(String stall, UUID orderId, long paidUnits)
+      throws LedgerException {
+    for (Paid basket : paid(stall, orderId)) {
+      if (paidUnits > 0 && SaleItem.totalUnits(basket.items()) == paidUnits) {
+        return refunds(stall, payments(stall, orderId, paidUnits)).of(basket);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Brings the sums of a paid basket up to date with its refunds, on a business day.
+   *
+   * @param newRefund the order id of the refund that the sums still lack, if any
+   */
+  private void follow(String stall, UUID orderId, String day, @Nullable UUID newRefund)
+      throws LedgerException {
     String order = orderId.toString();
-    for (Paid basket :
-        transactions.query(
-            "SELECT * FROM basket WHERE order_id = ? AND stall = ? AND payment_id IS NOT NULL",
-            row ->
-                new Paid(
-                    row.getString("payment_id"),
-                    decode(row.getString("items")),
-                    row.getLong("refunded_units")),
-            order,
-            stall)) {
+    for (Paid basket : paid(stall, orderId)) {
       long totalUnits = SaleItem.totalUnits(basket.items());
-      long refundedUnits = totalUnits > 0 ? refundedUnits(stall, orderId, totalUnits) : 0;
-      List<SaleItem> corrections = RefundedItems.of(basket.items(), refundedUnits);
-      if (refundedUnits != basket.refundedUnits()) {
-        for (SaleItem each : RefundedItems.of(basket.items(), basket.refundedUnits())) {
+      List<StallPayment> sales = totalUnits > 0 ? payments(stall, orderId, totalUnits) : List.of();
+      markRefundGroups(sales);
+      Refunds refunds = refunds(stall, sales);
+      RefundedItems now = refunds.of(basket);
+      List<SaleItem> counted =
+          new RefundedItems(
+                  basket.items(),
+                  refunds.namedExcept(newRefund),
+                  totalUnits - basket.refundedUnits())
+              .corrections();
+      if (!counted.equals(now.corrections())) {
+        for (SaleItem each : counted) {
           add(stall, day, each.negated());
         }
-        for (SaleItem each : corrections) {
+        for (SaleItem each : now.corrections()) {
           add(stall, day, each);
         }
       }
-      List<SaleItem> kept = Stream.concat(basket.items().stream(), corrections.stream()).toList();
+      List<SaleItem> kept = now.kept();
       transactions.update(
           "UPDATE basket SET refunded_units = ? WHERE order_id = ? AND stall = ?",
-          refundedUnits,
+          now.refundedUnits(),
           order,
           stall);
       // What was paid out is a payment of its own, which counts even without its basket.
@@ -184,30 +226,39 @@ public record BasketIndex(TransactionRunner transactions) {
     }
   }
 
-  /** Refunds of a sale that was paid twice count only when less than one payment is left. */
-  private long refundedUnits(String stall, UUID orderId, long totalUnits) throws LedgerException {
-    long keptUnits = 0;
-    for (StallPayment payment : payments(stall, orderId, totalUnits)) {
-      TransferOrder order = Objects.requireNonNull(payment.transfer());
+  private void markRefundGroups(List<StallPayment> sales) throws LedgerException {
+    for (StallPayment each : sales) {
       transactions.update(
           "UPDATE stall_payment SET refund_group = ? WHERE payment_id = ? AND stall = ? AND refund_group IS NULL",
-          RefundId.group(order).toString(),
-          payment.id(),
-          stall);
-      keptUnits += totalUnits;
+          RefundId.group(Objects.requireNonNull(each.transfer())).toString(),
+          each.id(),
+          each.stall());
+    }
+  }
+
+  private Refunds refunds(String stall, List<StallPayment> sales) throws LedgerException {
+    long keptUnits = 0;
+    SortedMap<UUID, NamedItems> named = new TreeMap<>();
+    for (StallPayment payment : sales) {
+      TransferOrder order = Objects.requireNonNull(payment.transfer());
+      keptUnits += payment.units();
       for (StallPayment refund :
           transactions.query(
               "SELECT * FROM stall_payment WHERE order_id BETWEEN ? AND ?",
               SalesIndex::payment,
               RefundId.of(order, 1).toString(),
               RefundId.of(order, RefundId.NUMBER_MAX).toString())) {
-        keptUnits -=
-            refund.kind() == StallPayment.Kind.REFUND && refund.stall().equals(stall)
-                ? refund.units()
-                : 0;
+        if (refund.kind() == StallPayment.Kind.REFUND && refund.stall().equals(stall)) {
+          keptUnits -= refund.units();
+          UUID refundId = Objects.requireNonNull(refund.transfer()).orderId();
+          List<NamedItems> entries = NamedItems.entries(transactions, refundId);
+          if (!entries.isEmpty() && entries.getLast().totalUnits() == refund.units()) {
+            named.put(refundId, entries.getLast());
+          }
+        }
       }
     }
-    return Math.clamp(totalUnits - keptUnits, 0, totalUnits);
+    return new Refunds(keptUnits, named);
   }
 
   /** Takes the refunds off the baskets that an earlier version has counted. */
@@ -225,7 +276,7 @@ public record BasketIndex(TransactionRunner transactions) {
       transactions.run(
           () -> {
             for (Sale each : part) {
-              follow(each.stall(), each.orderId(), each.day());
+              follow(each.stall(), each.orderId(), each.day(), null);
             }
           });
     }
