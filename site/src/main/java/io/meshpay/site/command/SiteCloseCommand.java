@@ -141,9 +141,9 @@ final class SiteCloseCommand extends JsonCommand {
         List.of(
             "This host now runs %s, with new keys. Sales have ended."
                 .formatted(manifest.site().name()),
-            "Point the name of %s at this host, and allow its port through the firewall."
+            "Point the name of %s at this host, and allow its port and port 80 through the firewall."
                 .formatted(url),
-            "Then run: sudo meshpay site check"));
+            "Then run: sudo meshpay site certificate, and sudo meshpay site check"));
   }
 
   private static void endSales() throws CommandFailure, InterruptedException {

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
       SiteCardCommand.class,
       SiteSettleCommand.class,
       SiteCloseCommand.class,
+      SiteCertificateCommand.class,
       SiteReportCommand.class,
       SiteBackupCommand.class,
       SiteRestoreCommand.class,

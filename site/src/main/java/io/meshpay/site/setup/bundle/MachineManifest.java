@@ -38,6 +38,7 @@ public record MachineManifest(
     @Nullable Backup backup,
     List<Entry> files) {
   public static final String FILE = "machine.json";
+  public static final String REFUND_HOST = "refund-host";
 
   /** The file with the mesh's SAE password, beside the manifest; only on a mesh. */
   public static final String MESH_PASSWORD_FILE = "mesh.password";
@@ -322,6 +323,11 @@ public record MachineManifest(
   /** Returns whether the bundle has this file. */
   public boolean hasFile(String path) {
     return files.stream().anyMatch(each -> each.path().equals(path));
+  }
+
+  /** A machine of the event may have the same name, but a bundle's manifest lists files. */
+  public boolean describesRefundHost() {
+    return name.equals(REFUND_HOST) && files.isEmpty();
   }
 
   MachineManifest withFiles(List<Entry> entries) {

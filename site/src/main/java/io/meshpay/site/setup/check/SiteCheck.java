@@ -27,6 +27,7 @@ import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import io.meshpay.site.setup.install.CertificateRenewal;
 import io.meshpay.site.setup.install.HardwareCheck;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteBackup;
@@ -92,6 +93,10 @@ public final class SiteCheck {
     if (isInstalled) {
       findings.add(files());
       findings.addAll(new HardwareCheck(host, manifest).run());
+      CertificateRenewal renewal = new CertificateRenewal(host, manifest);
+      if (renewal.applies()) {
+        findings.add(renewal.check());
+      }
     }
     WitnessGroup group = WitnessGroup.read(host.data());
     for (Service service : manifest.machine().services()) {

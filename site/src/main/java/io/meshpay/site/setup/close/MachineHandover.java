@@ -53,7 +53,7 @@ public final class MachineHandover {
     this.services = services;
     closed = data.resolve(CLOSED);
     manifest = MachineManifest.read(data);
-    if (RefundHost.is(manifest)) {
+    if (manifest.describesRefundHost()) {
       throw CommandFailure.refused(
           "ALREADY_CLOSED",
           "this is the refund host. To end the refund period, run \"meshpay site report\", and"
@@ -81,7 +81,7 @@ public final class MachineHandover {
   public void run(HandoverDisk disk, Consumer<String> progress) throws IOException, CommandFailure {
     disk.requireDirectory();
     RemovableDisk.requireMounted(disk.directory());
-    if (disk.isClaimed(RefundHost.NAME)) {
+    if (disk.isClaimed(MachineManifest.REFUND_HOST)) {
       throw CommandFailure.refused(
           "ALREADY_OPENED",
           "a refund host has been set up from this disk, and takes no further machine. To retire"

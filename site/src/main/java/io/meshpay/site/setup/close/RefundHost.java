@@ -38,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * an interrupted set-up begins again from the disk, and afterwards it never reads the disk again.
  */
 public final class RefundHost {
-  /** The host's name in its manifest. Unlike that of a bundle, this manifest lists no files. */
-  static final String NAME = "refund-host";
-
   static final String ID_FILE = "refund-host.id";
   private static final int BACKUP_MINUTES = 60;
   private static final int BACKUPS_KEPT = 72;
@@ -69,16 +66,12 @@ public final class RefundHost {
     this.progress = progress;
   }
 
-  static boolean is(MachineManifest manifest) {
-    return manifest.name().equals(NAME) && manifest.files().isEmpty();
-  }
-
   /** Starts the services from the disk, unless that has been done, and returns the manifest. */
   public MachineManifest open(HandoverDisk disk, Options options)
       throws IOException, CommandFailure, OperatorException {
     MachineManifest manifest =
         Files.exists(data.resolve(MachineManifest.FILE)) ? MachineManifest.read(data) : null;
-    if (manifest == null || !is(manifest)) {
+    if (manifest == null || !manifest.describesRefundHost()) {
       disk.requireDirectory();
       requireNoServices();
       Path incoming = data.resolve("incoming");
@@ -150,7 +143,7 @@ public final class RefundHost {
     String testSeed = SiteServices.read(deskFiles.resolve(SiteServices.FILE)).testSeed();
     List<SiteServices.Service> listed = manifest.machine().monitoredServices();
 
-    if (!disk.claim(NAME, data.resolve(ID_FILE))) {
+    if (!disk.claim(MachineManifest.REFUND_HOST, data.resolve(ID_FILE))) {
       throw refusal(
           "ALREADY_OPENED",
           "another refund host has been set up from this disk. A second one would pay every"
@@ -267,8 +260,13 @@ public final class RefundHost {
   private static MachineManifest manifestOf(Site old, List<Service> services, Options options) {
     return new MachineManifest(
         new Site(old.id(), old.name(), old.url(), old.country(), /* isFaultTolerant= */ false),
-        NAME,
-        List.of(new Machine(NAME, RefundHostSettings.LOOPBACK, List.of(Role.values()), services)),
+        MachineManifest.REFUND_HOST,
+        List.of(
+            new Machine(
+                MachineManifest.REFUND_HOST,
+                RefundHostSettings.LOOPBACK,
+                List.of(Role.values()),
+                services)),
         new Network(Link.LOOPBACK, null, 0, null),
         null,
         new Backup(options.backupPlace(), BACKUP_MINUTES, BACKUPS_KEPT),

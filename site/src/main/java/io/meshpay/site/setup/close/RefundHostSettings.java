@@ -133,7 +133,7 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
             old.isDemo(),
             pages,
             old.trustsForwardedFor(),
-            // An ACME client may need port 80 to renew the certificate.
+            // Certbot needs port 80 to renew the certificate.
             /* redirectPort= */ null,
             old.tls(),
             new WebConfig.Listener(LOOPBACK, old.status().port()),

@@ -50,6 +50,8 @@ final class ModelHost {
   /** Answers the MeshPay commands that need running authorities. */
   Function<List<String>, Exit> meshCommands = _ -> new Exit(0, "");
 
+  LinuxHost.Programs certbot = _ -> new Exit(0, "");
+
   ModelHost(Path root) throws IOException {
     Path data = root.resolve("var/lib/meshpay");
     host = new LinuxHost(root, data, HOME, System.getProperty("user.name"), this::run);
@@ -142,8 +144,9 @@ final class ModelHost {
       case "systemctl" ->
           systemctl(
               command.get(1),
-              arguments.stream().filter(each -> each.startsWith("meshpay-")).toList());
-      case "chown", "chmod" -> LinuxHost.unpacked(host.data()).programs().run(command);
+              arguments.stream().filter(each -> each.matches("meshpay-.*|certbot.timer")).toList());
+      case "certbot" -> certbot.run(command);
+      case "chown", "chmod", "sh" -> LinuxHost.unpacked(host.data()).programs().run(command);
       case "iw" -> new Exit(0, outputs.getOrDefault(String.join(" ", command), ""));
       case "sync" -> new Exit(0, "");
       default ->
