@@ -105,12 +105,12 @@ export function CodeScreen(props: {
         · {titleOf(order)}
       </p>
       <p class="center muted small">{t.hint}</p>
-      {!isCompensated && <p class="center small">{t.final}</p>}
       {earlier.length > 0 && (
         <Button kind="secondary" onClick={() => setFrom(0n)}>
           {t.showEarlier}
         </Button>
       )}
+      {!isCompensated && <p class="center small">{t.final}</p>}
       <p class="center muted small">
         {t.number} <span class="mono">{order.id.slice(0, 8)}</span>
       </p>

@@ -12,12 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 
-/** Writes sheets of payment cards, and never overwrites a sheet that may not be printed yet. */
+/** Writes files of payment cards, and never overwrites one that may not be printed yet. */
 record CardPrinter(CardIssuer issuer, CardSheet sheet) {
   /** A browser prints 200 pages without trouble. */
-  static final int CARDS_PER_FILE_MAX = 1_000;
+  private static final int CARDS_PER_FILE_MAX = 1_000;
 
   /** A card to print, and who gets it; empty for a blank card. */
   record Entry(CardCode code, String recipient) {}
@@ -27,10 +28,15 @@ record CardPrinter(CardIssuer issuer, CardSheet sheet) {
     List<Path> files = new ArrayList<>();
     for (List<Entry> part :
         cards.stream().gather(Gatherers.windowFixed(CARDS_PER_FILE_MAX)).toList()) {
-      String page = CardSheet.page(part.stream().map(this::html).toList());
-      files.add(write(file, page.getBytes(StandardCharsets.UTF_8)));
+      String page = sheet.page(part.stream().map(this::html).toList());
+      files.add(write(file, ".html", page.getBytes(StandardCharsets.UTF_8)));
     }
     return files;
+  }
+
+  /** Returns the ZIP file for a print shop: this one, or a numbered one beside it. */
+  Path export(Path file, List<Entry> cards) throws IOException {
+    return write(file, ".zip", CardExport.zip(issuer, cards.stream().map(Entry::code).toList()));
   }
 
   private String html(Entry card) {
@@ -43,15 +49,16 @@ record CardPrinter(CardIssuer issuer, CardSheet sheet) {
         issuer.refunds());
   }
 
-  private static Path write(Path wanted, byte[] page) throws IOException {
-    String stem = String.valueOf(wanted.getFileName()).replaceFirst("\\.html$", "");
+  private static Path write(Path wanted, String extension, byte[] content) throws IOException {
+    String stem =
+        String.valueOf(wanted.getFileName()).replaceFirst(Pattern.quote(extension) + "$", "");
     Path file = wanted;
     for (int number = 2;
-        Files.exists(file) && !Arrays.equals(InputFile.read(file, page.length + 1), page);
+        Files.exists(file) && !Arrays.equals(InputFile.read(file, content.length + 1), content);
         number++) {
-      file = wanted.resolveSibling(stem + "-" + number + ".html");
+      file = wanted.resolveSibling(stem + "-" + number + extension);
     }
-    var _ = PrivateFiles.update(file, page);
+    var _ = PrivateFiles.update(file, content);
     return file;
   }
 }

@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -40,12 +42,27 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "Examples:",
       "  meshpay site cards --count 200 --language ar,en",
+      "  meshpay site cards --count 2000 --export",
       "  sudo meshpay site cards --list recipients.xlsx --period 2027-01 --pay",
       "",
       "Exit codes: 0 success, 1 refused or lines left out, 2 invalid usage, 3 unfinished;"
           + " repeat the command. docs/reference/bank-files.md#aid-lists describes lists."
     })
 final class SiteCardsCommand extends JsonCommand {
+  private static final int COUNT_MAX = 20_000;
+
+  private static final String PRINT_ADVICE =
+      """
+      Blank cards: %d. Open %s in a browser, and print it once, at 100 %% size.
+      Then delete the file, and lock the sheets away: a copy can spend what a card gets later.
+      """;
+  private static final String EXPORT_ADVICE =
+      """
+      Blank cards: %d. Give %s to the print shop; it includes instructions.
+      THIS FILE IS MONEY: anyone who has a copy can take what the cards get later.
+      Hand it over in person or encrypted, and have every copy deleted after delivery.
+      """;
+
   @ArgGroup(multiplicity = "1")
   private Source source = new Source();
 
@@ -62,9 +79,14 @@ final class SiteCardsCommand extends JsonCommand {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description =
-          "The HTML file to print. If it holds other cards, a number is added to the name.")
+      description = "The file to write. If it holds other cards, a number is added to the name.")
   private @Nullable Path out;
+
+  @Option(
+      names = "--export",
+      description =
+          "Instead of sheets, write a ZIP file for a print shop or wristband maker, with the codes as CSV and as QR images. The file is money.")
+  private boolean isExport;
 
   @Mixin LanguageOption languages;
 
@@ -75,8 +97,7 @@ final class SiteCardsCommand extends JsonCommand {
         names = "--count",
         required = true,
         paramLabel = "N",
-        description =
-            "Print this many blank cards, at most " + CardPrinter.CARDS_PER_FILE_MAX + ".")
+        description = "Print this many blank cards, at most " + COUNT_MAX + ".")
     int count;
 
     @ArgGroup(exclusive = false)
@@ -87,32 +108,40 @@ final class SiteCardsCommand extends JsonCommand {
   protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     requireWritable("--out", out);
     AidOptions aid = source.aid;
+    if (isExport && (aid != null || isGiven("--language"))) {
+      throw usageError("--export writes only the codes of blank cards; omit --list and --language");
+    }
     return aid == null ? printBlank(output) : creditList(aid, output);
   }
 
   private int printBlank(Output output) throws CommandFailure, IOException {
-    if (source.count < 1 || source.count > CardPrinter.CARDS_PER_FILE_MAX) {
-      throw CommandFailure.usage(
-          "invalid --count: expected 1 to " + CardPrinter.CARDS_PER_FILE_MAX);
+    if (source.count < 1 || source.count > COUNT_MAX) {
+      throw CommandFailure.usage("invalid --count: expected 1 to " + COUNT_MAX);
     }
     Path organiser = Objects.requireNonNullElse(directory, Path.of(""));
     boolean isOrganiser = Files.exists(organiser.resolve(SiteFile.NAME));
     CardIssuer issuer =
         isOrganiser ? CardIssuer.ofOrganiser(organiser) : CardIssuer.ofMachine(data());
+    // Of two cards with one serial, only the first to be used would work.
+    Set<String> serials = new HashSet<>();
     List<CardPrinter.Entry> cards =
         Stream.generate(() -> new CardPrinter.Entry(CardCode.random(issuer.keys()), ""))
+            .filter(each -> serials.add(each.code().serial()))
             .limit(source.count)
             .toList();
     // In the print directory, "site erase-keys" deletes the sheet with the other secrets.
     Path file =
         Objects.requireNonNullElse(
             out,
-            (isOrganiser ? organiser.resolve(SiteBuild.PRINT) : Path.of("")).resolve("cards.html"));
-    Path sheet = printer(issuer).write(file, cards).getFirst();
-    handBack(sheet);
+            (isOrganiser ? organiser.resolve(SiteBuild.PRINT) : Path.of(""))
+                .resolve(isExport ? "cards.zip" : "cards.html"));
+    CardPrinter printer = printer(issuer);
+    List<Path> files = isExport ? List.of(printer.export(file, cards)) : printer.write(file, cards);
+    List<String> names = files.stream().map(Path::toString).toList();
+    handBack(file);
 
     ObjectNode json = Output.object().put("status", "written");
-    json.putArray("sheets").add(sheet.toString());
+    names.forEach(json.putArray(isExport ? "exports" : "sheets")::add);
     ArrayNode list = json.putArray("cards");
     for (CardPrinter.Entry each : cards) {
       list.addObject()
@@ -121,11 +150,8 @@ final class SiteCardsCommand extends JsonCommand {
           .put("stubCode", each.code().stubCode())
           .put("address", Address.format(each.code().account()));
     }
-    output.result(
-        json,
-        "Blank cards: %d. Open %s in a browser, and print it once, at 100 %% size."
-            .formatted(cards.size(), sheet),
-        "Then delete the file, and lock the sheets away: a copy can spend what a card gets later.");
+    String advice = isExport ? EXPORT_ADVICE : PRINT_ADVICE;
+    output.result(json, advice.formatted(cards.size(), String.join(", ", names)).lines().toList());
     return ExitCode.DONE;
   }
 
@@ -162,7 +188,7 @@ final class SiteCardsCommand extends JsonCommand {
   }
 
   private CardPrinter printer(CardIssuer issuer) throws CommandFailure {
-    return new CardPrinter(issuer, languages.sheet(issuer.event()));
+    return new CardPrinter(issuer, languages.sheet(issuer.event()).withLogo(issuer.logo()));
   }
 
   /** Under sudo, the file would be root's, and the organiser's browser could not open it. */

@@ -6,6 +6,7 @@ import io.meshpay.site.contract.TillRequest;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders cards as a self-contained HTML page. Ten pieces of 86 by 51 mm fit on A4 and on Letter
@@ -27,6 +28,8 @@ public final class CardSheet {
       section + section { border-left-style: dotted; padding-left: 5mm }
       figure { flex: none; width: 38mm; margin: 0 0 0 -2mm; text-align: center; overflow-wrap: anywhere }
       svg { display: block; shape-rendering: crispEdges }
+      .logo { width: 32mm; height: 8mm; margin: auto }
+      .logo + svg { width: 35mm; margin: auto }
       div { flex: 1; min-width: 0; overflow-wrap: anywhere }
       p { margin: 0.8mm 0 }
       h1 { margin: 0.8mm 0; font-size: 9pt }
@@ -37,16 +40,22 @@ public final class CardSheet {
 
   private final String site;
   private final List<Language> languages;
+  private final @Nullable Logo logo;
 
-  CardSheet(String site, List<Language> languages) {
+  CardSheet(String site, List<Language> languages, @Nullable Logo logo) {
     this.site = site;
     this.languages = languages;
+    this.logo = logo;
+  }
+
+  public CardSheet withLogo(@Nullable Logo shown) {
+    return new CardSheet(site, languages, shown);
   }
 
   /** Returns a page with the cards that the other methods have rendered. */
-  public static String page(List<String> cards) {
+  public String page(List<String> cards) {
     // White space between two cards would push the second one into the next row.
-    return HEAD + String.join("", cards) + "\n</html>\n";
+    return HEAD + (logo == null ? "" : logo.definition()) + String.join("", cards) + "\n</html>\n";
   }
 
   /**
@@ -101,8 +110,9 @@ public final class CardSheet {
   }
 
   private String front(String link, String caption, String body) {
-    return "<section><figure>%s%s</figure>\n<div>%s%s</div></section>"
-        .formatted(QrCode.of(link).svg(), caption, heading(site), body);
+    return "<section><figure>%s%s%s</figure>\n<div>%s%s</div></section>"
+        .formatted(
+            logo == null ? "" : Logo.ELEMENT, QrCode.of(link).svg(), caption, heading(site), body);
   }
 
   /** Returns a paragraph for each language, with the first text in bold. */
@@ -144,9 +154,12 @@ public final class CardSheet {
     return "<p dir=\"auto\"><b>" + Html.escape(text) + "</b></p>";
   }
 
-  /** Puts a number into groups of four digits, which are easier to read out. */
   private static String code(String text) {
-    String grouped = text.matches("\\d+") ? text.replaceAll("\\d{4}(?=\\d)", "$0 ") : text;
-    return "<code>" + Html.escape(grouped) + "</code>";
+    return "<code>" + Html.escape(text.matches("\\d+") ? grouped(text) : text) + "</code>";
+  }
+
+  /** Puts a number into groups of four digits, which are easier to read out. */
+  public static String grouped(String digits) {
+    return digits.replaceAll("\\d{4}(?=\\d)", "$0 ");
   }
 }

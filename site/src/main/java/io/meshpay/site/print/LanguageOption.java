@@ -28,7 +28,8 @@ public final class LanguageOption {
               .map(tag -> tag.strip().toLowerCase(Locale.ROOT))
               .distinct()
               .map(Language::of)
-              .toList());
+              .toList(),
+          /* logo= */ null);
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage("invalid --language: " + e.getMessage());
     }

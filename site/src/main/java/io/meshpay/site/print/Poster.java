@@ -21,21 +21,23 @@ public record Poster(
     String ssid,
     @Nullable String password,
     boolean isDemo,
-    TillRequest.RefundTerms refunds) {
+    TillRequest.RefundTerms refunds,
+    @Nullable Logo logo) {
   private static final String STYLE =
       """
       @page { margin: 12mm }
       body { font: 12pt/1.3 system-ui, sans-serif; color: #000; background: #fff; max-width: 186mm; margin: auto; overflow-wrap: anywhere }
       header, section { text-align: center }
-      h1 { font-size: 30pt; line-height: 1.1; margin: 0 0 3mm }
+      h1 { display: flex; justify-content: center; align-items: center; gap: 5mm; font-size: 30pt; line-height: 1.1; margin: 0 0 3mm }
       h2 { font-size: 18pt; margin: 0 }
       header p { font-size: 20pt; margin: 0 }
       main, footer { display: grid; grid-template-columns: 1fr 1fr; gap: 10mm; margin-top: 7mm }
       section p { font-size: 14pt; margin: 0 }
       svg { width: 56mm; shape-rendering: crispEdges }
+      .logo { flex: none; width: 45mm; height: 22mm }
       code { font-size: 15pt; font-weight: bold; white-space: pre-wrap }
       footer { border-top: 1mm solid; padding-top: 4mm }
-      footer { row-gap: 2mm }
+      footer { row-gap: 2mm; font-size: 11pt }
       footer p { margin: 0 }
       address { grid-column: 1 / -1; font-style: normal; text-align: center }
       ul { margin: 0; padding-left: 5mm }
@@ -46,16 +48,16 @@ public record Poster(
   private static final String ADVICE =
       """
       <ul>
-      <li>This Wi-Fi has no internet. If your phone asks, choose to <b>stay connected</b>.</li>
+      <li>This Wi-Fi has no internet. If your phone asks, choose to <b>stay connected</b>. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
       <li><b>The page does not open?</b> Turn on flight mode, then turn Wi-Fi back on. Turn off VPN and private DNS.</li>
       <li>Scan with the camera app and use your <b>usual browser</b>. A private tab forgets your wallet.</li>
-      <li><b>Save your backup</b> before you top up. Without it, money on a lost phone is gone.</li>
+      <li><b>Save your recovery card</b> when you top up. Without it, money on a lost phone is gone.</li>
       </ul>
       <ul lang="de">
-      <li>Dieses WLAN hat kein Internet. Wenn Ihr Handy fragt: <b>Verbindung beibehalten</b>.</li>
+      <li>Dieses WLAN hat kein Internet. Wenn Ihr Handy fragt: <b>Verbindung beibehalten</b>. Bei Android <b>„Nicht mehr fragen“</b> ankreuzen, sonst verbindet es sich nicht wieder.</li>
       <li><b>Die Seite lädt nicht?</b> Flugmodus einschalten, dann WLAN wieder an. VPN und privates DNS ausschalten.</li>
       <li>Scannen Sie mit der Kamera-App und nutzen Sie Ihren <b>normalen Browser</b>. Ein privater Tab vergisst Ihr Wallet.</li>
-      <li><b>Sichern Sie Ihr Wallet</b> vor dem Aufladen. Sonst ist mit dem Handy auch das Geld weg.</li>
+      <li><b>Speichern Sie die Sicherungskarte</b> nach dem Aufladen. Sonst ist mit dem Handy auch das Geld weg.</li>
       </ul>
       """;
 
@@ -68,7 +70,7 @@ public record Poster(
     <style>
     %2$s</style>
     <header>
-    <h1>%1$s</h1>
+    <h1>%11$s%1$s</h1>
     <p>Pay with your phone · <span lang="de">Mit dem Handy bezahlen</span></p>
     %3$s
     </header>
@@ -104,7 +106,8 @@ public record Poster(
             svg(url + "/"),
             Html.escape(url),
             ADVICE,
-            refundAdvice());
+            refundAdvice(),
+            logo == null ? "" : logo.definition() + Logo.ELEMENT);
   }
 
   private String refundAdvice() {
@@ -123,12 +126,12 @@ public record Poster(
                 ? ""
                 : " For a bank transfer afterwards, open your wallet or scan your card <b>by "
                     + Language.of("en").date(deadline)
-                    + "</b>.",
+                    + "</b>. A card needs its stub.",
             deadline.isEmpty()
                 ? ""
                 : " Für eine Überweisung öffnen Sie danach <b>bis zum "
                     + Language.of("de").date(deadline)
-                    + "</b> Ihr Wallet oder scannen Sie Ihre Karte.",
+                    + "</b> Ihr Wallet oder scannen Sie Ihre Karte. Dazu brauchen Sie deren Abschnitt.",
             details.isEmpty()
                 ? ""
                 : "<address>Contact and terms · <span lang=\"de\">Kontakt und Bedingungen</span>: <b>"

@@ -91,7 +91,7 @@ public final class RecoveryCardsCommand extends WebSubcommand {
       throw CommandFailure.input(
           "BAD_FILE", "no wallet could be exported; name .wallet files or their directory");
     }
-    OwnerOnlyFiles.writeDurably(sheetFile, CardSheet.page(cards));
+    OwnerOnlyFiles.writeDurably(sheetFile, sheet.page(cards));
     output.result(
         json.put("status", problems.isEmpty() ? "written" : "incomplete")
             .put("sheet", sheetFile.toString()),

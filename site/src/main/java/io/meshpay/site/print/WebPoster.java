@@ -67,7 +67,8 @@ public final class WebPoster extends WebSubcommand {
             ssid,
             password,
             config.isDemo(),
-            TillRequest.RefundTerms.NONE);
+            TillRequest.RefundTerms.NONE,
+            /* logo= */ null);
     Files.writeString(file, poster.html());
     output.result(
         Output.object()

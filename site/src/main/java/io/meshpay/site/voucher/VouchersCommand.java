@@ -181,7 +181,7 @@ public final class VouchersCommand extends DeskSubcommand {
       String label = "#%d · %s…".formatted(cards.size() + 1, each.address().substring(0, 11));
       cards.add(sheet.voucher(each.link(origin), batch.amount() + " " + batch.token(), label));
     }
-    return CardSheet.page(cards);
+    return sheet.page(cards);
   }
 
   /** Returns how many credits are new. */

@@ -23,6 +23,7 @@ import io.meshpay.site.console.OrganiserFile;
 import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import io.meshpay.site.desk.CashierFile;
 import io.meshpay.site.health.SiteServices;
+import io.meshpay.site.print.Logo;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.build.SiteLayout.Port;
 import io.meshpay.site.setup.bundle.Bundle;
@@ -88,6 +89,10 @@ final class BundleAssembler {
     }
     if (machine.has(Role.GATEWAY)) {
       addGateway(Path.of(SiteLayout.GATEWAY_DIRECTORY));
+      Logo logo = site.event().logo();
+      if (logo != null) {
+        files.add(CardIssuer.LOGO_FILE, REPLACE, logo.content());
+      }
     }
     if (machine.has(Role.ACCESS_POINT)) {
       addWebNode(Path.of(layout.webDirectory(machine)));

@@ -8,6 +8,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.TillRequest;
+import io.meshpay.site.print.Logo;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.plan.SiteFile;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What it takes to print a site's cards. No service needs to run for it.
@@ -23,7 +25,13 @@ import java.util.Objects;
  * @param url the origin that phones open
  */
 public record CardIssuer(
-    String event, String url, CustodialKeys keys, TillRequest.RefundTerms refunds) {
+    String event,
+    String url,
+    CustodialKeys keys,
+    TillRequest.RefundTerms refunds,
+    @Nullable Logo logo) {
+  static final String LOGO_FILE = "logo";
+
   /** Reads it from an organiser's directory. */
   public static CardIssuer ofOrganiser(Path directory) throws CommandFailure, IOException {
     KeyEraser.requireKeysNotErased(directory);
@@ -39,7 +47,8 @@ public record CardIssuer(
         site.event().name(),
         layout.url(layout.gateway()),
         CustodialKeys.parse(secret),
-        site.refunds());
+        site.refunds(),
+        site.event().logo());
   }
 
   /** Reads it from the unpacked bundle of the gateway's machine. */
@@ -52,7 +61,7 @@ public record CardIssuer(
           "cannot read %s; run this command beside site.toml, or with sudo on the gateway's machine"
               .formatted(settings));
     }
-    String url = MachineManifest.read(data).site().url();
+    MachineManifest manifest = MachineManifest.read(data);
     try {
       GatewayConfig config = GatewayConfig.read(settings);
       GatewayConfig.Site site = config.site();
@@ -61,8 +70,11 @@ public record CardIssuer(
       }
       // This checks the secret against the plan; cards from a damaged one would be worthless.
       SiteFiles files = SiteFiles.read(site, config.wallet());
-      return new CardIssuer(files.plan().event(), url, files.keys(), files.plan().refunds());
-    } catch (OperatorException e) {
+      // The file stays on the machine when a later bundle has no logo.
+      Logo logo = manifest.hasFile(LOGO_FILE) ? Logo.read(data.resolve(LOGO_FILE)) : null;
+      return new CardIssuer(
+          files.plan().event(), manifest.site().url(), files.keys(), files.plan().refunds(), logo);
+    } catch (OperatorException | IllegalArgumentException e) {
       throw CommandFailure.input("BAD_FILE", FailureText.describe(e));
     }
   }

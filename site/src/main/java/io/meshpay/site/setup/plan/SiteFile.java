@@ -8,6 +8,7 @@ import io.meshpay.site.accounts.plan.CardLimits;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.contract.TillRequest.RefundTerms;
+import io.meshpay.site.print.Logo;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
@@ -52,7 +53,8 @@ public record SiteFile(
       ZoneId timeZone,
       LocalTime businessDayStart,
       long balanceCapUnits,
-      boolean feeOnTips) {}
+      boolean feeOnTips,
+      @Nullable Logo logo) {}
 
   /** The table {@code [web]}; {@code tls} is null for plain HTTP on localhost. */
   public record Web(String domain, @Nullable PemFiles tls, String wifiName) {}

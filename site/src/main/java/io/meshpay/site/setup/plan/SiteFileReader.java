@@ -14,6 +14,7 @@ import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.plan.CardLimits;
 import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.TillRequest.RefundTerms;
+import io.meshpay.site.print.Logo;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
 import io.meshpay.site.setup.plan.Mistakes.Place;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,15 +83,16 @@ final class SiteFileReader {
     Organisation organiser = organiser(root.table("organiser"), event);
     MachineReader machines = new MachineReader(root);
     StallReader stalls = new StallReader(directory, event, mistakes, warnings);
+    RefundTerms refunds = refunds(root.table("refunds"));
     SiteFile site =
         new SiteFile(
             event,
-            web(root.table("web"), machines.servesPhones()),
+            web(root.table("web"), machines.servesPhones(), refunds, event.timeZone()),
             organiser,
             machines.network(),
             backup(root.table("backup")),
             cards(root.table("cards"), event.token()),
-            refunds(root.table("refunds")),
+            refunds,
             machines.machines(),
             cashiers(root, event.token()),
             stalls.read(root, organiser.iban()),
@@ -148,7 +151,7 @@ final class SiteFileReader {
     }
   }
 
-  private static Event event(Fields fields) {
+  private Event event(Fields fields) {
     Token token = fields.required("currency", Values::currency, Values.currency("EUR"));
     return new Event(
         fields.required("name", Values.name(NAME_BYTES_MAX), ""),
@@ -157,7 +160,16 @@ final class SiteFileReader {
         fields.required("timeZone", Values::timeZone, ZoneOffset.UTC),
         fields.optional("businessDayStart", Values::time, LocalTime.of(6, 0)),
         fields.required("balanceCap", Values.amount(token), 0L),
-        fields.optional("feeOnTips", Values.FLAG, true));
+        fields.optional("feeOnTips", Values.FLAG, true),
+        fields.optional("logo", this::logo));
+  }
+
+  private Logo logo(String text) {
+    try {
+      return Logo.read(existingFile(text));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(FailureText.describe(e), e);
+    }
   }
 
   private Organisation organiser(Fields fields, Event event) {
@@ -226,7 +238,7 @@ final class SiteFileReader {
     }
   }
 
-  private Web web(Fields fields, boolean servesPhones) {
+  private Web web(Fields fields, boolean servesPhones, RefundTerms refunds, ZoneId zone) {
     String domain = fields.required("domain", SiteFileReader::domain, "");
     String wifiName = fields.optional("wifiName", Values.name(SSID_BYTES_MAX), "MeshPay");
     if (domain.equals(LOCALHOST) && servesPhones) {
@@ -239,7 +251,7 @@ final class SiteFileReader {
     Path key = fields.required("key", this::existingFile, directory);
     PemFiles tls = new PemFiles(certificate, key);
     if (!domain.isEmpty() && !certificate.equals(directory) && !key.equals(directory)) {
-      checkCertificate(fields, tls, domain);
+      checkCertificate(fields, tls, domain, refunds.deadline(), zone);
     }
     return new Web(domain, tls, wifiName);
   }
@@ -263,7 +275,8 @@ final class SiteFileReader {
     return text;
   }
 
-  private void checkCertificate(Fields fields, PemFiles tls, String domain) {
+  private void checkCertificate(
+      Fields fields, PemFiles tls, String domain, String deadline, ZoneId zone) {
     TlsIdentity identity;
     try {
       identity = TlsIdentity.read(tls, domain);
@@ -271,7 +284,7 @@ final class SiteFileReader {
       fields.reject("certificate", FailureText.describe(e).replace(", the host of url", ""));
       return;
     }
-    LocalDate expiry = LocalDate.ofInstant(identity.expiry(), ZoneOffset.UTC);
+    LocalDate expiry = LocalDate.ofInstant(identity.expiry(), zone);
     if (!identity.isValidAt(now)) {
       fields.reject(
           "certificate",
@@ -280,6 +293,12 @@ final class SiteFileReader {
     } else if (!identity.isValidAt(now.plus(EXPIRY_WARNING))) {
       warnings.add(
           "the certificate expires on %s; renew it unless the event ends before".formatted(expiry));
+    }
+    // Refunds last for the whole of their last day.
+    if (!deadline.isEmpty() && !expiry.isAfter(LocalDate.parse(deadline))) {
+      warnings.add(
+          "the certificate expires on %s, but the refund deadline is %s; have the refund host renew it, by running there: sudo meshpay site certificate"
+              .formatted(expiry, deadline));
     }
     if (identity.chain().size() == 1 && !domain.equals(LOCALHOST)) {
       warnings.add(

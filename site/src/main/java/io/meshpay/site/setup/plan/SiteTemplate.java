@@ -79,6 +79,7 @@ public enum SiteTemplate {
     businessDayStart = "06:00"   # a sale at 02:00 counts for the day before
     balanceCap = 150             # no wallet or card is topped up beyond this amount
     # feeOnTips = false          # stalls pay no fee on tips
+    # logo = "logo.png"          # for the poster and the cards; PNG, JPEG or SVG
 
     [web]
     domain = "pay.your-domain.example"   # can never be changed: phones keep wallets under it
@@ -102,8 +103,8 @@ public enum SiteTemplate {
 
     # Printed cards, for visitors without a phone: meshpay site cards --count 100
     [cards]
-    saleLimit = 50               # the most that a card pays at once
-    dayLimit = 150               # and in a day; this bounds what a copied card can spend
+    saleLimit = 100              # the most that a card pays at once: a large round, with deposits
+    dayLimit = 200               # and in a day; this bounds what a copied card can spend
 
     [backup]
     place = "%s"   # a USB disk named MESHPAY, or a directory
@@ -123,7 +124,7 @@ public enum SiteTemplate {
     # payee = "Name"             # the holder of that account, exactly as the bank knows them
     # town = "Basel"             # the holder's town, which banks outside the euro area want
     tills = 1
-    refundLimit = 50             # the most that its tills may refund in a day
+    refundLimit = 100            # the most that its tills may refund in a day
     returnLimit = 200            # and the most cup deposits that they may give back
     # The buttons on its tills. A deposit is charged on top of the price.
     # To group them, add category = "Drinks" to a product, and optionally colour = "blue".

@@ -24,7 +24,7 @@ final class Guides {
       <p class="rule">Hand over the goods only when your own till shows “Paid” or “Received”. Never trust the customer’s screen.</p>
       <h2>Before you open</h2>
       <ol>
-      <li>Join the Wi-Fi <b>%2$s</b> with a charged phone or tablet. It has no internet; choose to stay connected.</li>
+      <li>Join the Wi-Fi <b>%2$s</b> with a charged phone or tablet. Stay connected without internet. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
       <li>Scan your login card with the camera app, and open it in your usual browser. Check that the till shows your stall’s name.</li>
       <li>Lock the card away, and keep its PIN apart from the phone.</li>
       <li>Put up your sticker where you can see it. Check now and then that nobody has covered it with another.</li>
@@ -40,7 +40,7 @@ final class Guides {
       <p>To refund, open “Takings”, find the payment, tap it and “Refund”, and enter your PIN. The money returns to the wallet or card that paid. Above your daily limit, ask the organiser.</p>
       <h2>If something goes wrong</h2>
       <ul>
-      <li><b>“Status unknown” or “not confirmed yet”:</b> do not charge again. Check the Wi-Fi; the till keeps trying. “Keep open” lets you serve the next customer.</li>
+      <li><b>“Status unknown” or “not confirmed yet”:</b> do not charge again. Choose the Wi-Fi again in the phone’s settings; the till keeps trying. “Keep open” lets you serve the next customer.</li>
       <li><b>“An earlier payment is missing”:</b> the customer taps “Show earlier codes”. Scan each one.</li>
       <li><b>“Cards are paused”:</b> phones still pay. Tell the organiser.</li>
       <li><b>“Same card as before”:</b> tap “Charge this card” only if that customer is buying again.</li>
@@ -56,7 +56,7 @@ final class Guides {
       <p class="rule">Geben Sie Ware erst heraus, wenn Ihre eigene Kasse „Bezahlt“ oder „erhalten“ zeigt. Verlassen Sie sich nie auf das Handy des Gasts.</p>
       <h2>Bevor Sie öffnen</h2>
       <ol>
-      <li>Verbinden Sie ein geladenes Handy oder Tablet mit dem WLAN <b>%2$s</b>. Es hat kein Internet; behalten Sie die Verbindung bei.</li>
+      <li>Verbinden Sie ein geladenes Handy oder Tablet mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> von selbst zurück.</li>
       <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App und öffnen Sie sie im normalen Browser. Prüfen Sie, ob die Kasse den Namen Ihres Stands zeigt.</li>
       <li>Schließen Sie die Karte weg und bewahren Sie die PIN nicht beim Handy auf.</li>
       <li>Bringen Sie Ihren Aufkleber in Sichtweite an. Prüfen Sie ab und zu, ob ihn jemand überklebt hat.</li>
@@ -72,7 +72,7 @@ final class Guides {
       <p>Zum Erstatten öffnen Sie „Einnahmen“, suchen die Zahlung, tippen darauf und auf „Erstatten“ und geben Ihre PIN ein. Das Geld geht dorthin zurück, woher es kam. Über Ihrem Tageslimit hilft der Veranstalter.</p>
       <h2>Wenn etwas schiefgeht</h2>
       <ul>
-      <li><b>„Status unbekannt“ oder „noch nicht bestätigt“:</b> Kassieren Sie nicht erneut. Prüfen Sie das WLAN; die Kasse versucht es weiter. Mit „Offen lassen“ bedienen Sie den nächsten Gast.</li>
+      <li><b>„Status unbekannt“ oder „noch nicht bestätigt“:</b> Kassieren Sie nicht erneut. Wählen Sie das WLAN neu aus; die Kasse versucht es weiter. Mit „Offen lassen“ bedienen Sie den nächsten Gast.</li>
       <li><b>„Eine frühere Zahlung fehlt“:</b> Der Gast tippt auf „Frühere Codes zeigen“. Scannen Sie jeden.</li>
       <li><b>„Karten ruhen“:</b> Handys zahlen weiter. Informieren Sie den Veranstalter.</li>
       <li><b>„Dieselbe Karte wie zuvor“:</b> Belasten Sie sie nur, wenn dieser Gast noch einmal kauft.</li>
@@ -92,13 +92,13 @@ final class Guides {
       <p class="rule">Take the cash before you confirm a top-up. Hand out cash only when your own screen says “Hand out the cash”.</p>
       <h2>Before your shift</h2>
       <ol>
-      <li>Join the Wi-Fi <b>%2$s</b>. Choose to stay connected without internet.</li>
+      <li>Join the Wi-Fi <b>%2$s</b>. Stay connected without internet. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
       <li>Scan your login card with the camera app. Then lock it away: anyone who has it can create money.</li>
       <li>Count the change in your drawer with the organiser, who records it.</li>
       </ol>
       <h2>Topping up</h2>
       <ol>
-      <li>Tap “Scan a visitor’s code”, and scan their wallet or card; for a card, tap “Top up”. Give a visitor without a phone a blank card, and tell them to tear off the stub and keep it apart.</li>
+      <li>Tap “Scan a visitor’s code”, and scan their wallet or card; for a card, tap “Top up”. Give a visitor without a phone a blank card. They carry its stub separately, and need both for a refund from home.</li>
       <li>Enter the amount. A wallet or card may hold at most <b>%3$s</b>.</li>
       <li>Count the cash, confirm, and wait for “Topped up”. If the page asks again, check the amount once more.</li>
       </ol>
@@ -127,13 +127,13 @@ final class Guides {
       <p class="rule">Nehmen Sie das Geld an, bevor Sie eine Aufladung bestätigen. Zahlen Sie erst aus, wenn Ihr eigenes Handy „Bargeld auszahlen“ zeigt.</p>
       <h2>Vor der Schicht</h2>
       <ol>
-      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b>. Behalten Sie die Verbindung ohne Internet bei.</li>
+      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> von selbst zurück.</li>
       <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App. Schließen Sie sie dann weg: Wer sie hat, kann Guthaben erzeugen.</li>
       <li>Zählen Sie das Wechselgeld mit dem Veranstalter, der es einträgt.</li>
       </ol>
       <h2>Aufladen</h2>
       <ol>
-      <li>Tippen Sie auf „Code scannen“ und scannen Sie das Wallet oder die Karte; bei einer Karte folgt „Aufladen“. Gäste ohne Handy bekommen eine unbenutzte Karte und bewahren deren Abschnitt getrennt auf.</li>
+      <li>Tippen Sie auf „Code scannen“ und scannen Sie das Wallet oder die Karte; bei einer Karte folgt „Aufladen“. Gäste ohne Handy bekommen eine unbenutzte Karte und stecken den Abschnitt getrennt ein. Zu Hause brauchen sie beides.</li>
       <li>Geben Sie den Betrag ein. Ein Wallet oder eine Karte darf höchstens <b>%3$s</b> enthalten.</li>
       <li>Zählen Sie das Geld, bestätigen Sie und warten Sie auf „Aufgeladen“. Fragt die Seite nach, prüfen Sie den Betrag noch einmal.</li>
       </ol>

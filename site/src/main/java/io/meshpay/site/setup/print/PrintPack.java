@@ -26,7 +26,13 @@ public record PrintPack(
     files.put(
         "poster.html",
         new Poster(
-                event, url, site.web().wifiName(), null, site.web().tls() == null, site.refunds())
+                event,
+                url,
+                site.web().wifiName(),
+                null,
+                site.web().tls() == null,
+                site.refunds(),
+                site.event().logo())
             .html());
     files.put(
         "stickers.html",

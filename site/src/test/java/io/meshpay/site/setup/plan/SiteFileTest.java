@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.node.tls.PemFiles;
+import io.meshpay.node.tls.TlsIdentity;
 import io.meshpay.site.accounts.plan.CardLimits;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.dhatim.fastexcel.Workbook;
@@ -127,7 +130,7 @@ final class SiteFileTest {
                   "Süßes Café",
                   "",
                   1,
-                  5_000,
+                  10_000,
                   20_000,
                   "",
                   products)),
@@ -225,6 +228,39 @@ final class SiteFileTest {
   }
 
   @Test
+  void warnsOfACertificateThatEndsBeforeTheRefundsDo() throws Exception {
+    PemFiles files =
+        new PemFiles(directory.resolve("fullchain.pem"), directory.resolve("privkey.pem"));
+    LocalDate expiry =
+        LocalDate.ofInstant(TlsIdentity.read(files, null).expiry(), read().event().timeZone());
+    String text = site.text();
+    for (int days = -1; days <= 1; days++) {
+      site.write(text).replace("# deadline =", "deadline = " + expiry.plusDays(days) + " #");
+      assertEquals(days >= 0, read().warnings().toString().contains("site certificate"));
+    }
+  }
+
+  @Test
+  void theTemplateLetsABarSellAndRefundARoundOfEight() throws Exception {
+    long roundUnits = 8 * (700 + 300);
+    assertTrue(read().cards().saleUnits() >= roundUnits);
+    assertTrue(read().cards().dayUnits() >= 2 * roundUnits);
+    assertTrue(read().stalls().getFirst().refundLimitUnits() >= roundUnits);
+  }
+
+  @Test
+  void refusesALogoThatWouldNotPrint() throws Exception {
+    site.replace("# logo =", "logo =");
+    assertOnly(site.lineOf("logo ="), "no such file");
+    for (String content : List.of("", "%PDF-1.7", "<svg></svg>")) {
+      Files.writeString(directory.resolve("logo.png"), content);
+      assertOnly(site.lineOf("logo ="), "PNG, JPEG or SVG");
+    }
+    Files.write(directory.resolve("logo.png"), new byte[3 << 20]);
+    assertOnly(site.lineOf("logo ="), "larger than 2 MiB");
+  }
+
+  @Test
   void readsAGermanWorkbookAndAnExcelCsv() throws Exception {
     try (InputStream workbook = getClass().getResourceAsStream("stalls.xlsx")) {
       Files.copy(workbook, directory.resolve("stalls.xlsx"));
@@ -255,11 +291,11 @@ final class SiteFileTest {
 
   @Test
   void aCardLimitThatIsNotGivenFollowsTheOther() throws Exception {
-    site.replace("saleLimit = 50", "saleLimit = 200");
+    site.replace("saleLimit = 100", "saleLimit = 300");
     assertOnly(site.lineOf("dayLimit"), "below saleLimit");
     site.replace("dayLimit =", "# dayLimit =");
-    assertEquals(new CardLimits(20_000, 20_000), read().cards());
-    site.replace("saleLimit = 200", "dayLimit = 20");
+    assertEquals(new CardLimits(30_000, 30_000), read().cards());
+    site.replace("saleLimit = 300", "dayLimit = 20");
     assertEquals(new CardLimits(2_000, 2_000), read().cards());
   }
 

@@ -1,0 +1,62 @@
+package io.meshpay.site.print;
+
+import io.meshpay.protocol.file.InputFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+
+/** An event's logo. Pages embed it as an image, in which an SVG file can run and load nothing. */
+public final class Logo {
+  /** Shows the logo on a page that has its {@link #definition}, scaled to fit the element. */
+  static final String ELEMENT = "<svg class=\"logo\"><use href=\"#logo\"/></svg>";
+
+  private static final int BYTES_MAX = 2 << 20;
+
+  private final byte[] content;
+  private final String mediaType;
+
+  private Logo(byte[] content) {
+    this.content = content;
+    mediaType = mediaTypeOf(new String(content, StandardCharsets.ISO_8859_1));
+  }
+
+  /**
+   * Reads a PNG, JPEG or SVG file, whatever its name.
+   *
+   * @throws IllegalArgumentException if it is something else, or too large
+   */
+  public static Logo read(Path file) throws IOException {
+    byte[] content = InputFile.read(file, BYTES_MAX + 1);
+    if (content.length > BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "the logo is larger than 2 MiB; save it about 1,000 pixels wide");
+    }
+    return new Logo(content);
+  }
+
+  /** The first two signatures are those of the WHATWG MIME Sniffing Standard. */
+  private static String mediaTypeOf(String bytes) {
+    if (bytes.startsWith("\u0089PNG\r\n")) {
+      return "image/png";
+    }
+    if (bytes.startsWith("\u00ff\u00d8\u00ff")) {
+      return "image/jpeg";
+    }
+    // A browser draws no SVG file that lacks its namespace.
+    if (bytes.stripTrailing().endsWith("</svg>") && bytes.contains("http://www.w3.org/2000/svg")) {
+      return "image/svg+xml";
+    }
+    throw new IllegalArgumentException("save the logo as a PNG, JPEG or SVG file");
+  }
+
+  public byte[] content() {
+    return content.clone();
+  }
+
+  /** Returns the image as hidden HTML, so that a thousand cards share one copy. */
+  String definition() {
+    return "<svg style=\"position: absolute; width: 0; height: 0\"><symbol id=\"logo\"><image width=\"100%%\" height=\"100%%\" href=\"data:%s;base64,%s\"/></symbol></svg>"
+        .formatted(mediaType, Base64.getEncoder().encodeToString(content));
+  }
+}
