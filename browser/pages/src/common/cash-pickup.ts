@@ -12,6 +12,7 @@ import {
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { isCorrectionRecipient } from './correction.js';
+import { DONATION_RECIPIENT } from './donation.js';
 
 const PREFIX = 'cash:';
 const SECRET_BYTES = 16;
@@ -35,7 +36,11 @@ export function cashRecipient(key: SigningKey, orderId: string): string {
 }
 
 export function isCashRecipient(recipient: string): boolean {
-  return recipient.startsWith(PREFIX) && !isCorrectionRecipient(recipient);
+  return (
+    recipient.startsWith(PREFIX) &&
+    !isCorrectionRecipient(recipient) &&
+    recipient !== DONATION_RECIPIENT
+  );
 }
 
 /** The code that collects the cash of this order. Anyone who sees it can collect it. */

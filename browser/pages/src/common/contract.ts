@@ -28,17 +28,21 @@ export interface ConsoleOperations {
   'bank-paid': { request: PayoutRequest.BankPaid; reply: PayoutRequest.BankOrderSummary; isQuery: false };
   'bank-transfers': { request: PayoutRequest.BankTransfers; reply: PayoutRequest.OpenTransfers; isQuery: true };
   'book-entries': { request: BankRequest.BookEntries; reply: Request.Done; isQuery: false };
+  'book-unclaimed': { request: LeftoverRequest.BookUnclaimed; reply: Request.Done; isQuery: false };
   'cashiers': { request: DrawerRequest.Cashiers; reply: DrawerRequest.CashierList; isQuery: true };
   'confirm-payee': { request: StallRequest.ConfirmPayee; reply: StallRequest.Stall; isQuery: false };
   'confirm-restore': { request: StallRequest.ConfirmRestore; reply: StallRequest.RestoreState; isQuery: false };
   'count-drawer': { request: DrawerRequest.CountDrawer; reply: CashierRequest.ShiftTotals; isQuery: false };
+  'crew': { request: LeftoverRequest.Crew; reply: LeftoverRequest.CrewTotals; isQuery: true };
   'drawers': { request: DrawerRequest.Drawers; reply: DrawerRequest.DrawerList; isQuery: true };
   'edit-product': { request: StallRequest.EditProduct; reply: StallRequest.Prices; isQuery: false };
   'edit-stall': { request: StallRequest.EditStall; reply: StallRequest.Stall; isQuery: false };
+  'empty-crew': { request: LeftoverRequest.EmptyCrew; reply: LeftoverRequest.CrewChange; isQuery: false };
   'end-returns': { request: StallRequest.EndReturns; reply: Request.Done; isQuery: false };
   'end-sales': { request: StallRequest.EndSales; reply: StallRequest.SalesState; isQuery: false };
   'export': { request: SalesRequest.Export; reply: SalesRequest.ExportPart; isQuery: true };
   'final-report': { request: PayoutRequest.FinalReport; reply: PayoutRequest.EventReport; isQuery: true };
+  'fund-crew': { request: LeftoverRequest.FundCrew; reply: LeftoverRequest.CrewChange; isQuery: false };
   'hold-paid': { request: PayoutRequest.HoldPaid; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
   'hold-release': { request: PayoutRequest.HoldRelease; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
   'import-statement': { request: PayoutRequest.ImportStatement; reply: PayoutRequest.ImportedStatement; isQuery: false };
@@ -66,6 +70,7 @@ export interface ConsoleOperations {
   'stalls': { request: StallRequest.Stalls; reply: StallRequest.StallList; isQuery: true };
   'statement': { request: PayoutRequest.Statement; reply: PayoutRequest.PrintedStatement; isQuery: true };
   'transfers': { request: BankRequest.Transfers; reply: BankRequest.TransferList; isQuery: true };
+  'unclaimed': { request: LeftoverRequest.Unclaimed; reply: LeftoverRequest.UnclaimedTotals; isQuery: true };
   'undo-booking': { request: BankRequest.UndoBooking; reply: Request.Done; isQuery: false };
 }
 
@@ -73,6 +78,7 @@ export interface TillOperations {
   'basket': { request: TillRequest.Basket; reply: Request.Done; isQuery: false };
   'cancel-sale': { request: SaleRequest.CancelSale; reply: Request.Done; isQuery: false };
   'card': { request: TillRequest.Card; reply: TillRequest.CardDetails; isQuery: true };
+  'card-donate': { request: Holder.CardDonate; reply: DeskCardRequest.MovedBalance; isQuery: false };
   'card-history': { request: TillRequest.CardHistory; reply: TillRequest.CardStatement; isQuery: true };
   'card-move': { request: Holder.CardMove; reply: DeskCardRequest.MovedBalance; isQuery: false };
   'card-pay': { request: TillRequest.CardPay; reply: TillRequest.CardOutcome; isQuery: false };
@@ -459,6 +465,13 @@ export declare namespace DrawerRequest {
 }
 
 export declare namespace Holder {
+  interface CardDonate {
+    key: string;
+    card: string;
+    stubCode: string;
+    pin?: string;
+    attempt: string;
+  }
   interface CardMove {
     key: string;
     card: string;
@@ -480,6 +493,40 @@ export declare namespace Holder {
     stubCode: string;
     pin?: string;
     to: WithdrawalRequest.NewAccount;
+  }
+}
+
+export declare namespace LeftoverRequest {
+  interface BookUnclaimed {
+    key: string;
+    units: Decimal;
+  }
+  interface Crew {}
+  interface CrewChange {
+    cards: number;
+    units: Decimal;
+  }
+  interface CrewTotals {
+    last: number;
+    fundedUnits: Decimal;
+    takenBackUnits: Decimal;
+  }
+  interface EmptyCrew {
+    key: string;
+    first: number;
+    last: number;
+  }
+  interface FundCrew {
+    key: string;
+    first: number;
+    last: number;
+    units: Decimal;
+  }
+  interface Unclaimed {}
+  interface UnclaimedTotals {
+    units: Decimal;
+    bookedUnits: Decimal;
+    obstacle?: string;
   }
 }
 
@@ -838,6 +885,7 @@ export declare namespace SalesRequest {
     differenceUnits: Decimal;
     safePayoutsUnits: Decimal;
     stallDepositsUnits: Decimal;
+    donatedUnits: Decimal;
     owed: SalesRequest.Owed;
     held: SalesRequest.Funds;
     reasons: SalesRequest.MoneyReason[];
@@ -1095,6 +1143,7 @@ export declare namespace TillRequest {
     stall?: string;
     byBank?: boolean;
     withdrawal?: WithdrawalRequest.Progress;
+    kept?: boolean;
   }
   type CardEntryKind = 'top-up' | 'cash-out' | 'payment' | 'refund' | 'sent' | 'received';
   interface CardHistory {
@@ -1232,6 +1281,7 @@ export declare namespace TillRequest {
     cashOnly?: boolean;
     needsTown?: boolean;
     refunds?: TillRequest.RefundTerms;
+    donations?: boolean;
   }
   interface StallNames {}
   interface Terminal {

@@ -21,6 +21,8 @@ export interface Site {
 
   /** Whether the organiser's bank wants the town of each recipient. */
   readonly needsTown: boolean;
+  /** Whether visitors can leave their money to the organiser. */
+  readonly donations: boolean;
   /** What the organiser tells visitors about the money that they have left. A part may be empty. */
   readonly refunds: Readonly<Record<'contact' | 'deadline' | 'terms', string>>;
   /** The addresses of stalls that the organiser has closed. */
@@ -146,12 +148,11 @@ function parseStalls(committee: Committee, text?: string): Stalls {
 
 function parseClosures(
   text = '',
-): Pick<Site, 'salesEnded' | 'cashOnly' | 'needsTown' | 'refunds' | 'closedStalls'> {
+): Pick<Site, 'salesEnded' | 'cashOnly' | 'needsTown' | 'donations' | 'refunds' | 'closedStalls'> {
   try {
-    const { salesEnded, cashOnly, needsTown, refunds, withdrawn } = JSON.parse(text) as Record<
-      string,
-      unknown
-    >;
+    const { salesEnded, cashOnly, needsTown, donations, refunds, withdrawn } = JSON.parse(
+      text,
+    ) as Record<string, unknown>;
     const part = (name: string, form: RegExp): string => {
       const value = (refunds as Record<string, unknown> | undefined)?.[name];
       return typeof value === 'string' && form.test(value) ? value : '';
@@ -160,6 +161,7 @@ function parseClosures(
       salesEnded: salesEnded === true,
       cashOnly: cashOnly === true,
       needsTown: needsTown === true,
+      donations: donations === true,
       refunds: {
         contact: part('contact', /\S/),
         deadline: part('deadline', /^\d{4}-\d\d-\d\d$/),

@@ -11,6 +11,7 @@ import { save } from './results.js';
 import { lookUp, sum, useFigures, useSession } from './session.js';
 import { useReportLabel, useText } from './text/payouts.js';
 import { Badge, PrintButton, Problems, Table } from './ui.js';
+import { LateClaims } from './unclaimed.js';
 
 const POLL_MILLIS = 60_000;
 const TAKINGS = ['sales', 'refunds', 'deposits', 'fee', 'payout'] as const;
@@ -132,6 +133,9 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
   );
 }
 
+const unclaimed = ({ sections }: FinalReport, row: string): bigint =>
+  sections.find(({ id }) => id === 'unclaimed')?.rows.find(({ id }) => id === row)?.units ?? 0n;
+
 export function FinalReportScreen(): VNode {
   const t = useText();
   const labels = useReportLabel();
@@ -204,6 +208,10 @@ export function FinalReportScreen(): VNode {
               <Problems messages={report.problems.filter((each) => each !== report.bank.text)} />
               <BankComparison balance={report.bank} />
               {report.sections.map(section)}
+              <LateClaims
+                units={unclaimed(report, 'visitors')}
+                bookedUnits={-unclaimed(report, 'booked')}
+              />
               <Table
                 columns={[t.stall, ...takings.names, t.balance]}
                 rows={report.stalls.map((each) => [

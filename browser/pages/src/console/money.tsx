@@ -4,6 +4,7 @@ import { Bar } from './charts.js';
 import { Loaded, useLive, type Live } from './live.js';
 import { CREDITORS, SOURCES, type Money } from './responses.js';
 import { lookUp, useFigures, useSession } from './session.js';
+import { useText as useLeftoverText } from './text/leftovers.js';
 import { useCreditor, useReason, useSource, useText } from './text/money.js';
 import { useText as useTreasuryText } from './text/treasury.js';
 import { MoveToBank } from './treasury.js';
@@ -31,12 +32,13 @@ export function useMoney(): Live<Money> {
 }
 
 /** The site issues money for returned cups, which nobody has paid in. */
-const advancedUnits = ({ signedUnits, owed }: Money): bigint =>
-  (signedUnits ?? 0n) + owed.withdrawalsUnits - owed.totalUnits;
+const advancedUnits = ({ signedUnits, donatedUnits, owed }: Money): bigint =>
+  (signedUnits ?? 0n) + donatedUnits + owed.withdrawalsUnits - owed.totalUnits;
 
 export function MoneyTab(): VNode {
   const t = useText();
   const { money: withSymbol } = useFigures();
+  const { donations } = useLeftoverText();
   return (
     <Screen title={t.money}>
       <div class="toolbar">
@@ -62,6 +64,9 @@ export function MoneyTab(): VNode {
 
             {money.status === 'balanced' && advancedUnits(money) > 0n && (
               <p class="muted small">{t.advanced(withSymbol(advancedUnits(money)))}</p>
+            )}
+            {money.donatedUnits > 0n && (
+              <p class="muted small">{donations(withSymbol(money.donatedUnits))}</p>
             )}
             <OwedPanel money={money} />
             <FundsPanel money={money} />

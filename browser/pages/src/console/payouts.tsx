@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { Button, Facts, Notice, Screen, useSite } from '../common/index.js';
 import { BankPanel } from './bank.js';
 import { CommandForm } from './command.js';
+import { CrewScreen } from './crew.js';
 import {
   FinalReportScreen,
   PeriodStatus,
@@ -13,8 +14,10 @@ import { Loaded, useLive } from './live.js';
 import { ManualPanel } from './manual.js';
 import type { Period, Statement } from './responses.js';
 import { sum, useFigures, useSession } from './session.js';
+import { useText as useLeftoverText } from './text/leftovers.js';
 import { useText } from './text/payouts.js';
 import { Changes, Opens, OpensForm, Panel, StallProblems, Table } from './ui.js';
+import { UnclaimedScreen } from './unclaimed.js';
 
 const POLL_MILLIS = 10_000;
 
@@ -28,6 +31,7 @@ export function PayoutsTab(): VNode {
   const t = useText();
   const { api, stalls } = useSession();
   const { refundsOnly } = useSite();
+  const { crewCards, unclaimed } = useLeftoverText();
   const ended = !stalls.value?.salesEnded;
   const label = ended ? t.endSales : t.resumeSales;
   const endSales = (
@@ -59,6 +63,8 @@ export function PayoutsTab(): VNode {
         {!refundsOnly && !(ended && endsReturns) && (
           <OpensForm label={returnsLabel} screen={endReturns} />
         )}
+        <Opens label={crewCards} screen={<CrewScreen />} />
+        <Opens label={unclaimed} screen={<UnclaimedScreen />} />
         <Opens label={t.finalReport} screen={<FinalReportScreen />} />
       </div>
       <Loaded live={useLive(api, 'payouts', POLL_MILLIS)}>

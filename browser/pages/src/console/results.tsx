@@ -15,6 +15,7 @@ import type { Command } from './outbox.js';
 import type { CommandName, Results, TextFile } from './responses.js';
 import { useFigures } from './session.js';
 import { useText as useFrameText } from './text/frame.js';
+import { useText as useLeftoverText } from './text/leftovers.js';
 import { useText as useReconcileText } from './text/reconcile.js';
 import { useText } from './text/results.js';
 import { useText as useStallText } from './text/stalls.js';
@@ -31,6 +32,8 @@ const VIEWS: { [K in keyof Results]?: (props: Props<Results[K]>) => VNode } = {
   'count-drawer': Counted,
   'replay-desk': Replayed,
   settle: Settled,
+  'fund-crew': CrewChanged,
+  'empty-crew': CrewChanged,
   'bank-file': BankFile,
   'pay-cash': CashPaid,
   'pay-withdrawal': WithdrawalPaid,
@@ -55,6 +58,22 @@ export const RETAINED_RESULTS: readonly CommandName[] = [
 ];
 
 export const save = (file: TextFile): void => download(file.fileName, file.text, file.mediaType);
+
+function CrewChanged({ value }: Props<Results['fund-crew']>): VNode {
+  const t = useLeftoverText();
+  const { money } = useFigures();
+  return (
+    <>
+      <Outcome kind="success" title={useFrameText().saved} />
+      <Facts
+        rows={[
+          [t.cards, String(value.cards)],
+          [t.total, money(value.units)],
+        ]}
+      />
+    </>
+  );
+}
 
 function LoginCard(props: {
   name: string;

@@ -1,6 +1,7 @@
 import { formatLink, parseAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { isCrewCard } from '../common/crew-card.js';
 import {
   Button,
   Card,
@@ -114,12 +115,13 @@ export function CardScreen(props: {
   }
 
   const isActive = state === 'active';
-  const hasMoney = isActive && Boolean(balanceUnits);
+  const isCrew = isCrewCard(serial);
+  const hasMoney = !isCrew && isActive && Boolean(balanceUnits);
   const task = (name: 'cashOut' | CardChange['kind'], icon: IconName, title: string): VNode => (
     <Row icon={icon} title={title} onClick={() => setStep({ name })} />
   );
   const digits = isActive ? holder.card : undefined;
-  const actions = digits && (
+  const actions = digits && !isCrew && (
     <Button icon="plus" onClick={() => setStep({ name: 'topUp' })}>
       {t.topUp}
     </Button>
@@ -151,6 +153,7 @@ export function CardScreen(props: {
         </Notice>
       )}
       {balanceUnits === undefined && <Notice kind="warning">{t.noBalance}</Notice>}
+      {isCrew && <Notice>{t.crew}</Notice>}
       {card.replacedBy && <Notice>{t.replacedBy(formatSerial(card.replacedBy))}</Notice>}
       {card.withdrawals.length > 0 && (
         <>

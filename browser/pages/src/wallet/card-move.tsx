@@ -1,4 +1,4 @@
-// Takes all money off a card, to this phone or to a bank account. Both need the code on its stub.
+// Takes all money off a card, to this phone, a bank account or the organiser. Each needs its stub.
 
 import { randomBytes, toHex, type Token } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
@@ -6,6 +6,7 @@ import { useState } from 'preact/hooks';
 import { toAsciiDigits } from '../common/amounts.js';
 import { Button, Money, Notice, Outcome, Screen, TextField, useSite } from '../common/index.js';
 import { useCardText, useProblem } from './card-text.js';
+import { useDonationText } from './donation-text.js';
 import { AccountScreen, Amount, Recipient, sealAccount } from './redirect.js';
 import {
   type CardHistory,
@@ -13,6 +14,7 @@ import {
   type CardPayment,
   type Reply,
   requestCardRedirect,
+  requestDonation,
   requestMove,
   requestPayout,
 } from './visitor-api.js';
@@ -91,6 +93,29 @@ export function PayoutScreen(props: CardProps & { returned?: CardPayment }): VNo
         </ProofScreen>
       )}
     </AccountScreen>
+  );
+}
+
+export function DonationScreen(props: CardProps): VNode {
+  const t = useCardText();
+  const donation = useDonationText();
+  return (
+    <ProofScreen
+      {...props}
+      amount={BigInt(props.card.balanceUnits)}
+      texts={{
+        title: donation.donation,
+        send: donation.donate,
+        unknown: t.bankUnknown,
+        sent: donation.donated,
+        sentHint: donation.donatedHint,
+        done: t.backToCard,
+      }}
+      send={requestDonation}
+      onDone={props.onBack}
+    >
+      <p>{donation.warning}</p>
+    </ProofScreen>
   );
 }
 

@@ -3,6 +3,7 @@
 import { formatAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { isCrewCard } from '../common/crew-card.js';
 import {
   Button,
   Card,
@@ -19,8 +20,9 @@ import {
   useSite,
 } from '../common/index.js';
 import { type CardHistory, type CardPayment, type Reply, requestHistory } from './visitor-api.js';
-import { MoveScreen, PayoutScreen } from './card-move.js';
+import { DonationScreen, MoveScreen, PayoutScreen } from './card-move.js';
 import { useCardText, useProblem } from './card-text.js';
+import { useDonationText } from './donation-text.js';
 import { useStageText } from './payout-progress.js';
 import { RefundTerms } from './refund-terms.js';
 
@@ -29,12 +31,13 @@ const INCOMING: readonly CardPayment['kind'][] = ['refund', 'top-up', 'received'
 export function CardPage({ code, onClose }: { code: string; onClose: () => void }): VNode {
   const t = useCardText();
   const stages = useStageText();
-  const { committee, desk, salesEnded, refundsOnly, cashOnly } = useSite();
+  const { committee, desk, salesEnded, refundsOnly, cashOnly, donations } = useSite();
+  const donation = useDonationText();
   const [reply, setReply] = useState<Reply<CardHistory>>();
   // The card as it was when the holder chose to move its money; later replies must not end that.
   const [moving, setMoving] = useState<{
     card: CardHistory;
-    to: 'phone' | 'bank';
+    to: 'phone' | 'bank' | 'organiser';
     returned?: CardPayment;
   }>();
   const problem = useProblem(reply);
@@ -67,6 +70,8 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
       setReply(undefined);
       void load();
     };
+    if (moving.to === 'organiser')
+      return <DonationScreen code={code} card={card} token={token} onBack={back} />;
     if (moving.to === 'bank')
       return (
         <PayoutScreen
@@ -99,7 +104,8 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
   }
 
   const balance = BigInt(card.balanceUnits);
-  const hasMoney = card.state === 'active' && balance > 0n;
+  const isCrew = isCrewCard(card.serial);
+  const hasMoney = !isCrew && card.state === 'active' && balance > 0n;
   const returned = card.payments.find(
     ({ withdrawal }) => withdrawal?.stage === 'returned' && card.state === 'active',
   );
@@ -137,14 +143,27 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
         </div>
       </Card>
       {hasMoney && refundsOnly && cashOnly && <Notice kind="warning">{t.noBank}</Notice>}
-      <RefundTerms how={hasMoney && desk && t.atDesk} />
+      {isCrew ? <Notice>{t.crew}</Notice> : <RefundTerms how={hasMoney && desk && t.atDesk} />}
+      {hasMoney && donations && (
+        <List>
+          <Row
+            icon="send"
+            title={donation.rest}
+            onClick={() => setMoving({ card, to: 'organiser' })}
+          />
+        </List>
+      )}
       <h2>{t.history}</h2>
       {card.payments.length === 0 ? (
         <p class="muted">{t.empty}</p>
       ) : (
         <List>
           {card.payments.map((payment) => (
-            <PaymentRow payment={payment} token={token} />
+            <PaymentRow
+              payment={payment}
+              token={token}
+              keptTitle={isCrew ? t.takenBack : donation.donation}
+            />
           ))}
         </List>
       )}
@@ -153,11 +172,12 @@ export function CardPage({ code, onClose }: { code: string; onClose: () => void 
   );
 }
 
-function PaymentRow({ payment, token }: { payment: CardPayment; token: Token }): VNode {
+function PaymentRow(props: { payment: CardPayment; token: Token; keptTitle: string }): VNode {
+  const { payment, token } = props;
   const t = useCardText();
   const stages = useStageText();
   const format = useFormat();
-  const { kind, units, atMillis, stall = '', byBank, withdrawal } = payment;
+  const { kind, units, atMillis, stall = '', byBank, withdrawal, kept } = payment;
   // The gateway of an earlier version does not say what has become of a withdrawal.
   const stage = kind === 'cash-out' && (withdrawal?.stage ?? 'unknown');
   const titles = {
@@ -172,10 +192,10 @@ function PaymentRow({ payment, token }: { payment: CardPayment; token: Token }):
   const money = <Money amount={amount} token={token} signed />;
   return (
     <Row
-      title={titles[kind]}
+      title={kept ? props.keptTitle : titles[kind]}
       detail={
         <>
-          {stage && <strong>{stages[stage]} · </strong>}
+          {stage && !(kept && stage === 'paid') && <strong>{stages[stage]} · </strong>}
           {format.dateTime(atMillis)}
         </>
       }

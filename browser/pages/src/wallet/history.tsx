@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCashRecipient } from '../common/cash-pickup.js';
 import { isCorrectionRecipient } from '../common/correction.js';
+import { DONATION_RECIPIENT } from '../common/donation.js';
 import {
   Button,
   List,
@@ -14,6 +15,7 @@ import {
   useSite,
   useStallName,
 } from '../common/index.js';
+import { useDonationText } from './donation-text.js';
 import { HOME, type ScreenProps } from './navigation.js';
 import { type Payouts, useStageText } from './payout-progress.js';
 import { Reference } from './reference.js';
@@ -138,8 +140,10 @@ export function useOrderTitle(): (
   const t = useText();
   const { committee } = useSite();
   const stallName = useStallName();
+  const { donation } = useDonationText();
   return ({ kind, counterparty, refundOf }) => {
     if (isCorrectionRecipient(counterparty)) return t.correction;
+    if (counterparty === DONATION_RECIPIENT) return donation;
     if (kind === 'withdrawal') return isCashRecipient(counterparty) ? t.cash : t.bank;
     const account = parseAddress(counterparty);
     const name = stallName(account) ?? `${counterparty.slice(0, 7)}…${counterparty.slice(-4)}`;

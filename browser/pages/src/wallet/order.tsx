@@ -9,6 +9,7 @@ import type { ComponentProps, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCashRecipient, pickupLink } from '../common/cash-pickup.js';
 import { isCorrectionRecipient } from '../common/correction.js';
+import { DONATION_RECIPIENT } from '../common/donation.js';
 import {
   Button,
   Card,
@@ -23,6 +24,7 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
+import { useDonationText } from './donation-text.js';
 import { useText as useCommonText } from '../common/text.js';
 import { type Failure, FailureNotice } from './failure.js';
 import { FrozenNotice } from './frozen.js';
@@ -153,6 +155,7 @@ const ICONS = {
   cancelling: 'pending',
   cash: undefined,
   corrected: 'success',
+  donated: 'success',
   bank: undefined,
   paidOut: undefined,
   returned: undefined,
@@ -174,6 +177,7 @@ function statusOf(
   if (order.kind === 'withdrawal') {
     if (order.withdrawal === 'settled') {
       if (isCorrectionRecipient(order.counterparty)) return 'corrected';
+      if (order.counterparty === DONATION_RECIPIENT) return 'donated';
       if (payout?.stage === 'paid') return 'paidOut';
       if (payout?.stage === 'returned') return 'returned';
       if (payout?.stage === 'voided') return 'voided';
@@ -190,7 +194,7 @@ function statusOf(
 /** Shows a payment or withdrawal as the store has it, and so follows it from pending to final. */
 export function OrderScreen(props: ScreenProps & { orderKey: string; origin: OrderOrigin }): VNode {
   const { view, navigate, orderKey } = props;
-  const t = useText();
+  const t = { ...useDonationText(), ...useText() };
   const { entries, pending, offline } = view;
   const order: ListedOrder | undefined = [
     ...entries,
@@ -364,6 +368,7 @@ function OrderFacts(props: {
         !payout?.redirected &&
         !isCashRecipient(order.counterparty) &&
         !isCorrectionRecipient(order.counterparty) &&
+        order.counterparty !== DONATION_RECIPIENT &&
         !isPayoutCommitment(order.counterparty) && <p class="user-text">{order.counterparty}</p>}
       <Facts rows={rows} />
     </Card>

@@ -12,6 +12,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { isCashRecipient } from '../common/cash-pickup.js';
 import type { WithdrawalRequest } from '../common/contract.js';
 import { isCorrectionRecipient } from '../common/correction.js';
+import { DONATION_RECIPIENT } from '../common/donation.js';
 import { defineText, keyValues, useResume, useSite, useVisible } from '../common/index.js';
 import { requestProgress } from './visitor-api.js';
 
@@ -74,7 +75,10 @@ export function usePayouts(
   const lastRequest = useRef(0);
 
   const accepted = entries.filter(
-    (each) => each.withdrawal === 'settled' && !isCorrectionRecipient(each.counterparty),
+    (each) =>
+      each.withdrawal === 'settled' &&
+      !isCorrectionRecipient(each.counterparty) &&
+      each.counterparty !== DONATION_RECIPIENT,
   );
   const payouts = new Map<string, Progress>();
   for (const { key, order } of accepted) {

@@ -23,6 +23,11 @@ export const requestPayout = (
 ): Promise<Reply<TillOperations['card-payout']['reply']>> =>
   post('/api/card/payout', payout, { failure });
 
+export const requestDonation = (
+  donation: TillOperations['card-donate']['request'],
+): Promise<Reply<TillOperations['card-donate']['reply']>> =>
+  post('/api/card/donate', donation, { failure });
+
 export const requestCardRedirect = (
   redirect: TillOperations['card-redirect']['request'],
 ): Promise<Reply<object>> => post('/api/card/redirect', redirect, { failure });

@@ -1,8 +1,9 @@
 import { type Token, randomOrderId } from '@meshpay/client';
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { cashRecipient, isCashRecipient } from '../common/cash-pickup.js';
 import { isCorrectionRecipient } from '../common/correction.js';
+import { DONATION_RECIPIENT } from '../common/donation.js';
 import {
   AmountField,
   Button,
@@ -19,6 +20,7 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
+import { useDonationText } from './donation-text.js';
 import { type Failure, FailureNotice } from './failure.js';
 import { HOME, type ScreenProps, useNavigateWhileShown } from './navigation.js';
 import { useEnding } from './sales-ended.js';
@@ -77,7 +79,7 @@ const useText = defineText(
   },
 );
 
-type Method = 'cash' | 'bank';
+type Method = 'cash' | 'bank' | 'donation';
 
 interface Draft {
   readonly to: string;
@@ -89,43 +91,57 @@ interface Draft {
 
 export function WithdrawScreen(props: ScreenProps): VNode {
   const t = useText();
-  const { desk, cashOnly, refundsOnly } = useSite();
+  const { desk, cashOnly, refundsOnly, donations } = useSite();
+  const donation = useDonationText();
   const ending = useEnding();
   const [method, setMethod] = useState<Method>();
   const goHome = (): void => props.navigate(HOME);
+  const choose = (chosen?: Method) => () => setMethod(chosen);
+  if (method) return <WithdrawalForm {...props} key={method} method={method} onBack={choose()} />;
+  const donate = donations && (
+    <Row
+      icon="send"
+      title={donation.donate}
+      detail={donation.detail}
+      onClick={choose('donation')}
+    />
+  );
   if (cashOnly && refundsOnly)
     return (
       <Screen title={t.title} onBack={goHome}>
         <Notice kind="warning">{ending?.help}</Notice>
         <RefundTerms />
+        {donate && <List>{donate}</List>}
       </Screen>
     );
-  if (!desk && !cashOnly) return <WithdrawalForm {...props} method="bank" onBack={goHome} />;
-  if (method)
-    return <WithdrawalForm {...props} method={method} onBack={() => setMethod(undefined)} />;
+  if (!desk && !cashOnly)
+    return (
+      <WithdrawalForm {...props} method="bank" onBack={goHome}>
+        {donate && <List>{donate}</List>}
+      </WithdrawalForm>
+    );
   return (
     <Screen title={t.title} onBack={goHome}>
       <List>
-        <Row
-          icon="receive"
-          title={t.cash}
-          detail={t.cashDetail}
-          onClick={() => setMethod('cash')}
-        />
+        <Row icon="receive" title={t.cash} detail={t.cashDetail} onClick={choose('cash')} />
         {!cashOnly && (
-          <Row icon="bank" title={t.bank} detail={t.bankDetail} onClick={() => setMethod('bank')} />
+          <Row icon="bank" title={t.bank} detail={t.bankDetail} onClick={choose('bank')} />
         )}
+        {donate}
       </List>
     </Screen>
   );
 }
 
-function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => void }): VNode {
+function WithdrawalForm(
+  props: ScreenProps & { method: Method; onBack: () => void; children?: ComponentChildren },
+): VNode {
   const { view, method, onBack } = props;
   const t = useText();
   const format = useFormat();
   const { tokens, token, setToken, amount: typed, setAmount } = useTokenChoice(view);
-  const [takesAll, setTakesAll] = useState(false);
+  const { donate } = useDonationText();
+  const [takesAll, setTakesAll] = useState(method === 'donation');
   const bank = useBankFields();
   const [draft, setDraft] = useState<Draft>();
   if (draft)
@@ -138,12 +154,17 @@ function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => voi
   const isTooMuch = amount !== undefined && balance !== undefined && amount > balance;
   const review = (): void => {
     const id = randomOrderId();
-    const to = method === 'bank' ? bank.check() : cashRecipient(view.signingKey, id);
+    const to =
+      method === 'bank'
+        ? bank.check()
+        : method === 'cash'
+          ? cashRecipient(view.signingKey, id)
+          : DONATION_RECIPIENT;
     if (amount !== undefined && to !== undefined) setDraft({ to, token, amount, id });
   };
   return (
     <Screen
-      title={t[method]}
+      title={method === 'donation' ? donate : t[method]}
       onBack={onBack}
       actions={
         <Button disabled={amount === undefined || isTooMuch} onClick={review}>
@@ -170,6 +191,7 @@ function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => voi
       )}
       {isTooMuch && <Notice kind="error">{t.tooMuch(format.money(balance, token))}</Notice>}
       {method === 'bank' && bank.fields}
+      {props.children}
     </Screen>
   );
 }
@@ -182,6 +204,7 @@ export function ConfirmWithdrawal(
   const navigate = useNavigateWhileShown(props.navigate);
   const t = useText();
   const format = useFormat();
+  const donation = useDonationText();
   const [isRunning, setRunning] = useState(false);
   const [failure, setFailure] = useState<Failure>();
   const isCorrection = isCorrectionRecipient(draft.to);
@@ -197,23 +220,21 @@ export function ConfirmWithdrawal(
     navigate({ screen: 'order', orderKey: key, origin: 'placed' });
   };
   const amount = format.money(draft.amount, draft.token);
-  const [to, warning] = isCorrection
-    ? [t.desk, t.correctionWarning]
-    : isCashRecipient(draft.to)
-      ? [t.cash, t.cashWarning]
-      : [draft.to, t.bankWarning];
+  const wording = (): [title: string, to: string, warning: string, button: string] => {
+    if (isCorrection) return [t.correctionTitle, t.desk, t.correctionWarning, t.giveBack(amount)];
+    if (draft.to === DONATION_RECIPIENT)
+      return [donation.donation, donation.organiser, donation.warning, donation.confirm(amount)];
+    return isCashRecipient(draft.to)
+      ? [t.confirmTitle, t.cash, t.cashWarning, t.withdraw(amount)]
+      : [t.confirmTitle, draft.to, t.bankWarning, t.withdraw(amount)];
+  };
+  const [title, to, warning, button] = wording();
   return (
     <Screen
-      title={isCorrection ? t.correctionTitle : t.confirmTitle}
+      title={title}
       onBack={isRunning ? undefined : onBack}
       actions={
-        isRunning ? (
-          <Spinner label={t.withdrawing} />
-        ) : (
-          <Button onClick={withdraw}>
-            {isCorrection ? t.giveBack(amount) : t.withdraw(amount)}
-          </Button>
-        )
+        isRunning ? <Spinner label={t.withdrawing} /> : <Button onClick={withdraw}>{button}</Button>
       }
     >
       <FailureNotice failure={failure} />

@@ -23,7 +23,7 @@ export const useText = defineText(
     balance: 'Balance',
     total: 'Total',
     fundsHelp:
-      'Cash is the drawers and the safe, without your own float; only the final report deducts what is missing from a drawer. Vouchers count at face value, whether sold or not. No money came in for aid: set it aside from your own funds.',
+      'Cash is the drawers and the safe, without your own float; only the final report deducts what is missing from a drawer. Vouchers count at face value, whether sold or not. No money came in for aid or crew cards: set it aside from your own funds.',
   },
   {
     money: 'Geld',
@@ -74,7 +74,7 @@ export const useSource = defineText(
     bank: 'Bank',
     vouchers: 'Vouchers',
     terminal: 'Card terminal',
-    aid: 'Aid that you fund',
+    aid: 'Aid and crew cards',
     other: 'Other top-ups',
     returned: 'Paid back to you',
   },
@@ -83,7 +83,7 @@ export const useSource = defineText(
     bank: 'Bank',
     vouchers: 'Gutscheine',
     terminal: 'Kartenterminal',
-    aid: 'Hilfe aus Ihren Mitteln',
+    aid: 'Hilfe und Crew-Karten',
     other: 'Andere Aufladungen',
     returned: 'An Sie zurückgezahlt',
   },

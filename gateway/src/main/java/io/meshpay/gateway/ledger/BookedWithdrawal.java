@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A settled withdrawal starts as PENDING, or as HELD if it was found on the mesh. A voided one
- * starts as VOIDED. The {@link WithdrawalRepository} keeps these invariants:
+ * starts as VOIDED, and a settled {@link KeptWithdrawal} as PAID. The {@link WithdrawalRepository}
+ * keeps these invariants:
  *
  * <ul>
  *   <li>An account has one entry for each sequence number, whose outcome changes only by resolving

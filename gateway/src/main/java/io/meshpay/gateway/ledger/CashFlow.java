@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class CashFlow {
   /**
    * The sums. Each top-up is in one {@code _IN}, and each payout that was made in one {@code _OUT}
-   * or in {@link #terminalRefundUnits}.
+   * unless it has a method of its own.
    */
   public enum Item {
     /** Less the corrections, for which no cash has moved. */
@@ -67,10 +67,14 @@ public final class CashFlow {
       UNION ALL SELECT 'TO_STALLS', journal.channel, SUM(journal.amount)
         FROM payee JOIN withdrawal ON withdrawal.account = payee.account JOIN journal ON withdrawal_id = withdrawal.id
         WHERE journal.token = ? AND kind = 'PAYOUT' GROUP BY journal.channel
+      UNION ALL SELECT 'CREW_IN', '', SUM(amount) FROM journal WHERE debit = '%1$s' AND token = ?
+      UNION ALL SELECT 'CREW_OUT', '', SUM(amount) FROM journal WHERE credit = '%1$s' AND token = ?
+      UNION ALL SELECT 'DONATED', '', SUM(amount) FROM journal WHERE credit = '%2$s' AND token = ?
       UNION ALL SELECT 'IN_FLIGHT', '', SUM(amount) FROM deposit JOIN credit ON id = credit_id WHERE token = ? AND receipt IS NULL
       UNION ALL SELECT 'ON_HOLD', '', SUM(amount) FROM withdrawal
         WHERE token = ? AND outcome = 'settled' AND paid_millis IS NULL AND hold <> 'NONE'
-      UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL""";
+      UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL"""
+          .formatted(Posting.CREW, Posting.DONATIONS);
 
   private record Row(String kind, Channel channel, long units) {
     static Row of(ResultSet row) throws SQLException {
@@ -82,6 +86,9 @@ public final class CashFlow {
 
   private final Map<Item, Long> sums = new EnumMap<>(Item.class);
   private long terminalRefundUnits;
+  private long crewInUnits;
+  private long crewOutUnits;
+  private long donatedUnits;
 
   private CashFlow() {}
 
@@ -90,7 +97,7 @@ public final class CashFlow {
     CashFlow flow = new CashFlow();
     ledger
         .transactions()
-        .query(SUMS, Row::of, token, token, token, token, token)
+        .query(SUMS, Row::of, token, token, token, token, token, token, token, token)
         .forEach(flow::add);
     return flow;
   }
@@ -118,16 +125,25 @@ public final class CashFlow {
       }
       case "TO_STALLS" ->
           add(toVisitors, -units).add(isCash ? Item.STALLS_CASH_OUT : Item.STALLS_BANK_OUT, units);
+      case "CREW_IN" -> crewInUnits = splitOff(Item.AID_IN, units);
+      case "CREW_OUT" -> crewOutUnits = splitOff(toVisitors, units);
+      case "DONATED" -> donatedUnits = splitOff(toVisitors, units);
       case "TO_BANK" -> add(isCash ? Item.SAFE_TO_BANK : Item.TERMINAL_TO_BANK, units);
       case "OVERPAYMENT" -> add(Item.OVERPAID, units);
       case "IN_FLIGHT", "ON_HOLD", "UNACKNOWLEDGED" -> add(Item.valueOf(row.kind()), units);
-      default -> {} // Cash has moved between a drawer and the safe.
+      default -> {} // Nothing has entered or left.
     }
   }
 
   private CashFlow add(Item item, long units) {
     sums.merge(item, units, Math::addExact);
     return this;
+  }
+
+  /** Takes the postings of one account out of the item that their channel has put them in. */
+  private long splitOff(Item item, long units) {
+    add(item, -units);
+    return units;
   }
 
   private static Item itemIn(Channel channel) {
@@ -172,14 +188,15 @@ public final class CashFlow {
 
   /** Returns all that came in. */
   public long inUnits() {
-    return units(
-        Item.CASH_IN,
-        Item.BANK_IN,
-        Item.TERMINAL_IN,
-        Item.VOUCHERS_IN,
-        Item.AID_IN,
-        Item.RECOVERED_IN,
-        Item.OTHER_IN);
+    return crewInUnits
+        + units(
+            Item.CASH_IN,
+            Item.BANK_IN,
+            Item.TERMINAL_IN,
+            Item.VOUCHERS_IN,
+            Item.AID_IN,
+            Item.RECOVERED_IN,
+            Item.OTHER_IN);
   }
 
   /** Returns the withdrawals that were paid as refunds on the card terminal. */
@@ -187,9 +204,25 @@ public final class CashFlow {
     return terminalRefundUnits;
   }
 
+  /** Returns what the organiser has put on crew cards. */
+  public long crewInUnits() {
+    return crewInUnits;
+  }
+
+  /** Returns what the organiser has taken back from crew cards. */
+  public long crewOutUnits() {
+    return crewOutUnits;
+  }
+
+  /** Returns the withdrawals that visitors have donated. No money goes out for them. */
+  public long donatedUnits() {
+    return donatedUnits;
+  }
+
   /** Returns all payouts that were made, and what was returned to a gateway. */
   public long outUnits() {
     return terminalRefundUnits
+        + crewOutUnits
         + units(
             Item.VISITORS_CASH_OUT,
             Item.VISITORS_BANK_OUT,

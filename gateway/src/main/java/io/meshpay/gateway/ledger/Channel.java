@@ -15,7 +15,7 @@ public enum Channel {
   BANK("assets:bank"),
   TERMINAL("assets:card-terminal"),
   VOUCHER("assets:vouchers"),
-  /** No money comes in for aid; the organiser funds it. */
+  /** No money comes in for aid or crew cards; the organiser funds them. */
   AID("assets:aid"),
   /** The site advances a stall the deposits that it pays back, out of those that it keeps. */
   CUPS(Posting.CUP_DEPOSITS),

@@ -146,6 +146,25 @@ public final class Payouts {
         });
   }
 
+  /**
+   * Pays a {@link KeptWithdrawal} to the organiser, or takes that back if it is voided after all.
+   * It runs in the transaction that stores the outcome, so such a withdrawal is never payable.
+   */
+  void keep(Connection connection, long withdrawalId, WithdrawalRecord outcome)
+      throws SQLException {
+    KeptWithdrawal kept = KeptWithdrawal.of(outcome.recipient());
+    if (kept == null) {
+      return;
+    }
+    Payout live = live(of(connection, withdrawalId));
+    if (live == null && !outcome.isVoided()) {
+      insert(connection, withdrawalId, 0, kept.payer(), "", State.DONE);
+    } else if (live != null && outcome.isVoided() && live.payer().equals(kept.payer())) {
+      setState(connection, live, State.FAILED);
+    }
+    rebalance(connection, withdrawalId);
+  }
+
   /** Moves a payout that has been made to the payer who has turned out to have made it. */
   public void reassign(long withdrawalId, Payer payer) throws LedgerException {
     var _ =

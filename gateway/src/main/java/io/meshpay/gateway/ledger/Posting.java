@@ -1,5 +1,6 @@
 package io.meshpay.gateway.ledger;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,14 @@ public record Posting(
   public static final String PAYOUTS_DUE = "liabilities:payouts-due";
 
   public static final String FEES = "income:fees";
+  public static final String DONATIONS = "income:donations";
+  public static final String UNCLAIMED = "income:unclaimed";
+
+  /** Offsets the part of {@link #CIRCULATION} that is booked as {@link #UNCLAIMED}. */
+  public static final String WRITTEN_OFF = CIRCULATION + ":written-off";
+
+  /** What crew cards have got, less what was taken back. The organiser funds it, like aid. */
+  public static final String CREW = "assets:crew";
 
   /** The deposits that stalls have handed over, less those that the site has paid back. */
   public static final String CUP_DEPOSITS = "income:cup-deposits";
@@ -61,13 +70,23 @@ public record Posting(
     TO_SAFE,
     /** A closed drawer goes to the safe. */
     HAND_IN,
-    /** A closed drawer lacked this much. */
+    /** A write-off: a closed drawer lacked this much, or nobody has claimed it. */
     DIFFERENCE,
 
     /** Money goes from the safe or the card terminal to the bank account. */
     TO_BANK,
     /** The bank or the terminal's provider has kept this much. It needs format level 2. */
     CHARGE
+  }
+
+  /** Says in a word or two what has happened. */
+  public String description() {
+    return switch (credit) {
+      case DONATIONS -> "donation";
+      case CREW -> "crew leftover";
+      case UNCLAIMED -> "unclaimed";
+      default -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    };
   }
 
   Posting reversed() {

@@ -59,6 +59,7 @@ public final class WithdrawalRepository {
           Long id = insert(connection, requested, nowMillis);
           if (id != null && !requested.isVoided()) {
             post(connection, id, requested, 1, nowMillis);
+            payouts.keep(connection, id, requested);
           }
           if (id != null && isAdopted) {
             storeMeshReceipt(connection, id, requested, nowMillis);
@@ -295,6 +296,7 @@ public final class WithdrawalRepository {
             update(connection, "paid_millis = NULL", "id = ?", id);
           }
           storeMeshReceipt(connection, id, prevailing, nowMillis);
+          payouts.keep(connection, id, prevailing);
           payouts.rebalance(connection, id);
           return true;
         });

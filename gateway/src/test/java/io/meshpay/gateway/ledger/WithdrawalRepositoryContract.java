@@ -92,6 +92,25 @@ interface WithdrawalRepositoryContract {
   }
 
   @Test
+  default void aDonationIsNeverPayableAndFollowsTheReceiptThatPrevails() throws Exception {
+    String recipient = KeptWithdrawal.DONATION.recipient();
+    WithdrawalRecord settled = withdrawal(0, false, "mp1one").withRecipient(recipient);
+    long id = withdrawals().adopt(settled).id();
+    assertEquals(State.PAID, state(withdrawals(), id));
+    assertFalse(ledger().payouts().record(id, cash("again")));
+
+    for (boolean isVoided : List.of(true, false)) {
+      assertTrue(withdrawals().contradicted(id));
+      assertTrue(
+          withdrawals().resolve(id, withdrawal(0, isVoided, "mp1two").withRecipient(recipient)));
+      CashFlow flow = CashFlow.read(ledger(), "USD");
+      assertEquals(isVoided ? 0 : 2_000, flow.donatedUnits());
+      assertEquals(0, flow.units(CashFlow.Item.OVERPAID));
+      assertEquals(0, flow.outUnits());
+    }
+  }
+
+  @Test
   default void nothingIsPayableBeforeAQuorumHasAcknowledgedIt() throws Exception {
     WithdrawalRepository repository = withdrawals();
     BookedWithdrawal pending = repository.recordOutcome(withdrawal(0, false, "mp1one"));

@@ -79,6 +79,7 @@ record EventAudit(EventWorld world) {
 
   /** Checks that everybody has got exactly what the replies have promised. */
   void checkParties() {
+    world.leftovers.checkCrewOrders();
     for (Party each : world.parties()) {
       long units = each.owedUnits();
       if (units < 0) {

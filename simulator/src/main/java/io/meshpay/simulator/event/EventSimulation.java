@@ -100,6 +100,9 @@ public final class EventSimulation {
             .site
             .change(Call.console("organiser", "end-sales", "key", world.site.key()))
             .required();
+    if (SeededRandom.oneIn(6, random)) {
+      world.leftovers.bookUnclaimed();
+    }
     if (!SeededRandom.oneIn(4, random)) {
       close();
       for (int i = 0; i < 2 && !world.bank.entries.isEmpty(); i++) {
@@ -132,6 +135,7 @@ public final class EventSimulation {
       close();
     }
     audit.checkParties();
+    world.leftovers.bookLateClaims();
     audit.checkReports();
   }
 
@@ -166,6 +170,8 @@ public final class EventSimulation {
     world.visitors.forEach(each -> people.add(each::leave));
     if (SeededRandom.oneIn(4, random)) {
       people.add(treasurer::work);
+    } else if (SeededRandom.oneIn(12, random)) {
+      people.add(world.leftovers::bookUnclaimed);
     }
     world.threads.runAll(people);
     treasurer.payEverybody();

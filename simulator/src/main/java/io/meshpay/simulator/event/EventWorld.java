@@ -61,6 +61,7 @@ final class EventWorld {
   final SiteGateway gateway;
   final ModelBank bank;
   final LimitChecker limits;
+  final Leftovers leftovers;
   final MoneyCount count = new MoneyCount();
   final List<Cashier> cashiers = new ArrayList<>();
   final List<Stall> stalls = new ArrayList<>();
@@ -109,6 +110,7 @@ final class EventWorld {
     phones = new MeshClient(this, random("phones"));
     site = new SiteClient(this);
     bank = new ModelBank(this);
+    leftovers = new Leftovers(this);
     for (int i = random.nextInt(2); i >= 0; i--) {
       cashiers.add(new Cashier(this, "cashier-" + (cashiers.size() + 1)));
     }
@@ -130,7 +132,7 @@ final class EventWorld {
             DebtorDetails.NONE,
             /* cardTerminal= */ true,
             /* feeOnTips= */ random.nextBoolean(),
-            TillRequest.RefundTerms.NONE);
+            new TillRequest.RefundTerms("", leftovers.deadline.toString(), ""));
     limits = new LimitChecker(this, plan);
     for (int i = random.nextInt(scenario.wallets()); i >= 0; i--) {
       visitors.add(new Visitor(this, visitors.size() + 1));

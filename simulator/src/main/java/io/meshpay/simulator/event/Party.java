@@ -69,6 +69,13 @@ final class Party {
     world.count.report(isStall ? "out/stallsBank" : "out/visitorsBank", units);
   }
 
+  /** Gives up a withdrawal, which the journal and the report must then show. */
+  void leaveToOrganiser(long units, String account, String row) {
+    receive(units);
+    world.count.add(account, -units);
+    world.count.report(row, units);
+  }
+
   private void receive(long units) {
     world.log(name, "receives %d", units);
     receivedUnits += units;

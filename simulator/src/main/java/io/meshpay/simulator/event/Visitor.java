@@ -3,6 +3,8 @@ package io.meshpay.simulator.event;
 import static io.meshpay.simulator.event.SiteClient.units;
 
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.KeptWithdrawal;
+import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
@@ -38,6 +40,10 @@ final class Visitor {
   private final SigningKey wallet;
   private final Phone phone;
   private final boolean getsAid;
+
+  /** The number of its first crew card, or 0. The crew tries all that other visitors do. */
+  private final int crewNumber;
+
   private final List<Stall.Sale> purchases = new ArrayList<>();
   private CardCode card;
   private String pin = "";
@@ -56,8 +62,13 @@ final class Visitor {
     wallet = world.genesis.wallets().get(number);
     phone = new Phone(world, wallet);
     getsAid = SeededRandom.oneIn(8, random);
-    usesCard = getsAid || random.nextBoolean();
-    card = getsAid ? AidCard.of(world.keys, party.name, party.name).code() : world.blankCard();
+    crewNumber = !getsAid && SeededRandom.oneIn(8, random) ? number : 0;
+    usesCard = getsAid || isCrew() || random.nextBoolean();
+    if (isCrew()) {
+      card = world.leftovers.crewCard(crewNumber);
+    } else {
+      card = getsAid ? AidCard.of(world.keys, party.name, party.name).code() : world.blankCard();
+    }
     party.accounts.addAll(List.of(phone.account, card.account()));
     party.iban = world.bank.newIban();
   }
@@ -77,6 +88,10 @@ final class Visitor {
     }
   }
 
+  private boolean isCrew() {
+    return crewNumber > 0;
+  }
+
   private Cashier anyCashier() {
     return EventWorld.any(world.cashiers, random);
   }
@@ -87,6 +102,8 @@ final class Visitor {
     long units = 10_00L * (2 + random.nextInt(4));
     if (getsAid && usesCard && random.nextBoolean()) {
       getAid(units);
+    } else if (isCrew() && !world.strikes(Fault.MISTAKES, 4, random)) {
+      world.leftovers.fund(party, crewNumber, units);
     } else if (usesCard || !SeededRandom.oneIn(4, random)) {
       Cashier cashier = anyCashier();
       cashier.serve(() -> topUp(cashier, units));
@@ -151,6 +168,9 @@ final class Visitor {
                 usesCard ? card.digits() : null,
                 "policy",
                 SiteClient.object("balanceCap", getsAid ? "80.00" : null)));
+    if (topUp != null && isCrew()) {
+      throw Invariant.PAID_IN_FULL.violation(party.name + " loses a top-up to a crew card");
+    }
     if (topUp == null || excessUnits == 0) {
       return;
     }
@@ -321,7 +341,10 @@ final class Visitor {
         }
       }
       case 2 -> {
-        CardCode next = world.blankCard();
+        CardCode next =
+            isCrew() != world.strikes(Fault.MISTAKES, 4, random)
+                ? world.leftovers.spareCard()
+                : world.blankCard();
         party.accounts.add(next.account());
         if (changeCard(cashier, "CARD_REPLACE", "newCard", next.digits())) {
           requireUnusable(card);
@@ -330,28 +353,7 @@ final class Visitor {
         }
       }
       case 3 -> usePhoneIf(changeCard(cashier, "CARD_MOVE", "address", phone.account));
-      default ->
-          usePhoneIf(
-              world
-                  .site
-                  .change(
-                      Call.of(
-                          party.name,
-                          "",
-                          "/till/card-move",
-                          "attempt",
-                          world.site.key(),
-                          "key",
-                          world.site.key(),
-                          "card",
-                          card.digits(),
-                          "stubCode",
-                          card.stubCode(),
-                          "pin",
-                          pin.isEmpty() ? null : pin,
-                          "address",
-                          phone.account))
-                  .isDone());
+      default -> usePhoneIf(askAsHolder("card-move", "address", phone.account).isDone());
     }
   }
 
@@ -428,24 +430,12 @@ final class Visitor {
       returnCup();
     }
     if (hasUsedCard && SeededRandom.oneIn(4, random)) {
-      var _ =
-          world.site.change(
-              Call.of(
-                  party.name,
-                  "",
-                  "/till/card-payout",
-                  "attempt",
-                  world.site.key(),
-                  "key",
-                  world.site.key(),
-                  "card",
-                  card.digits(),
-                  "stubCode",
-                  card.stubCode(),
-                  "pin",
-                  pin.isEmpty() ? null : pin,
-                  "recipient",
-                  party.iban + ", " + party.name));
+      var _ = askAsHolder("card-payout", "recipient", party.iban + ", " + party.name);
+    } else if (hasUsedCard && SeededRandom.oneIn(6, random)) {
+      SiteClient.Reply reply = askAsHolder("card-donate");
+      if (reply.isDone()) {
+        countDonation(units(reply.body(), "units"));
+      }
     }
     if (hasUsedCard && world.strikes(Fault.MISTAKES, 4, random)) {
       Stall stall = EventWorld.any(world.stalls, random);
@@ -463,14 +453,36 @@ final class Visitor {
     }
   }
 
+  private void countDonation(long units) {
+    party.leaveToOrganiser(units, Posting.DONATIONS, "fees/donations");
+  }
+
+  /** Sends a request from the card's own page. */
+  private SiteClient.Reply askAsHolder(String operation, @Nullable Object... fields) {
+    Call call = Call.of(party.name, "", "/till/" + operation, fields);
+    call.body()
+        .put("attempt", world.site.key())
+        .put("key", world.site.key())
+        .put("card", card.digits())
+        .put("stubCode", card.stubCode())
+        .put("pin", pin.isEmpty() ? null : pin);
+    return world.site.change(call);
+  }
+
   private void cashOut(boolean isCard, boolean isAll) {
     if (isCard) {
       Cashier cashier = anyCashier();
       cashier.serve(() -> cashOutCard(cashier, isAll));
+      if (isCrew()) {
+        world.leftovers.takeBack(party, crewNumber);
+      }
       return;
     }
     long units = phone.balanceUnits() / (isAll ? 1 : 2);
-    if (units > 0 && SeededRandom.oneIn(3, random)) {
+    if (units > 0 && SeededRandom.oneIn(8, random)) {
+      var _ = phone.withdraw(KeptWithdrawal.DONATION.recipient(), units);
+      countDonation(units);
+    } else if (units > 0 && SeededRandom.oneIn(3, random)) {
       var _ = phone.withdraw(party.name + " " + party.iban, units);
     } else if (units > 0) {
       String secret = world.site.key();

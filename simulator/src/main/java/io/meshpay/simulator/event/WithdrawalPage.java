@@ -1,5 +1,6 @@
 package io.meshpay.simulator.event;
 
+import io.meshpay.gateway.ledger.KeptWithdrawal;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.PayoutDetails;
@@ -55,7 +56,8 @@ record WithdrawalPage(
     Claim claim = world.claim(order);
     JsonNode progress = read(order);
     String stage = progress.path("stage").asString("missing");
-    String truth = world.mesh.outcome(order) == Outcome.VOIDED ? "voided" : claim.stage();
+    String settled = KeptWithdrawal.of(order.externalRecipient()) == null ? claim.stage() : "paid";
+    String truth = world.mesh.outcome(order) == Outcome.VOIDED ? "voided" : settled;
     if (isAllBooked && !stage.equals(truth)) {
       throw Invariant.TRUE_PROGRESS.violation(
           "%s sees as %s the %s %s".formatted(visitor, stage, truth, claim));

@@ -20,10 +20,12 @@ import io.meshpay.site.accounts.action.LogCopyFile;
 import io.meshpay.site.accounts.admin.StallOperations;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.card.CardOperations;
+import io.meshpay.site.accounts.card.CrewCards;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.desk.DeskOperations;
 import io.meshpay.site.accounts.payout.PayoutOperations;
+import io.meshpay.site.accounts.payout.UnclaimedMoney;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
@@ -185,6 +187,9 @@ public final class SiteAccounts implements GatewaySite {
     new PayoutOperations(
             custody, sales, ledger, host.marker(), check::requireVerified, host.onCreditBooked())
         .register(operations);
+    CrewCards crew = new CrewCards(custody, check::requireVerified, host.onCreditBooked());
+    crew.register(operations);
+    new UnclaimedMoney(custody, sales, crew).register(operations);
     new AidOperations(
             custody,
             ledger,

@@ -73,7 +73,7 @@ public sealed interface DeskCardRequest {
    * The two cards are the idempotency key. The reply describes the new card, without its balance if
    * the quorum is lost afterwards. The limit is 20 replacements in a row.
    *
-   * <p>Refusals: {@code CARD_REPLACED}, {@code CARD_IN_USE}, {@code TOO_MANY}.
+   * <p>Refusals: {@code CARD_REPLACED}, {@code CARD_IN_USE}, {@code CARD_KIND}, {@code TOO_MANY}.
    */
   @Request.Internal
   record CardReplace(String serial, String newCard) implements Request<DeskCard>, DeskCardRequest {}
@@ -141,6 +141,21 @@ public sealed interface DeskCardRequest {
         String stubCode,
         @Nullable String pin,
         String recipient,
+        @HexKey String attempt)
+        implements Request<MovedBalance>, Holder {}
+
+    /**
+     * Leaves the whole balance to the organiser, once for its key.
+     *
+     * <p>Refusals: {@code WRONG_STUB_CODE}, {@code STUB_CODE_LOCKED}, {@code CARD_EMPTY}, {@code
+     * PAYOUT_VOIDED}, {@code NOT_FINALIZED}.
+     */
+    @Request.Internal
+    record CardDonate(
+        @HexKey String key,
+        String card,
+        String stubCode,
+        @Nullable String pin,
         @HexKey String attempt)
         implements Request<MovedBalance>, Holder {}
 

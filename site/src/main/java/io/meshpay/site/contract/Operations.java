@@ -21,6 +21,7 @@ public final class Operations {
           DrawerRequest.class,
           PayoutRequest.class,
           BankRequest.class,
+          LeftoverRequest.class,
 
           // Stalls, sales, aid, logins and clocks
           AidRequest.class,

@@ -146,11 +146,12 @@ public sealed interface SalesRequest {
       @Decimal long differenceUnits,
       @Decimal long safePayoutsUnits,
       @Decimal long stallDepositsUnits,
+      @Decimal long donatedUnits,
       Owed owed,
       Funds held,
       List<MoneyReason> reasons) {}
 
-  /** The fees include the cup deposits that the site has kept. */
+  /** The fees include the cup deposits that the site has kept, and the donations. */
   record Owed(
       @Decimal long visitorsUnits,
       @Decimal long stallsUnits,

@@ -215,6 +215,7 @@ public sealed interface TillRequest {
    * @param cashOnly true if the organiser has no bank account, and otherwise absent
    * @param needsTown true if its bank wants the town of each recipient, and otherwise absent
    * @param refunds absent if the site file has none
+   * @param donations true if the gateway books donations, and otherwise absent
    */
   record StallDirectory(
       List<SignedName> stalls,
@@ -222,7 +223,8 @@ public sealed interface TillRequest {
       boolean salesEnded,
       @Nullable Boolean cashOnly,
       @Nullable Boolean needsTown,
-      @Nullable RefundTerms refunds) {}
+      @Nullable RefundTerms refunds,
+      @Nullable Boolean donations) {}
 
   /**
    * What visitors are told about the money that they have left. What is not given is empty.
@@ -300,12 +302,17 @@ public sealed interface TillRequest {
     RECEIVED
   }
 
-  /** Only a withdrawal has the last two fields. */
+  /**
+   * A payment to or from a card. Only a withdrawal has the last three fields.
+   *
+   * @param kept true for a donation or a crew card's leftover, and otherwise absent
+   */
   record CardEntry(
       @Decimal long units,
       long atMillis,
       CardEntryKind kind,
       @Nullable String stall,
       @Nullable Boolean byBank,
-      @Nullable Progress withdrawal) {}
+      @Nullable Progress withdrawal,
+      @Nullable Boolean kept) {}
 }

@@ -118,7 +118,7 @@ final class SiteApis {
     shutdown.add("tills", _ -> tills.close());
     apis.add(new Api("/api/till/", Outcome.TILL, tills::serve));
     Forwarder visitors = new Forwarder(gateway, "till");
-    openVisitors("card", Outcome.CARD, visitors, "history", "move", "payout", "redirect");
+    openVisitors("card", Outcome.CARD, visitors, "history", "move", "payout", "donate", "redirect");
     openVisitors("wallet", Outcome.WALLET, visitors, "withdrawals", "redirect");
   }
 

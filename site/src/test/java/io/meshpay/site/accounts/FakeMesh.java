@@ -189,9 +189,7 @@ public final class FakeMesh implements CommitteeFlows {
             TestCommittee.NOW_MICROS);
     WithdrawalRecord outcome =
         WithdrawalEntryMapper.of(committee(), withdrawal, receipt).withRecipient(recipient);
-    if (outcome.isVoided()) {
-      add(withdrawal.order().payer(), outcome.amount());
-    }
+    add(outcome.isVoided() ? withdrawal.order().payer() : GATEWAY.publicKey(), outcome.amount());
     try {
       WithdrawalRepository withdrawals = ledger.get().withdrawals();
       withdrawals.markAcknowledged(withdrawals.recordOutcome(outcome).id());

@@ -12,6 +12,7 @@ import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
@@ -81,6 +82,8 @@ public abstract class SiteFixture {
   // The plan of the next start.
   protected String organiserIban = "DE89370400440532013000";
   protected boolean hasTerminal;
+  protected long balanceCapUnits;
+  protected TillRequest.RefundTerms refundTerms = TillRequest.RefundTerms.NONE;
 
   /** Makes commits and reads fail after they have taken effect, as an unreachable log does. */
   protected boolean isLogDown;
@@ -169,11 +172,11 @@ public abstract class SiteFixture {
         KEYS.fingerprint(),
         List.of(stall(BAR), stall(GRILL)),
         new CardLimits(20_00, 30_00),
-        0,
+        balanceCapUnits,
         DebtorDetails.NONE,
         hasTerminal,
         /* feeOnTips= */ true,
-        TillRequest.RefundTerms.NONE);
+        refundTerms);
   }
 
   private SitePlan.PlannedStall stall(String id) {
@@ -189,6 +192,24 @@ public abstract class SiteFixture {
     database.close();
     database = new InMemoryLedger(() -> nowMillis);
     start();
+  }
+
+  /** Starts the gateway at the format level of version 1.1.0. */
+  protected final void startUnfinalized() throws Exception {
+    ledger()
+        .transactions()
+        .update("DELETE FROM flyway_schema_history WHERE CAST(version AS INTEGER) > 20");
+    start();
+  }
+
+  /** Pays the booked credits, as the gateway's worker does. */
+  protected final void payCredits() throws LedgerException {
+    for (OwedCredit each : ledger().owed("g", 100)) {
+      var _ = ledger().assign(each.id(), "g", each.id());
+      mesh.add(FakeMesh.GATEWAY.publicKey(), -each.credit().amount());
+      mesh.add(Address.parse(each.credit().account()), each.credit().amount());
+      ledger().paid(each.id(), "r");
+    }
   }
 
   protected final Custody custody() {

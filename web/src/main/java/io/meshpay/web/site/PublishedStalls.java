@@ -18,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record PublishedStalls(
     List<JsonNode> names, List<String> withdrawn, boolean salesEnded, ObjectNode payoutTerms) {
-  private static final List<String> PAYOUT_FIELDS = List.of("cashOnly", "needsTown", "refunds");
+  private static final List<String> PAYOUT_FIELDS =
+      List.of("cashOnly", "needsTown", "refunds", "donations");
 
   public static final PublishedStalls NONE =
       new PublishedStalls(List.of(), List.of(), false, JsonMapper.shared().createObjectNode());

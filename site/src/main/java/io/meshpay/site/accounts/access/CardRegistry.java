@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *   <li>Of the blank cards with one serial, only the first that is {@linkplain #register
  *       registered} is accepted afterwards.
  *   <li>A replaced card is blocked for good. It has one successor, which takes over its PIN.
+ *   <li>A crew card is never {@link #cashable}, and replaces only a crew card.
  *   <li>No card is {@link #usable} between a restore and its confirmation, because a block may be
  *       lost.
  *   <li>Each change is an entry of the action log with the whole card, so it survives a restore as
@@ -170,6 +171,16 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
     return card;
   }
 
+  /** Returns a {@link #usable} card, provided that the money on it is its holder's own. */
+  public CustodialCard cashable(String serial) throws SiteRefusal, LedgerException {
+    CustodialCard card = usable(serial);
+    if (CardCode.isCrew(card.serial())) {
+      throw new SiteRefusal(
+          "CREW_CARD", "a crew card only pays at stalls; use an ordinary card for your own money");
+    }
+    return card;
+  }
+
   /** Blocks or unblocks a card, unless the action with this key is recorded. */
   public CustodialCard setBlocked(String key, String caller, String serial, boolean blocked)
       throws SiteRefusal, LedgerException {
@@ -243,6 +254,11 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
                 return false;
               }
               requireNotReplaced(old);
+              if (CardCode.isCrew(old.serial()) != CardCode.isCrew(next.serial())) {
+                throw new SiteRefusal(
+                    "CARD_KIND",
+                    "replace a crew card with a spare crew card, and any other card with a blank one");
+              }
               if (candidate != Candidate.FORMER_SUCCESSOR) {
                 state.requireRestoreConfirmed();
               }

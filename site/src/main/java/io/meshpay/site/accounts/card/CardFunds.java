@@ -38,7 +38,7 @@ record CardFunds(Custody site) {
     return new Reading(own.units() + uncollected, own.nextSequenceNumber());
   }
 
-  private Reading query(String serial) throws IOException {
+  Reading query(String serial) throws IOException {
     QueryOutcome.Answered state = site.accounts().query(site.cards().account(serial));
     return new Reading(
         state.balance(site.token().id()).longValueExact(), state.nextSequenceNumber());

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.card;
 
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.gateway.ledger.KeptWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.Order;
@@ -67,9 +68,10 @@ record CardHistory(
     if (order instanceof WithdrawalOrder withdrawal) {
       boolean isByBank = PayoutDetails.isCommitment(withdrawal.externalRecipient());
       Progress progress = withdrawals.progress(order.payer(), order.sequenceNumber());
-      return new CardEntry(order.amount(), atMillis, kind, null, isByBank, progress);
+      Boolean isKept = KeptWithdrawal.of(withdrawal.externalRecipient()) == null ? null : true;
+      return new CardEntry(order.amount(), atMillis, kind, null, isByBank, progress, isKept);
     }
     return new CardEntry(
-        order.amount(), atMillis, kind, stall == null ? null : stall.name(), null, null);
+        order.amount(), atMillis, kind, stall == null ? null : stall.name(), null, null, null);
   }
 }

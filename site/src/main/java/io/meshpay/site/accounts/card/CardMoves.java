@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.card;
 
+import io.meshpay.gateway.ledger.KeptWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
@@ -34,6 +35,11 @@ public record CardMoves(Custody site, CardFunds funds) {
     void check(CustodialCard card) throws SiteRefusal, LedgerException, IOException;
   }
 
+  @FunctionalInterface
+  private interface Precondition {
+    void check() throws SiteRefusal, LedgerException;
+  }
+
   MovedBalance moveForHolder(DeskCardRequest.Holder.CardMove request)
       throws SiteRefusal, LedgerException, IOException {
     String serial = site.cards().register(request.card()).serial();
@@ -48,41 +54,57 @@ public record CardMoves(Custody site, CardFunds funds) {
   /** Withdraws a card's whole balance to a bank account. The next bank file pays it. */
   MovedBalance payOutForHolder(DeskCardRequest.Holder.CardPayout request)
       throws SiteRefusal, LedgerException, IOException {
-    String serial = site.cards().register(request.card()).serial();
-    String key = "pay-out-card:" + serial + ":" + request.key();
-    // With the recipient in the order's id, a repeat cannot confirm a payout to another account.
-    String requestId = key + ":" + request.recipient();
-    return site.requests()
-        .unlessRefused(
-            attempt(serial, request.attempt(), request.key()),
-            () ->
-                signOrRefuse(
-                    serial,
-                    requestId,
-                    null,
-                    account -> payOut(account, serial, key, requestId, request)));
+    return withdrawAll(
+        request,
+        "pay-out-card",
+        () -> VisitorWithdrawals.requirePayable(site, request.recipient()));
   }
 
-  private MovedBalance payOut(
-      CustodialAccount account,
-      String serial,
-      String key,
-      String requestId,
-      DeskCardRequest.Holder.CardPayout request)
+  /** Leaves a card's whole balance to the organiser. */
+  MovedBalance donateForHolder(DeskCardRequest.Holder.CardDonate request)
       throws SiteRefusal, LedgerException, IOException {
-    Order order = account.find(account.orderId(requestId));
-    boolean isRepeat = order != null;
-    if (order == null) {
-      VisitorWithdrawals.requirePayable(site, request.recipient());
-      authorizeHolder(
-          attempt(serial, request.attempt(), request.key()),
-          site.cards().usable(serial),
-          request.stubCode(),
-          request.pin());
-      long units = wholeBalance(account);
-      site.cards().record(key, HOLDER, "pay-out-card", serial, units);
-      order = account.withdraw(requestId, units, request.recipient());
-    }
+    return withdrawAll(
+        new DeskCardRequest.Holder.CardPayout(
+            request.key(),
+            request.card(),
+            request.stubCode(),
+            request.pin(),
+            KeptWithdrawal.DONATION.recipient(),
+            request.attempt()),
+        "donate-card",
+        site::requireFinalized);
+  }
+
+  private MovedBalance withdrawAll(
+      DeskCardRequest.Holder.CardPayout request, String action, Precondition precondition)
+      throws SiteRefusal, LedgerException, IOException {
+    String serial = site.cards().register(request.card()).serial();
+    String key = action + ":" + serial + ":" + request.key();
+    // With the recipient in the order's id, a repeat cannot confirm a payout to another account.
+    String requestId = key + ":" + request.recipient();
+    Requests.Key attempt = attempt(serial, request.attempt(), request.key());
+    CustodialAccounts.Work<MovedBalance> work =
+        account -> {
+          Order earlier = account.find(account.orderId(requestId));
+          if (earlier != null) {
+            return settled(account, earlier, /* isRepeat= */ true);
+          }
+          precondition.check();
+          authorizeHolder(
+              attempt, site.cards().cashable(serial), request.stubCode(), request.pin());
+          long units = wholeBalance(account);
+          site.cards().record(key, HOLDER, action, serial, units);
+          return settled(
+              account,
+              account.withdraw(requestId, units, request.recipient()),
+              /* isRepeat= */ false);
+        };
+    return site.requests()
+        .unlessRefused(attempt, () -> signOrRefuse(serial, requestId, null, work));
+  }
+
+  private static MovedBalance settled(CustodialAccount account, Order order, boolean isRepeat)
+      throws SiteRefusal, LedgerException, IOException {
     if (!account.isSettled((WithdrawalOrder) order)) {
       throw new SiteRefusal(
           "PAYOUT_VOIDED", "the withdrawal was voided, and the money is on the card; start again");
@@ -99,7 +121,7 @@ public record CardMoves(Custody site, CardFunds funds) {
     Requests.ProofCheck proof =
         () ->
             authorizeHolder(
-                key, site.cards().usable(code.serial()), request.stubCode(), request.pin());
+                key, site.cards().cashable(code.serial()), request.stubCode(), request.pin());
     return withdrawals.redirect(code.account(), request.to(), proof);
   }
 
@@ -158,7 +180,7 @@ public record CardMoves(Custody site, CardFunds funds) {
             }
             return new MovedBalance(earlier.amount(), true);
           }
-          authorization.check(site.cards().usable(serial));
+          authorization.check(site.cards().cashable(serial));
           if (wallet.equals(account.address()) || !site.isVisitor(wallet)) {
             throw new SiteRefusal(
                 "NOT_A_VISITOR", "this is not the address of a visitor's wallet; scan the wallet");
@@ -190,7 +212,7 @@ public record CardMoves(Custody site, CardFunds funds) {
                 "sequenceNumber is ahead of the card's account; look the card up again");
           }
           if (number == account.nextSequenceNumber()) {
-            var _ = site.cards().usable(serial);
+            var _ = site.cards().cashable(serial);
             funds.requireBalance(account, units);
             site.cards().record(key, caller, "withdraw-card", serial, units);
             var _ = account.withdrawInClear(key, units, recipient);

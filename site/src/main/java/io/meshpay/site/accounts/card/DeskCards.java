@@ -32,7 +32,7 @@ public record DeskCards(CardDesk desk, CardMoves moves) {
         .serve(DeskCardRequest.Card.class, desk::lookUp)
         .serve(
             DeskCardRequest.CardAddress.class,
-            (_, request) -> desk.describe(registry().usable(request.serial())))
+            (_, request) -> desk.describe(registry().cashable(request.serial())))
         .serve(
             DeskCardRequest.CardPin.class,
             (caller, request) ->
@@ -52,6 +52,8 @@ public record DeskCards(CardDesk desk, CardMoves moves) {
         .serve(DeskCardRequest.Holder.CardMove.class, (_, request) -> moves.moveForHolder(request))
         .serve(
             DeskCardRequest.Holder.CardPayout.class, (_, request) -> moves.payOutForHolder(request))
+        .serve(
+            DeskCardRequest.Holder.CardDonate.class, (_, request) -> moves.donateForHolder(request))
         .serve(
             DeskCardRequest.Holder.CardRedirect.class,
             (_, request) -> moves.redirectForHolder(request, withdrawals));

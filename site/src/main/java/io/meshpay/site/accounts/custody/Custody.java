@@ -2,9 +2,11 @@ package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LedgerSchema;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -143,6 +145,18 @@ public final class Custody implements AutoCloseable {
    */
   public void restore() throws LedgerException, IOException {
     recovery.restore();
+  }
+
+  /** Returns whether the ledger may store what version 1.1.0 would misread. */
+  public boolean isFinalized() throws LedgerException {
+    return LedgerSchema.levelOf(ledger().ledger()).allows(FormatLevel.V1_2);
+  }
+
+  public void requireFinalized() throws SiteRefusal, LedgerException {
+    if (!isFinalized()) {
+      throw new SiteRefusal(
+          "NOT_FINALIZED", "this needs a finalized upgrade; run \"meshpay site finalize\"");
+    }
   }
 
   public SitePlan plan() {

@@ -62,11 +62,14 @@ record CardCounter(SiteLedger site, @Nullable DeskCards cards) {
     return accounts;
   }
 
-  /** Refuses a top-up that the card could not spend, and registers the card if it was scanned. */
+  /**
+   * Refuses a top-up that the card could not spend or give back, and registers the card if it was
+   * scanned.
+   */
   void admitTopUp(DeskEntry topUp, @Nullable String digits) throws SiteRefusal, LedgerException {
     CardRegistry registry = required().registry();
     DeskCard card =
-        required().desk().describe(registry.usable(Objects.requireNonNull(topUp.serial())));
+        required().desk().describe(registry.cashable(Objects.requireNonNull(topUp.serial())));
     requireToken(card, topUp.token());
     requireSame(card.address(), topUp.address());
     if (digits != null && !digits.isEmpty()) {

@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,10 +21,17 @@ import java.util.stream.Collectors;
  *   <li>1 to 8, a blank card of version 1.0.0, and 9, an aid card: a MAC of the serial (100 bits).
  * </ul>
  *
+ * <p>The serials from 8000 0000 0001 to 8000 0000 9999 are those of crew cards, so no restore can
+ * turn one into an ordinary card.
+ *
  * <p>The account's key follows from the serial and the site secret, and is never printed.
  */
 public final class CardCode {
   public static final int SERIAL_DIGITS = 12;
+  public static final int CREW_NUMBER_MAX = 9_999;
+
+  /** As in {@code crew-card.ts}. Version 1.0.0 drew such a serial for one card in 80 million. */
+  private static final String CREW_PREFIX = "80000000";
 
   private static final int SECRET_DIGITS = 30;
   private static final int NONCE_DIGITS = 8;
@@ -53,6 +61,15 @@ public final class CardCode {
   /** Returns a blank card. */
   public static CardCode random(CustodialKeys keys) {
     return new CardCode(keys, "0" + randomDigits(SERIAL_DIGITS - 1), randomDigits(NONCE_DIGITS));
+  }
+
+  /** Returns the crew card with a number from 1 to {@link #CREW_NUMBER_MAX}. */
+  public static CardCode crew(CustodialKeys keys, int number) {
+    return of(keys, String.format(Locale.ROOT, "%s%04d", CREW_PREFIX, number));
+  }
+
+  public static boolean isCrew(String serial) {
+    return serial.startsWith(CREW_PREFIX);
   }
 
   private static String randomDigits(int count) {

@@ -17,7 +17,9 @@ import io.meshpay.site.contract.SalesRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What came in, what went out, the fees, and what nobody has claimed. The first less the second
@@ -36,51 +38,58 @@ record FinalReport(
 
   List<ReportSection> sections() {
     CashFlow flow = money.flow();
-    List<ReportRow> cameIn =
-        new ArrayList<>(
-            List.of(
-                new ReportRow("cash", "Top-ups in cash", flow.units(Item.CASH_IN)),
-                new ReportRow("vouchers", "Vouchers, sold or not", flow.units(Item.VOUCHERS_IN)),
-                new ReportRow("bank", "Top-ups by bank", flow.units(Item.BANK_IN)),
-                new ReportRow("aid", "Aid, which you fund yourself", flow.units(Item.AID_IN)),
-                new ReportRow(
-                    "other", "Other top-ups", flow.units(Item.OTHER_IN, Item.RECOVERED_IN))));
-    // Without a card terminal and cup deposits, the rows stay those of 1.0.0.
-    if (flow.units(Item.TERMINAL_IN) != 0) {
-      cameIn.add(new ReportRow("terminal", "Top-ups by bank card", flow.units(Item.TERMINAL_IN)));
-    }
-    List<ReportRow> wentOut =
-        new ArrayList<>(
-            List.of(
-                new ReportRow(
-                    "visitorsCash", "To visitors in cash", flow.units(Item.VISITORS_CASH_OUT)),
-                new ReportRow(
-                    "visitorsBank", "To visitors by bank", flow.units(Item.VISITORS_BANK_OUT)),
-                new ReportRow("stallsCash", "To stalls in cash", flow.units(Item.STALLS_CASH_OUT)),
-                new ReportRow("stallsBank", "To stalls by bank", flow.units(Item.STALLS_BANK_OUT)),
-                new ReportRow("returned", "Returned to the gateway", flow.units(Item.RETURNED))));
-    if (flow.terminalRefundUnits() != 0) {
-      wentOut.add(
-          new ReportRow("visitorsTerminal", "To visitors' bank cards", flow.terminalRefundUnits()));
-    }
-    List<ReportRow> kept = new ArrayList<>();
-    kept.add(
-        new ReportRow("fees", "Fees from stalls", money.feesUnits() - money.cupDepositsUnits()));
-    if (flow.units(Item.CUPS_COLLECTED, Item.CUPS_ADVANCED) != 0) {
-      kept.add(new ReportRow("deposits", "Cup deposits kept", money.cupDepositsUnits()));
-    }
+    long writtenOffUnits = balance(Posting.WRITTEN_OFF);
     return List.of(
-        ReportSection.of("in", "Came in", cameIn.toArray(ReportRow[]::new)),
-        ReportSection.of("out", "Went out", wentOut.toArray(ReportRow[]::new)),
-        ReportSection.of("fees", "Fees", kept.toArray(ReportRow[]::new)),
-        ReportSection.of(
+        section(
+            "in",
+            "Came in",
+            new ReportRow("cash", "Top-ups in cash", flow.units(Item.CASH_IN)),
+            new ReportRow("vouchers", "Vouchers, sold or not", flow.units(Item.VOUCHERS_IN)),
+            new ReportRow("bank", "Top-ups by bank", flow.units(Item.BANK_IN)),
+            new ReportRow("aid", "Aid, which you fund yourself", flow.units(Item.AID_IN)),
+            new ReportRow("other", "Other top-ups", flow.units(Item.OTHER_IN, Item.RECOVERED_IN)),
+            unlessZero("terminal", "Top-ups by bank card", flow.units(Item.TERMINAL_IN)),
+            unlessZero("crew", "Crew cards, which you fund", flow.crewInUnits())),
+        section(
+            "out",
+            "Went out",
+            new ReportRow(
+                "visitorsCash", "To visitors in cash", flow.units(Item.VISITORS_CASH_OUT)),
+            new ReportRow(
+                "visitorsBank", "To visitors by bank", flow.units(Item.VISITORS_BANK_OUT)),
+            new ReportRow("stallsCash", "To stalls in cash", flow.units(Item.STALLS_CASH_OUT)),
+            new ReportRow("stallsBank", "To stalls by bank", flow.units(Item.STALLS_BANK_OUT)),
+            new ReportRow("returned", "Returned to the gateway", flow.units(Item.RETURNED)),
+            unlessZero("visitorsTerminal", "To visitors' bank cards", flow.terminalRefundUnits()),
+            unlessZero("crewLeftovers", "Taken back from crew cards", flow.crewOutUnits())),
+        section(
+            "fees",
+            "Fees",
+            new ReportRow("fees", "Fees from stalls", money.feesUnits() - money.cupDepositsUnits()),
+            flow.units(Item.CUPS_COLLECTED, Item.CUPS_ADVANCED) == 0
+                ? null
+                : new ReportRow("deposits", "Cup deposits kept", money.cupDepositsUnits()),
+            unlessZero("donations", "Donations", flow.donatedUnits()),
+            unlessZero("unclaimed", "Unclaimed money kept", writtenOffUnits)),
+        section(
             "unclaimed",
             "Unclaimed",
             new ReportRow("visitors", "In visitors' wallets and on cards", money.visitorsUnits()),
             new ReportRow("unsoldVouchers", "On unused vouchers", money.vouchersUnits()),
             new ReportRow("stalls", "In stalls' accounts", money.stallsUnits()),
             new ReportRow(
-                "unpaidWithdrawals", "Withdrawn but not yet paid", money.withdrawalsUnits())));
+                "unpaidWithdrawals", "Withdrawn but not yet paid", money.withdrawalsUnits()),
+            unlessZero("booked", "Booked as income", -writtenOffUnits)));
+  }
+
+  private static ReportSection section(String id, String label, @Nullable ReportRow... rows) {
+    return ReportSection.of(
+        id, label, Stream.of(rows).filter(Objects::nonNull).toArray(ReportRow[]::new));
+  }
+
+  /** An event that uses no later feature has the rows of version 1.0.0. */
+  private static @Nullable ReportRow unlessZero(String id, String label, long units) {
+    return units == 0 ? null : new ReportRow(id, label, units);
   }
 
   /** The second section's total is the fees, plus what is unclaimed, plus the first one's total. */
@@ -131,6 +140,12 @@ record FinalReport(
     List<String> notes = new ArrayList<>(reasons(/* areWarnings= */ true));
     if (bank.status() == BankBalance.Status.UNKNOWN && bank.ledgerUnits() != 0) {
       notes.add(bank.text(token));
+    }
+    long lateUnits = balance(Posting.WRITTEN_OFF) - Math.max(0, money.visitorsUnits());
+    if (lateUnits > 0) {
+      notes.add(
+          "%s %s was claimed after you booked it as income; book the unclaimed money again"
+              .formatted(token.format(lateUnits), token.symbol()));
     }
     for (StallFigures each : stalls) {
       long units = each.unsettledDepositsUnits();

@@ -290,7 +290,7 @@ record ConsoleExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource
                   rowDay,
                   time(posting.atMillis()),
                   entry.id(),
-                  words(posting.kind()),
+                  posting.description(),
                   posting.debit(),
                   posting.credit(),
                   amount(posting.units()),
@@ -312,7 +312,7 @@ record ConsoleExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource
       return byPosting(
           (entry, posting, rowDay) -> {
             String description =
-                (words(posting.kind()) + " " + SavedText.visible(entry.subject()).replace(';', ','))
+                (posting.description() + " " + SavedText.visible(entry.subject()).replace(';', ','))
                     .strip();
             if (day == null || day.equals(rowDay)) {
               text.append(

@@ -86,6 +86,11 @@ public record MoneySummary(
     return flow.units(CashFlow.Item.CUPS_COLLECTED) - flow.units(CashFlow.Item.CUPS_ADVANCED);
   }
 
+  /** Returns the organiser's share: the fees, the cup deposits and the donations. */
+  long incomeUnits() {
+    return feesUnits + flow.donatedUnits();
+  }
+
   /** Returns the settled withdrawals that are not paid yet. */
   public long withdrawalsUnits() {
     return flow.units(CashFlow.Item.UNPAID);
@@ -93,6 +98,6 @@ public record MoneySummary(
 
   /** Returns all that is owed. It equals {@link CashFlow#fundsUnits} if the figures add up. */
   public long owedUnits() {
-    return visitorsUnits + stallsUnits + vouchersUnits + feesUnits + withdrawalsUnits();
+    return visitorsUnits + stallsUnits + vouchersUnits + incomeUnits() + withdrawalsUnits();
   }
 }

@@ -99,11 +99,12 @@ record SalesOperations(
         money.owedUnits() - flow.fundsUnits(),
         flow.units(Item.FROM_SAFE),
         reading.stallDepositsUnits(),
+        flow.donatedUnits(),
         new Owed(
             money.visitorsUnits(),
             money.stallsUnits(),
             money.vouchersUnits(),
-            money.feesUnits(),
+            money.incomeUnits(),
             money.withdrawalsUnits(),
             money.owedUnits()),
         new Funds(
@@ -120,7 +121,7 @@ record SalesOperations(
             Flow.of(flow.units(Item.TERMINAL_IN), flow.terminalRefundUnits())
                 .plus(-flow.units(Item.TERMINAL_TO_BANK)),
             Flow.of(flow.units(Item.VOUCHERS_IN), 0),
-            Flow.of(flow.units(Item.AID_IN), 0),
+            Flow.of(flow.units(Item.AID_IN) + flow.crewInUnits(), flow.crewOutUnits()),
             Flow.of(flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0),
             Flow.of(0, flow.units(Item.RETURNED))),
         money.reasons().stream()

@@ -141,8 +141,12 @@ public final class SalesSubsystem implements AutoCloseable {
   }
 
   /** Takes a new reading with every voucher, which may take some seconds. */
-  public MoneySummary countMoney() throws LedgerException {
-    MoneySummary money = publish(audit.read(true));
+  public MoneySummary countMoney() throws LedgerException, IOException {
+    MoneySummary money;
+    // Requests queue here, where their wait is bounded, and not at the audit's monitor.
+    try (var _ = siteLedger.locks().acquire("money count")) {
+      money = publish(audit.read(true));
+    }
     if (money.status() == MoneySummary.Status.CHECKING) {
       auditWakeup.request();
     }

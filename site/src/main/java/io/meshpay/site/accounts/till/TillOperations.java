@@ -26,15 +26,17 @@ public final class TillOperations {
   private final Committee committee;
   private final Signer gateway;
   private final PriceLists prices;
+  private final boolean takesDonations;
   private final SoldOutProducts soldOut;
 
   /** The last signed name of each stall, because every web node polls all of them. */
   private final Map<String, SignedName> signedNames = new ConcurrentHashMap<>();
 
-  private TillOperations(Custody site, Signer gateway) {
+  private TillOperations(Custody site, Signer gateway) throws LedgerException {
     this.site = site;
     committee = site.committee(); // Names, prices and read keys are signed for the genesis.
     this.gateway = gateway;
+    takesDonations = site.isFinalized();
     prices = new PriceLists(site.actions());
     soldOut = new SoldOutProducts(site, prices);
   }
@@ -45,7 +47,8 @@ public final class TillOperations {
    * @param gateway signs the stalls' names
    */
   public static void register(
-      SiteOperations operations, Custody site, Signer gateway, CupDeposits deposits) {
+      SiteOperations operations, Custody site, Signer gateway, CupDeposits deposits)
+      throws LedgerException {
     TillOperations till = new TillOperations(site, gateway);
     TillBaskets baskets = new TillBaskets(site, new PriceLists(site.actions()), deposits);
     TillRefunds refunds = new TillRefunds(site, deposits);
@@ -110,7 +113,8 @@ public final class TillOperations {
         state.hasSalesEnded(),
         iban.isEmpty() ? true : null,
         CreditTransfer.Debtor.needsAddresses(iban, site.token().symbol()) ? true : null,
-        refunds.equals(TillRequest.RefundTerms.NONE) ? null : refunds);
+        refunds.equals(TillRequest.RefundTerms.NONE) ? null : refunds,
+        takesDonations ? true : null);
   }
 
   private SignedName signedName(CustodialStall stall) {

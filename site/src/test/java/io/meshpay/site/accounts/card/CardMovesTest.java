@@ -1,9 +1,11 @@
 package io.meshpay.site.accounts.card;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -18,6 +20,7 @@ import io.meshpay.site.contract.DeskCardRequest.CardWithdraw;
 import io.meshpay.site.contract.DeskCardRequest.Holder.CardMove;
 import io.meshpay.site.contract.DeskCardRequest.Holder.CardPayout;
 import io.meshpay.site.contract.DeskCardRequest.MovedBalance;
+import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -113,6 +116,34 @@ final class CardMovesTest extends SiteFixture {
             .map(each -> each.withdrawal().recipient())
             .toList());
     assertEquals(List.of(7_00L), loggedUnits("pay-out-card"));
+  }
+
+  private DeskCardRequest.Holder.CardDonate donation(String stubCode) {
+    return new DeskCardRequest.Holder.CardDonate(key(), CARD.digits(), stubCode, null, key());
+  }
+
+  @Test
+  void aDonationNeedsTheStubAndIsNeverPayable() throws Exception {
+    assertRefused("WRONG_STUB_CODE", "", donation(OTHER_CARD.stubCode()));
+    Request<MovedBalance> request = donation(CARD.stubCode());
+
+    assertEquals(new MovedBalance(7_00, false), call("", request));
+    assertEquals(new MovedBalance(7_00, true), call("", request));
+
+    assertEquals(List.of(), ledger().withdrawals().unpaid(9));
+    assertEquals(-7_00, accountBalance(Posting.DONATIONS));
+    assertEquals(List.of(7_00L), loggedUnits("donate-card"));
+    assertEquals(
+        true, call("", new TillRequest.CardHistory(CARD.digits())).payments().getFirst().kept());
+  }
+
+  @Test
+  void donationsWaitUntilTheUpgradeIsFinalized() throws Exception {
+    assertEquals(true, call("", new TillRequest.StallNames()).donations());
+    startUnfinalized();
+
+    assertNull(call("", new TillRequest.StallNames()).donations());
+    assertRefused("NOT_FINALIZED", "", donation(CARD.stubCode()));
   }
 
   @Test

@@ -1,0 +1,281 @@
+package io.meshpay.site.accounts.card;
+
+import io.meshpay.gateway.ledger.CashFlow;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.ledger.KeptWithdrawal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.site.Requests;
+import io.meshpay.gateway.site.SiteJson;
+import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.site.accounts.action.CustodialCard;
+import io.meshpay.site.accounts.action.SiteAction;
+import io.meshpay.site.accounts.custody.CustodialAccounts;
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.contract.LeftoverRequest.Crew;
+import io.meshpay.site.contract.LeftoverRequest.CrewChange;
+import io.meshpay.site.contract.LeftoverRequest.CrewTotals;
+import io.meshpay.site.contract.LeftoverRequest.EmptyCrew;
+import io.meshpay.site.contract.LeftoverRequest.FundCrew;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Puts the organiser's money on crew cards, and takes back what is left. Funding is an ordinary
+ * credit, and taking back is a {@link KeptWithdrawal}.
+ *
+ * <ul>
+ *   <li>A card's serial alone makes it a crew card, and all money on it is the organiser's,
+ *       including refunds and returned deposits.
+ *   <li>The ids of the orders follow from the request's key and the card, so a repeat moves nothing
+ *       twice, even after a restore.
+ * </ul>
+ *
+ * @param guard refuses a ledger that may lack credits
+ */
+public record CrewCards(
+    Custody site, CustodialAccounts.SigningGuard guard, Runnable onCreditBooked) {
+  private static final String FUND = "fund-crew";
+  private static final String EMPTY = "empty-crew";
+
+  /** The numbers of some cards. The action log has them as {@code 1-40}. */
+  private record Range(int first, int last) {
+    Range {
+      SiteJson.requireRange("first", first, 1, CardCode.CREW_NUMBER_MAX);
+      SiteJson.requireRange("last", last, first, CardCode.CREW_NUMBER_MAX);
+    }
+
+    static Range of(SiteAction action) {
+      String[] ends = action.details().split("-", -1);
+      return new Range(Integer.parseInt(ends[0]), Integer.parseInt(ends[1]));
+    }
+
+    String details() {
+      return first + "-" + last;
+    }
+  }
+
+  /** Serves the operations, after it has identified the credits that a restore has recovered. */
+  public void register(SiteOperations operations) throws LedgerException {
+    recover();
+    operations
+        .serve(Crew.class, (_, _) -> totals())
+        .serve(FundCrew.class, this::fund)
+        .serve(EmptyCrew.class, this::empty);
+  }
+
+  private CrewTotals totals() throws LedgerException {
+    CashFlow flow = CashFlow.read(ledger(), site.token().symbol());
+    return new CrewTotals(lastFunded(), flow.crewInUnits(), flow.crewOutUnits());
+  }
+
+  private CrewChange fund(String caller, FundCrew request)
+      throws SiteRefusal, LedgerException, IOException {
+    Range range = new Range(request.first(), request.last());
+    String key = FUND + ":" + request.key();
+    Requests.Preparation<CrewChange> preparation =
+        _ -> {
+          guard.check();
+          // A funding that is in the log was confirmed before a restore, so no rule may refuse it
+          // now.
+          if (site.actions().find(key) == null) {
+            requireFundable(range, request.units());
+          }
+          return () -> {
+            site.actions().record(key, caller, FUND, "", request.units(), range.details());
+            SiteAction funding = Objects.requireNonNull(site.actions().find(key));
+            int cards = ledger().book(credits(funding), Channel.AID, Posting.CREW).size();
+            return new CrewChange(cards, cards * funding.units());
+          };
+        };
+    CrewChange change = decide(Requests.Key.of(request.key(), caller, FUND, request), preparation);
+    onCreditBooked.run();
+    return change;
+  }
+
+  private void requireFundable(Range range, long units)
+      throws SiteRefusal, LedgerException, IOException {
+    site.requireFinalized();
+    site.state().requireRestoreConfirmed();
+    if (site.state().hasSalesEnded()) {
+      throw new SiteRefusal(
+          "SALES_ENDED", "sales have ended, so the crew could spend nothing; resume them first");
+    }
+    long capUnits = site.plan().balanceCapUnits();
+    if (capUnits == 0) {
+      return;
+    }
+    for (String serial : holders(range)) {
+      if (heldUnits(serial) + units > capUnits) {
+        throw new SiteRefusal(
+            "CAP_EXCEEDED",
+            "card "
+                + serial
+                + " would exceed the balance cap; give less, or take back what is left first");
+      }
+    }
+  }
+
+  /** A credit to a replaced card reaches its successor when that is next used. */
+  private List<Credit> credits(SiteAction funding) throws LedgerException {
+    return holders(Range.of(funding)).stream()
+        .map(
+            serial ->
+                new Credit(
+                    funding.key() + ":" + serial,
+                    address(serial),
+                    site.token().symbol(),
+                    funding.units(),
+                    ""))
+        .toList();
+  }
+
+  /** Booking a known credit again pays nothing, and moves it to the crew's account. */
+  private void recover() throws LedgerException {
+    if (new RecoveryRepository(ledger()).unmatched().isEmpty()) {
+      return;
+    }
+    for (SiteAction each : fundings()) {
+      List<Credit> known =
+          ledger().preview(credits(each)).stream()
+              .filter(booking -> !booking.isNew())
+              .map(CreditBooking::credit)
+              .toList();
+      var _ = ledger().book(known, Channel.AID, Posting.CREW);
+    }
+  }
+
+  private CrewChange empty(String caller, EmptyCrew request)
+      throws SiteRefusal, LedgerException, IOException {
+    Range range = new Range(request.first(), request.last());
+    String key = EMPTY + ":" + request.key();
+    Requests.Preparation<CrewChange> preparation =
+        _ -> {
+          site.requireFinalized();
+          site.state().requireRestoreConfirmed();
+          // The entry comes first, because the gateway finishes an interrupted order by itself.
+          site.actions().record(key, caller, EMPTY, "", 0, range.details());
+          List<Long> amounts = new ArrayList<>();
+          for (String holder : holders(range)) {
+            long units = 0;
+            for (String serial : lineage(holder)) {
+              units += takeBack(key, serial);
+            }
+            amounts.add(units);
+          }
+          amounts.removeIf(each -> each == 0);
+          return () -> new CrewChange(amounts.size(), amounts.stream().reduce(0L, Long::sum));
+        };
+    return decide(Requests.Key.of(request.key(), caller, EMPTY, request), preparation);
+  }
+
+  private long takeBack(String key, String serial)
+      throws SiteRefusal, LedgerException, IOException {
+    if (unpaidUnits(serial) > 0) {
+      throw new IOException("card " + serial + " is still being funded; try again");
+    }
+    return site.accounts()
+        .withCard(
+            serial,
+            account -> {
+              Order order = account.find(account.orderId(key));
+              if (order == null && account.balanceUnits() > 0) {
+                order =
+                    account.withdrawInClear(
+                        key, account.balanceUnits(), KeptWithdrawal.CREW_LEFTOVER.recipient());
+              }
+              return order instanceof WithdrawalOrder made && account.isSettled(made)
+                  ? made.amount()
+                  : 0L;
+            });
+  }
+
+  /** Returns whether a quorum shows money on any crew card up to the last funded one. */
+  public boolean haveMoney() throws LedgerException, IOException {
+    for (int number = lastFunded(); number > 0; number--) {
+      if (heldUnits(serial(number)) > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Requests take turns, so that two cannot exceed the balance cap together. */
+  private CrewChange decide(Requests.Key key, Requests.Preparation<CrewChange> preparation)
+      throws SiteRefusal, LedgerException, IOException {
+    try (var _ = site.ledger().locks().acquire("crew cards")) {
+      return site.requests().prepareAndDecide(key, CrewChange.class, preparation).reply();
+    }
+  }
+
+  /** Returns one serial for each person, by leaving out the cards that replace one of the range. */
+  private Set<String> holders(Range range) throws LedgerException {
+    Set<String> serials = new TreeSet<>();
+    IntStream.rangeClosed(range.first(), range.last()).mapToObj(this::serial).forEach(serials::add);
+    for (String serial : List.copyOf(serials)) {
+      if (site.cards().predecessors(site.cards().card(serial)).stream()
+          .anyMatch(each -> serials.contains(each.serial()))) {
+        serials.remove(serial);
+      }
+    }
+    return serials;
+  }
+
+  /**
+   * Returns all cards of a card's holder, oldest first, which is the way that money is forwarded.
+   */
+  private List<String> lineage(String serial) throws LedgerException {
+    CustodialCard current = site.cards().current(serial);
+    return Stream.concat(site.cards().predecessors(current).reversed().stream(), Stream.of(current))
+        .map(CustodialCard::serial)
+        .toList();
+  }
+
+  private long heldUnits(String holder) throws LedgerException, IOException {
+    long units = 0;
+    for (String serial : lineage(holder)) {
+      // The ledger comes first, so that a credit that is paid between the two reads is not missed.
+      units += unpaidUnits(serial) + new CardFunds(site).query(serial).units();
+    }
+    return units;
+  }
+
+  private long unpaidUnits(String serial) throws LedgerException {
+    return CashFlow.unpaidCreditUnits(ledger(), address(serial), site.token().symbol());
+  }
+
+  private int lastFunded() throws LedgerException {
+    return fundings().stream().map(Range::of).mapToInt(Range::last).max().orElse(0);
+  }
+
+  private List<SiteAction> fundings() throws LedgerException {
+    return site.actions().of("", FUND, Long.MIN_VALUE, Long.MAX_VALUE);
+  }
+
+  private String serial(int number) {
+    return CardCode.crew(site.keys(), number).serial();
+  }
+
+  private String address(String serial) {
+    return Address.format(site.cards().account(serial));
+  }
+
+  private PrimaryLedger ledger() {
+    return site.ledger().ledger();
+  }
+}

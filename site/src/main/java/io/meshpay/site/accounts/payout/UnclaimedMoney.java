@@ -1,0 +1,145 @@
+package io.meshpay.site.accounts.payout;
+
+import io.meshpay.gateway.ledger.Journal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.gateway.site.Requests;
+import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.site.accounts.action.SiteAction;
+import io.meshpay.site.accounts.card.CrewCards;
+import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.sales.MoneySummary;
+import io.meshpay.site.accounts.sales.SalesSubsystem;
+import io.meshpay.site.contract.LeftoverRequest.BookUnclaimed;
+import io.meshpay.site.contract.LeftoverRequest.Unclaimed;
+import io.meshpay.site.contract.LeftoverRequest.UnclaimedTotals;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Books as income what is still in wallets and on cards after the refund deadline.
+ *
+ * <ul>
+ *   <li>No money moves on the mesh. A late claim is still paid, and a booking under a wrong clock
+ *       harms nobody and can be undone.
+ *   <li>A request names the total, and only the difference is posted, so two treasurers book it
+ *       once.
+ *   <li>Each posting follows from an entry of the action log, which outlives a restore.
+ * </ul>
+ */
+public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew) {
+  private static final String BOOK = "book-unclaimed";
+  private static final String REVERSE = "reverse-unclaimed";
+
+  /** Serves the operations, after it has posted what a restored ledger has forgotten. */
+  public void register(SiteOperations operations) throws LedgerException {
+    for (String action : List.of(BOOK, REVERSE)) {
+      for (SiteAction each : site.actions().of("", action, Long.MIN_VALUE, Long.MAX_VALUE)) {
+        post(each);
+      }
+    }
+    operations.serve(Unclaimed.class, (_, _) -> totals()).serve(BookUnclaimed.class, this::book);
+  }
+
+  private UnclaimedTotals totals() throws LedgerException, IOException {
+    MoneySummary money = sales.countMoney();
+    String obstacle = null;
+    try {
+      requireBookable(money);
+    } catch (SiteRefusal refusal) {
+      obstacle = refusal.code();
+    }
+    return new UnclaimedTotals(money.visitorsUnits(), bookedUnits(), obstacle);
+  }
+
+  private Request.Done book(String caller, BookUnclaimed request)
+      throws SiteRefusal, LedgerException, IOException {
+    String key = BOOK + ":" + request.key();
+    Requests.Preparation<Request.Done> preparation =
+        _ -> {
+          if (site.actions().find(key) != null) {
+            return Request.Done::new; // It was booked before a restore.
+          }
+          if (request.units() != 0) {
+            requireUnclaimed(request.units());
+          }
+          return () -> {
+            long units = request.units() - bookedUnits();
+            site.actions().record(key, caller, units < 0 ? REVERSE : BOOK, "", Math.abs(units), "");
+            post(Objects.requireNonNull(site.actions().find(key)));
+            return new Request.Done();
+          };
+        };
+    return site.requests()
+        .prepareAndDecide(
+            Requests.Key.of(request.key(), caller, BOOK, request), Request.Done.class, preparation)
+        .reply();
+  }
+
+  private void requireUnclaimed(long units) throws SiteRefusal, LedgerException, IOException {
+    // In this order, money that is taken back meanwhile is not counted.
+    boolean hasCrewMoney = crew.haveMoney();
+    MoneySummary money = sales.countMoney();
+    requireBookable(money);
+    if (hasCrewMoney) {
+      throw new SiteRefusal(
+          "CREW_NOT_EMPTY", "crew cards still hold money of your own; take that back first");
+    }
+    if (units != money.visitorsUnits()) {
+      throw new SiteRefusal(
+          "AMOUNT_CHANGED", "wallets and cards now hold another amount; look at it again");
+    }
+  }
+
+  private void requireBookable(MoneySummary money) throws SiteRefusal, LedgerException {
+    site.requireFinalized();
+    site.state().requireRestoreConfirmed();
+    if (!site.state().hasSalesEnded()) {
+      throw new SiteRefusal("SALES_OPEN", "visitors can still spend their money; end sales first");
+    }
+    String deadline = site.plan().refunds().deadline();
+    LocalDate today =
+        LocalDate.ofInstant(
+            Instant.ofEpochMilli(site.ledger().clock().wallMillis()), site.plan().timeZone());
+    if (!deadline.isEmpty() && !today.isAfter(LocalDate.parse(deadline))) {
+      throw new SiteRefusal(
+          "BEFORE_DEADLINE",
+          "visitors have until %s, and the gateway's date is %s; wait, or correct its clock"
+              .formatted(deadline, today));
+    }
+    if (money.status() != MoneySummary.Status.BALANCED) {
+      throw new SiteRefusal(
+          "NOT_BALANCED", "no quorum has confirmed the ledger's figures; see Money in the console");
+    }
+  }
+
+  private long bookedUnits() throws LedgerException {
+    return journal()
+        .movements(Posting.WRITTEN_OFF, site.token().symbol())
+        .getOrDefault(Posting.Kind.DIFFERENCE, 0L);
+  }
+
+  private void post(SiteAction booking) throws LedgerException {
+    Posting posting =
+        new Posting(
+            Posting.Kind.DIFFERENCE,
+            null,
+            Posting.WRITTEN_OFF,
+            Posting.UNCLAIMED,
+            site.token().symbol(),
+            booking.action().equals(BOOK) ? booking.units() : -booking.units(),
+            booking.atMillis());
+    journal().postOnce(posting, Digest.sha256(StandardCharsets.UTF_8.encode(booking.key())));
+  }
+
+  private Journal journal() {
+    return site.ledger().ledger().journal();
+  }
+}

@@ -1,0 +1,124 @@
+package io.meshpay.site.accounts.card;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.site.Request;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.site.accounts.SiteFixture;
+import io.meshpay.site.accounts.desk.CashRecipients;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.contract.DeskCardRequest;
+import io.meshpay.site.contract.DeskCardRequest.CardReplace;
+import io.meshpay.site.contract.DeskCardRequest.Holder;
+import io.meshpay.site.contract.LeftoverRequest.Crew;
+import io.meshpay.site.contract.LeftoverRequest.CrewChange;
+import io.meshpay.site.contract.LeftoverRequest.CrewTotals;
+import io.meshpay.site.contract.LeftoverRequest.EmptyCrew;
+import io.meshpay.site.contract.LeftoverRequest.FundCrew;
+import io.meshpay.site.contract.StallRequest;
+import io.meshpay.site.contract.TillRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class CrewCardsTest extends SiteFixture {
+  private static final CardCode CREW = CardCode.crew(KEYS, 1);
+  private static final CardCode SPARE = CardCode.crew(KEYS, 3);
+
+  private final FundCrew funding = new FundCrew(key(), 1, 2, 10_00);
+
+  @BeforeEach
+  void fundTwoCards() throws Exception {
+    onCreditBooked = this::payCredits;
+    assertEquals(new CrewChange(2, 20_00), call(ORGANISER, funding));
+  }
+
+  @Test
+  void whatIsNotSpentReturnsOnce() throws Exception {
+    call(ORGANISER, funding);
+    call(BAR, new TillRequest.CardPay(CREW.digits(), new UUID(1, 1), 4_00, null, null));
+    call(ORGANISER, new DeskCardRequest.CardBlock(key(), CREW.serial()));
+    EmptyCrew request = new EmptyCrew(key(), 1, 3);
+
+    assertEquals(new CrewChange(2, 16_00), call(ORGANISER, request));
+    assertEquals(new CrewTotals(2, 20_00, 16_00), call(ORGANISER, new Crew()));
+    assertEquals(4_00, accountBalance(Posting.CREW));
+    assertEquals(List.of(), ledger().withdrawals().unpaid(9));
+
+    call(ORGANISER, new FundCrew(key(), 3, 3, 5_00));
+    assertEquals(new CrewChange(2, 16_00), call(ORGANISER, request));
+    assertEquals(5_00, mesh.balance(SPARE.account()));
+  }
+
+  @Test
+  void nothingLeavesExceptAtAStallEvenIfTheLedgerIsLost() throws Exception {
+    assertNotCashable(CREW);
+    loseLedger();
+    assertNotCashable(CREW);
+  }
+
+  private void assertNotCashable(CardCode card) throws Exception {
+    String digits = card.digits();
+    String stub = card.stubCode();
+    for (Request<?> each :
+        List.<Request<?>>of(
+            new Holder.CardMove(key(), digits, stub, null, WALLET, key()),
+            new Holder.CardPayout(key(), digits, stub, null, "Crew DE02120300000000202051", key()),
+            new Holder.CardDonate(key(), digits, stub, null, key()),
+            new DeskCardRequest.CardMove(key(), " " + card.serial(), WALLET),
+            new DeskCardRequest.CardWithdraw(card.serial(), 0, 1, CashRecipients.CARD_RECIPIENT),
+            new DeskCardRequest.CardAddress(card.serial()))) {
+      assertRefused("CREW_CARD", ORGANISER, each);
+    }
+    assertRefused("CARD_KIND", ORGANISER, new CardReplace(card.serial(), CARD.digits()));
+  }
+
+  @Test
+  void aSpareStandsForTheCrewCardThatItReplaces() throws Exception {
+    assertRefused("CARD_KIND", ORGANISER, new CardReplace(CARD.serial(), SPARE.digits()));
+    call(ORGANISER, new CardReplace(CREW.serial(), SPARE.digits()));
+    assertNotCashable(SPARE);
+
+    assertEquals(new CrewChange(2, 2_00), call(ORGANISER, new FundCrew(key(), 1, 3, 1_00)));
+    assertEquals(new CrewChange(1, 11_00), call(ORGANISER, new EmptyCrew(key(), 1, 1)));
+  }
+
+  @Test
+  void aVoidedWithdrawalTakesNothingBack() throws Exception {
+    mesh.withdrawalOutcome = Outcome.VOIDED;
+
+    assertEquals(new CrewChange(0, 0), call(ORGANISER, new EmptyCrew(key(), 1, 1)));
+    assertEquals(20_00, accountBalance(Posting.CREW));
+  }
+
+  @Test
+  void aCreditOnItsWayCountsAsOnTheCard() throws Exception {
+    balanceCapUnits = 15_00;
+    onCreditBooked = () -> {};
+    start();
+    call(ORGANISER, new FundCrew(key(), 2, 2, 5_00));
+
+    assertRefused("CAP_EXCEEDED", ORGANISER, new FundCrew(key(), 1, 3, 1));
+    assertFails(IOException.class, () -> call(ORGANISER, new EmptyCrew(key(), 2, 2)));
+  }
+
+  @Test
+  void fundingNeedsValidNumbersAndAnOpenSite() throws Exception {
+    for (FundCrew each :
+        List.of(
+            new FundCrew(key(), 0, 1, 1),
+            new FundCrew(key(), 2, 1, 1),
+            new FundCrew(key(), 1, 10_000, 1))) {
+      assertFails(IllegalArgumentException.class, () -> call(ORGANISER, each));
+    }
+    call(ORGANISER, new StallRequest.EndSales(key(), true));
+    assertRefused("SALES_ENDED", ORGANISER, new FundCrew(key(), 1, 1, 1));
+    custody().actions().suspectRollback();
+    assertRefused("RESTORE_UNCONFIRMED", ORGANISER, new FundCrew(key(), 1, 1, 1));
+    startUnfinalized();
+    assertRefused("NOT_FINALIZED", ORGANISER, new FundCrew(key(), 1, 1, 1));
+  }
+}

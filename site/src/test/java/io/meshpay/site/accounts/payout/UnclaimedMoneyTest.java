@@ -1,0 +1,108 @@
+package io.meshpay.site.accounts.payout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.site.accounts.SiteFixture;
+import io.meshpay.site.accounts.desk.CashRecipients;
+import io.meshpay.site.contract.DeskCardRequest;
+import io.meshpay.site.contract.LeftoverRequest;
+import io.meshpay.site.contract.LeftoverRequest.BookUnclaimed;
+import io.meshpay.site.contract.LeftoverRequest.Unclaimed;
+import io.meshpay.site.contract.LeftoverRequest.UnclaimedTotals;
+import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.StallRequest;
+import io.meshpay.site.contract.TillRequest;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class UnclaimedMoneyTest extends SiteFixture {
+  @BeforeEach
+  void leaveMoneyOnACardUntilTheDeadlineHasPassed() throws Exception {
+    refundTerms = new TillRequest.RefundTerms("", "2099-08-31", "");
+    nowMillis = Instant.parse("2099-09-01T00:00:00Z").toEpochMilli();
+    start();
+    ledger().book(List.of(new Credit("c", Address.format(CARD.account()), "USD", 7_00, "")));
+    payCredits();
+    endSales(true);
+  }
+
+  private void endSales(boolean hasEnded) throws Exception {
+    call(ORGANISER, new StallRequest.EndSales(key(), hasEnded));
+  }
+
+  private BookUnclaimed booking(long units) {
+    return new BookUnclaimed(key(), units);
+  }
+
+  @Test
+  void twoTreasurersBookItOnce() throws Exception {
+    call(ORGANISER, booking(7_00));
+    call("colleague", booking(7_00));
+
+    assertEquals(new UnclaimedTotals(7_00, 7_00, null), call(ORGANISER, new Unclaimed()));
+    assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
+  }
+
+  @Test
+  void aLateClaimIsPaidAndTheNextBookingGivesItBack() throws Exception {
+    BookUnclaimed first = booking(7_00);
+    call(ORGANISER, first);
+    call(
+        ORGANISER,
+        new DeskCardRequest.CardWithdraw(CARD.serial(), 0, 2_00, CashRecipients.CARD_RECIPIENT));
+    assertEquals(1, ledger().withdrawals().payable(9).size());
+    assertTrue(notes().getFirst().startsWith("2.00 USD was claimed after"));
+
+    assertRefused("AMOUNT_CHANGED", ORGANISER, booking(7_00));
+    call(ORGANISER, booking(5_00));
+    assertEquals(List.of(), notes());
+
+    loseLedger();
+    call(ORGANISER, first);
+    assertEquals(-5_00, accountBalance(Posting.UNCLAIMED));
+  }
+
+  private List<String> notes() throws Exception {
+    return call(ORGANISER, new PayoutRequest.FinalReport()).notes();
+  }
+
+  @Test
+  void aBookingUnderAWrongClockCanBeUndone() throws Exception {
+    call(ORGANISER, booking(7_00));
+    nowMillis--;
+
+    assertRefused("BEFORE_DEADLINE", ORGANISER, booking(7_00));
+    call(ORGANISER, booking(0));
+    assertEquals(new UnclaimedTotals(7_00, 0, "BEFORE_DEADLINE"), call(ORGANISER, new Unclaimed()));
+  }
+
+  @Test
+  void salesMustHaveEndedAndCrewCardsBeEmpty() throws Exception {
+    endSales(false);
+    assertRefused("SALES_OPEN", ORGANISER, booking(7_00));
+    call(ORGANISER, new LeftoverRequest.FundCrew(key(), 1, 1, 1_00));
+    payCredits();
+    endSales(true);
+    assertRefused("CREW_NOT_EMPTY", ORGANISER, booking(8_00));
+
+    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, 1));
+    call(ORGANISER, booking(7_00));
+    assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
+  }
+
+  @Test
+  void onlyConfirmedFiguresAreBooked() throws Exception {
+    mesh.queriesLeft = 0;
+    assertRefused("NOT_BALANCED", ORGANISER, booking(7_00));
+    custody().actions().suspectRollback();
+    assertRefused("RESTORE_UNCONFIRMED", ORGANISER, booking(7_00));
+    startUnfinalized();
+    assertRefused("NOT_FINALIZED", ORGANISER, booking(7_00));
+  }
+}
