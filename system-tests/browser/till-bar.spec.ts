@@ -116,7 +116,7 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await expect(product(page, 'Cider')).toBeVisible();
     await page.route('**/api/till/*', (route) => route.abort());
     await page.reload();
-    await expect(main).toContainText('cards and refunds are paused');
+    await expect(page.getByText('cards and refunds are paused')).toBeVisible();
     await sell(page, 'Cider');
     await expect(main).toContainText('Cards are paused. Phones still pay.');
   });

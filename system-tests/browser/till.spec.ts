@@ -82,7 +82,8 @@ test('a wrong amount, a double payment and a payment after cancelling are report
   await button(page, 'Done').click();
   await expectCents(first, 1000n);
   await button(page, 'Back').click();
-  await button(page, 'Cancel sale').click();
+  await expect(heading(page, 'Refunded')).toBeVisible();
+  await button(page, 'Close sale').click();
   await expect(button(page, 'Open (0)')).toBeVisible();
 
   await customers.pay(second, link);

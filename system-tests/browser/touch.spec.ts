@@ -11,7 +11,17 @@ import { seedToWords } from '../../browser/client/src/protocol/recovery.js';
 import { expectFits } from './layout.js';
 import { enterAskedWords } from './onboarding.js';
 import { expect, expectAccessible, meshpay } from './site.js';
-import { type Customers, charge, expectCents, openTill, row, test } from './till-page.js';
+import {
+  type Customers,
+  charge,
+  expectCents,
+  logIn,
+  openTill,
+  product,
+  row,
+  sell,
+  test,
+} from './till-page.js';
 import {
   button,
   expectBalance,
@@ -27,10 +37,11 @@ test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 
 /** Taps a button, and taps the same spot again as soon as the next screen has appeared. */
 async function tapTwice(page: Page, target: Locator, nextTitle: string): Promise<void> {
+  await target.tap({ trial: true });
   const box = await target.boundingBox();
   if (!box) throw new Error('the button is not on the screen');
   // The page's timers stand still, so that a slow machine cannot outlast the guard.
-  await page.clock.pauseAt(Date.now() + 2000);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000);
   await page.touchscreen.tap(box.x + 0.75 * box.width, box.y + box.height / 2);
   await expect
     .poll(
@@ -48,6 +59,30 @@ async function tapTwice(page: Page, target: Locator, nextTitle: string): Promise
   await expect(page.locator('.tap-shield')).toHaveCount(0);
   await expectScreen(page, nextTitle);
 }
+
+/** Taps one spot twice, whatever is there by then. Playwright's own `tap` would follow the button. */
+async function doubleTap(target: Locator, between?: () => Promise<void>): Promise<void> {
+  const page = target.page();
+  await target.scrollIntoViewIfNeeded();
+  await expect(page.locator('.tap-shield')).toHaveCount(0);
+  const box = await target.boundingBox();
+  if (!box) throw new Error('the button is not on the screen');
+  const tap = (): Promise<void> =>
+    page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
+  await tap();
+  await between?.();
+  await tap();
+  expect(await target.boundingBox()).toEqual(box);
+}
+
+const MENU = Object.entries({
+  Beer: 'Pils,Wheat beer,Pale ale,Shandy,Cider,Alcohol-free wheat beer',
+  Wine: 'White wine,Red wine,Spritz',
+  Spirits: 'Gin and tonic,Rum and cola,Whisky sour,Mojito,Moscow mule,Shot',
+  Soft: 'Mate,Lemonade,Apfelschorle,Orange juice,Ginger ale,Coffee,Tea,Cola,Water',
+}).flatMap(([category, names]) =>
+  names.split(',').map((name) => ({ name, category, priceUnits: '300', depositUnits: '200' })),
+);
 
 /** Signs a payment of the key's first sequence number, and asks these authorities to vote for it. */
 async function requestVotes(
@@ -204,6 +239,126 @@ test('the till fits, keeps a sale through a second tap, and follows Back and Ent
     await row(page, 'Tea').click();
     await page.goBack();
     await expectScreen(page, 'Today’s takings');
+  });
+});
+
+test('two quick taps get what was under the finger, in each state of the till @https', async ({
+  page,
+  context,
+  site,
+  customers,
+}) => {
+  const [terminal, customer] = await Promise.all([
+    site.addStall('Night bar'),
+    customers.funded('99'),
+  ]);
+  await site.addProducts(terminal.stallId, MENU);
+  await page.clock.install();
+  await logIn(page, terminal, 'Night bar');
+  const [water, cup] = [product(page, 'Water'), product(page, 'Deposit back')];
+  const basket = page.locator('.till-summary bdi');
+  const checkLogin = (): Promise<unknown> => page.evaluate(`dispatchEvent(new Event('online'))`);
+  async function pay(...names: string[]): Promise<void> {
+    await customers.pay(customer, await sell(page, ...names));
+    await expectScreen(page, 'Paid');
+  }
+
+  await test.step('24 products and the cups are in view', async () => {
+    for (const each of [product(page, 'Pils'), water, cup])
+      await expect(each).toBeInViewport({ ratio: 0.99 });
+    await doubleTap(water);
+    await doubleTap(cup);
+    await expect(basket).toHaveText('2× Water · Deposit 4.00 · Deposit back −4.00');
+    await expectAccessible(page);
+    await expectFits(page);
+  });
+
+  await test.step('on "Paid", also in a list that has scrolled', async () => {
+    await pay();
+    await page.setViewportSize({ width: 320, height: 480 });
+    await doubleTap(water);
+    await expect(basket).toHaveText('2× Water · Deposit 4.00');
+    await page.setViewportSize({ width: 390, height: 664 });
+    await pay();
+    await doubleTap(cup);
+    await doubleTap(page.getByRole('tab', { name: 'Wine' }));
+    await doubleTap(product(page, 'Spritz'));
+    await expect(basket).toHaveText('2× Spritz · Deposit 4.00 · Deposit back −4.00');
+  });
+
+  await test.step('in the basket, on a phone and beside the products', async () => {
+    await tapTwice(page, button(page, /^Basket/), 'Basket');
+    for (let i = 0; i < 2; i++) await doubleTap(button(page, 'One less Spritz'));
+    await expect(button(page, /^Pay out 4\.00/)).toBeVisible();
+    await button(page, 'Back').click();
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await doubleTap(water);
+    for (let i = 0; i < 2; i++) await doubleTap(button(page, 'One less Deposit back'));
+    await expect(basket).toHaveText('2× Water · Deposit 4.00');
+    await expectAccessible(page);
+    await page.setViewportSize({ width: 390, height: 664 });
+  });
+
+  await test.step('while the Wi-Fi is lost, and while marking what is sold out', async () => {
+    await doubleTap(water, async () => {
+      await context.setOffline(true);
+      await expect(page.getByText('Don’t ask again for this network”. If')).toBeVisible();
+    });
+    await expect(basket).toHaveText('4× Water · Deposit 8.00');
+    await doubleTap(button(page, 'Sold out'));
+    await doubleTap(product(page, 'Mate'));
+    await product(page, 'Cider').tap();
+    await expectAccessible(page);
+    await button(page, 'Done').click();
+    await expect(page.locator('.till-sold-out')).toHaveText(['Cider Sold out']);
+    await doubleTap(product(page, 'Cider'));
+    await expect(basket).toHaveText('4× Water · Deposit 8.00');
+  });
+
+  await test.step('the mark reaches the gateway, where another till can lift it', async () => {
+    const sent = page.waitForResponse(
+      (each) => each.request().postData() === '{"name":"Cider","soldOut":true}',
+    );
+    await context.setOffline(false);
+    expect((await sent).status()).toBe(200);
+    await page.evaluate(async (login) => {
+      const body = JSON.stringify({ name: 'Cider', soldOut: false });
+      await fetch('/api/till/sold-out', {
+        method: 'POST',
+        headers: { Authorization: `Bearer ${login}` },
+        body,
+      });
+    }, terminal.login);
+    await checkLogin();
+    await expect(product(page, 'Cider')).toBeEnabled();
+  });
+
+  await test.step('a button that a new price list pushes under the finger ignores the tap', async () => {
+    const pils = await product(page, 'Pils').boundingBox();
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000);
+    await site.gatewayApi('/console/edit-product', { stallId: terminal.stallId, before: MENU[0] });
+    await checkLogin();
+    await expect(product(page, 'Pils')).toHaveCount(0);
+    await page.touchscreen.tap((pils?.x ?? NaN) + 20, (pils?.y ?? NaN) + 20);
+    await page.clock.resume();
+    await doubleTap(water);
+    await expect(basket).toHaveText('6× Water · Deposit 12.00');
+  });
+
+  await test.step('on the keypad, and in the open sales, the takings and the stall’s menu', async () => {
+    await button(page, 'Keypad').click();
+    await doubleTap(button(page, '1'));
+    await expectFits(page);
+    await tapTwice(page, button(page, /^Charge 41\.00/), 'Scan to pay');
+    await tapTwice(page, button(page, 'Keep open'), 'Night bar');
+    await tapTwice(page, button(page, 'Open (1)'), 'Open sales');
+    await tapTwice(page, row(page, 'Water'), 'Scan to pay');
+    await button(page, 'Cancel sale').click();
+    await button(page, 'Takings').click();
+    await tapTwice(page, row(page, 'Water').first(), 'Payment');
+    for (let i = 0; i < 2; i++) await button(page, 'Back').click();
+    await button(page, 'Stall').click();
+    await tapTwice(page, row(page, 'Log out'), 'Log out');
   });
 });
 

@@ -27,6 +27,24 @@ it('accepts a signed list, also in a later epoch', () => {
   });
 });
 
+it('takes the unsigned category and colour only if it can show them', () => {
+  const world = new World();
+  const read = (appearance: object) =>
+    verifyPriceList(world.committee, stall, {
+      ...signedIn(world),
+      products: [{ ...tea, ...appearance }],
+    })?.products[0];
+  expect(read({ category: 'Hot', colour: 'red' })).toMatchObject({
+    category: 'Hot',
+    colour: 'red',
+  });
+  expect(read({ category: {}, colour: 'mauve' })).toEqual({
+    name: 'Tee',
+    price: 250n,
+    deposit: 100n,
+  });
+});
+
 it('refuses another stall’s list, and every changed or damaged field', () => {
   const world = new World();
   const signed = signedIn(world);

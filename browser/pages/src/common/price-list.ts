@@ -8,14 +8,41 @@ export interface Product {
   readonly deposit: bigint;
 }
 
+/** The gateway's `ProductColours`, in the order in which categories without a colour get them. */
+export const COLOURS = [
+  'yellow',
+  'red',
+  'blue',
+  'purple',
+  'orange',
+  'teal',
+  'pink',
+  'brown',
+  'green',
+  'grey',
+] as const;
+export type Colour = (typeof COLOURS)[number];
+
+/** The category and the colour are not signed, and decide only how the button looks. */
+export interface ListedProduct extends Product {
+  readonly category?: string;
+  readonly colour?: Colour;
+}
+
 export interface PriceList {
   readonly revision: number;
-  readonly products: readonly Product[];
+  readonly products: readonly ListedProduct[];
 }
 
 interface SignedPriceList {
   readonly revision: number;
-  readonly products: readonly { name: string; priceUnits: string; depositUnits: string }[];
+  readonly products: readonly {
+    name: string;
+    priceUnits: string;
+    depositUnits: string;
+    category?: unknown;
+    colour?: unknown;
+  }[];
   readonly gateway: number;
   readonly signature: string;
 }
@@ -34,11 +61,15 @@ export function verifyPriceList(
     const gateway = committee.gateways[signed.gateway];
     // The thief of a revoked key could sign any price.
     if (!gateway || gateway.retired || !Number.isInteger(signed.revision)) return undefined;
-    const products = signed.products.map(({ name, priceUnits, depositUnits }) => ({
-      name,
-      price: BigInt(priceUnits),
-      deposit: BigInt(depositUnits),
-    }));
+    const products = signed.products.map(
+      ({ name, priceUnits, depositUnits, category, colour }) => ({
+        name,
+        price: BigInt(priceUnits),
+        deposit: BigInt(depositUnits),
+        category: typeof category === 'string' ? category : undefined,
+        colour: COLOURS.find((each) => each === colour),
+      }),
+    );
     const body = concatBytes(stall, i64(BigInt(signed.revision)), ...products.map(encode));
     return verify(gateway.key, committee.signedMessage('prices', body), fromHex(signed.signature))
       ? { revision: signed.revision, products }

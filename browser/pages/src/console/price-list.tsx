@@ -4,14 +4,16 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatTypedAmount } from '../common/amounts.js';
 import { TextField, useLocale } from '../common/index.js';
+import { COLOURS } from '../common/price-list.js';
+import '../common/styles/product-colours.css';
 
 import { CommandForm } from './command.js';
 import { Loaded, useLive } from './live.js';
 import type { Command } from './outbox.js';
 import type { Action, Product, Stall } from './responses.js';
 import { useFigures, useSession } from './session.js';
-import { useText } from './text/products.js';
-import { NumberField, OpensForm, Panel, parseNumber, Table } from './ui.js';
+import { useColourName, useText } from './text/products.js';
+import { Choice, NumberField, OpensForm, Panel, parseNumber, Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
 
@@ -54,7 +56,11 @@ export function PriceListPanel({ stall }: { stall: Stall }): VNode {
               columns={[t.product, t.price, t.deposit, '']}
               rowKeys={products.map(({ name }) => name)}
               rows={products.map((product) => [
-                product.name,
+                <>
+                  {product.colour && <span class="swatch" data-colour={product.colour} />}
+                  <bdi>{product.name}</bdi>
+                  {product.category && <span class="muted"> · {product.category}</span>}
+                </>,
                 amount(product.priceUnits),
                 product.depositUnits > 0n && amount(product.depositUnits),
                 <div class="inline">
@@ -86,8 +92,14 @@ function ProductForm(props: { stall: Stall; products: Product[]; before?: Produc
     name: before?.name ?? '',
     price: before ? formatTypedAmount(before.priceUnits, decimals, locale) : '',
     deposit: before?.depositUnits ? formatTypedAmount(before.depositUnits, decimals, locale) : '',
+    category: before?.category ?? '',
     position: String(firstPlace),
   });
+  const colourNames = useColourName();
+  const [colour, setColour] = useState<keyof typeof colourNames>(
+    COLOURS.find((each) => each === before?.colour) ?? 'automatic',
+  );
+  const categories = [...new Set(products.flatMap(({ category }) => category ?? []))];
   const field = (name: keyof typeof typed) => ({
     label: t[name],
     value: typed[name],
@@ -102,8 +114,14 @@ function ProductForm(props: { stall: Stall; products: Product[]; before?: Produc
   const command =
     name && isPlace && priceUnits !== undefined && depositUnits !== undefined
       ? toCommand(stall, {
-          before,
-          after: { name, priceUnits, depositUnits },
+          before: before && { category: '', colour: '', ...before },
+          after: {
+            name,
+            priceUnits,
+            depositUnits,
+            category: typed.category.trim(),
+            colour: colour === 'automatic' ? '' : colour,
+          },
           position: place === firstPlace ? undefined : place - 1,
         })
       : undefined;
@@ -112,6 +130,21 @@ function ProductForm(props: { stall: Stall; products: Product[]; before?: Produc
       <TextField {...field('name')} maxLength={64} />
       <NumberField {...field('price')} />
       <NumberField {...field('deposit')} hint={t.depositHint} />
+      <TextField
+        {...field('category')}
+        maxLength={64}
+        hint={categories.length > 0 ? t.categoriesInUse(categories.join(', ')) : t.categoryHint}
+      />
+      <div>
+        <span class="field-label">{t.colour}</span>
+        <Choice
+          label={t.colour}
+          options={['automatic', ...COLOURS]}
+          names={colourNames}
+          value={colour}
+          onChange={setColour}
+        />
+      </div>
       <TextField
         {...field('position')}
         inputMode="decimal"
@@ -127,9 +160,11 @@ function ProductForm(props: { stall: Stall; products: Product[]; before?: Produc
 export function usePriceChanges(): (changes: NonNullable<Action['products']>) => string {
   const t = useText();
   const { amount } = useFigures();
-  const describe = ({ name, priceUnits, depositUnits }: Product): string => {
+  const colourNames: Record<string, string> = useColourName();
+  const describe = ({ name, priceUnits, depositUnits, category, colour }: Product): string => {
     const price = amount(priceUnits);
-    return `${name} ${depositUnits > 0n ? t.withDeposit(price, amount(depositUnits)) : price}`;
+    const priced = `${name} ${depositUnits > 0n ? t.withDeposit(price, amount(depositUnits)) : price}`;
+    return [priced, category, colour && colourNames[colour]].filter(Boolean).join(', ');
   };
   return (changes) => {
     return (['removed', 'added'] as const)

@@ -1,17 +1,8 @@
 import type { Token } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { formatNumber } from '../common/amounts.js';
-import {
-  AmountField,
-  Button,
-  List,
-  Money,
-  Row,
-  Screen,
-  useFormat,
-  useLocale,
-} from '../common/index.js';
+import { AmountField, Button, List, Money, Row, Screen, useLocale } from '../common/index.js';
 import {
   type Basket,
   EMPTY_BASKET,
@@ -42,7 +33,6 @@ export function BasketScreen(props: {
 }): VNode {
   const { basket, token, onEdit, onBack } = props;
   const t = useSaleText();
-  const f = useFormat();
   // The field keeps its own text, so a suggestion replaces the field.
   const [suggestionCount, setSuggestionCount] = useState(0);
   const setTip = (tip = 0n): void => onEdit((old) => ({ ...old, tip }));
@@ -65,35 +55,7 @@ export function BasketScreen(props: {
 
   return (
     <Screen title={t.basket} onBack={onBack} actions={props.children}>
-      <List>
-        {basket.lines.map((line) => (
-          <LineRow
-            key={`${line.name} ${line.price} ${line.deposit}`}
-            name={line.name}
-            detail={
-              f.money(line.price, token) +
-              (line.deposit > 0n ? ` + ${t.deposit} ${f.money(line.deposit, token)}` : '')
-            }
-            quantity={line.quantity}
-            onAdd={(count) => onEdit((old) => addProduct(old, line, count))}
-          />
-        ))}
-        {basket.returns.map(({ deposit, quantity }) => (
-          <LineRow
-            key={String(deposit)}
-            name={t.depositBack}
-            detail={f.money(-deposit, token)}
-            quantity={quantity}
-            onAdd={(count) => onEdit((old) => addReturn(old, deposit, count))}
-          />
-        ))}
-        {basket.keypad > 0n && (
-          <Row
-            title={basket.description || t.otherAmount}
-            end={<Money amount={basket.keypad} token={token} />}
-          />
-        )}
-      </List>
+      <BasketLines basket={basket} token={token} onEdit={onEdit} />
       <AmountField
         key={suggestionCount}
         label={t.tip}
@@ -124,12 +86,54 @@ export function BasketScreen(props: {
   );
 }
 
-function LineRow(props: {
+/** The lines of a basket. One that is counted down to zero stays, so that the others do not move. */
+export function BasketLines(props: { basket: Basket; token: Token; onEdit: EditBasket }): VNode {
+  const { basket, token, onEdit } = props;
+  const t = useSaleText();
+  const { number } = useWording(token);
+  const rows = useRef(new Map<string, LineProps>()).current;
+  if (basket === EMPTY_BASKET) rows.clear();
+  for (const row of rows.values()) row.quantity = 0;
+  for (const line of basket.lines) {
+    const { name, price, deposit, quantity } = line;
+    rows.set(`${name} ${price} ${deposit}`, {
+      name,
+      detail: deposit > 0n ? `${number(price)} + ${t.deposit} ${number(deposit)}` : number(price),
+      quantity,
+      onAdd: (count) => onEdit((old) => addProduct(old, line, count)),
+    });
+  }
+  for (const { deposit, quantity } of basket.returns) {
+    rows.set(String(deposit), {
+      name: t.depositBack,
+      detail: number(-deposit),
+      quantity,
+      onAdd: (count) => onEdit((old) => addReturn(old, deposit, count)),
+    });
+  }
+  return (
+    <List>
+      {[...rows].map(([key, row]) => (
+        <LineRow key={key} {...row} />
+      ))}
+      {basket.keypad > 0n && (
+        <Row
+          title={basket.description || t.otherAmount}
+          end={<Money amount={basket.keypad} token={token} />}
+        />
+      )}
+    </List>
+  );
+}
+
+interface LineProps {
   name: string;
   detail: string;
   quantity: number;
   onAdd: (count: number) => void;
-}): VNode {
+}
+
+function LineRow(props: LineProps): VNode {
   const { name, onAdd } = props;
   const t = useSaleText();
   const stepper = (
@@ -143,5 +147,7 @@ function LineRow(props: {
       </button>
     </span>
   );
-  return <Row title={name} detail={props.detail} end={stepper} />;
+  return (
+    <Row title={props.quantity > 0 ? name : <s>{name}</s>} detail={props.detail} end={stepper} />
+  );
 }

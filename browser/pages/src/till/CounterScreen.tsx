@@ -4,6 +4,7 @@ import { useMemo, useState } from 'preact/hooks';
 import {
   Button,
   Icon,
+  type IconName,
   Keypad,
   Money,
   Notice,
@@ -15,16 +16,19 @@ import {
   useOnline,
   useSite,
 } from '../common/index.js';
-import { type Product, verifyPriceList } from '../common/price-list.js';
+import { type ListedProduct, verifyPriceList } from '../common/price-list.js';
 import { saleId } from '../common/sale-id.js';
-import { BasketScreen, type EditBasket, useWording } from './BasketScreen.js';
-import { ProductGrid } from './ProductGrid.js';
+import { readPreference, writePreference } from '../common/storage/preferences.js';
+import { BasketLines, BasketScreen, type EditBasket, useWording } from './BasketScreen.js';
+import { CupButtons, ProductGrid } from './ProductGrid.js';
 import { ReturnScreen } from './ReturnScreen.js';
 import { CardBalance, Items } from './SaleScreen.js';
 import {
   type Basket,
   EMPTY_BASKET,
   LINES_MAX,
+  addProduct,
+  addReturn,
   describe,
   isItemised,
   netReturnOf,
@@ -54,7 +58,7 @@ export interface Draft {
 export function useProducts(
   model: TillModel,
   session: TillSession | undefined,
-): readonly Product[] {
+): readonly ListedProduct[] {
   const { committee, publicKey } = model.account;
   const signed = session?.login.priceList;
   return useMemo(
@@ -63,12 +67,45 @@ export function useProducts(
   );
 }
 
-/** The till's home screen, where a sale starts. */
+function isOverReturnLimit(session: TillSession | undefined, basket: Basket): boolean {
+  const limit = session?.login.returnRemainingUnits;
+  return limit !== undefined && netReturnOf(basket) > BigInt(limit);
+}
+
+/** What hinders the next sale. The status bar shows it, because a notice would move the buttons. */
+export function useCounterWarnings(
+  model: TillModel,
+  session: TillSession | undefined,
+  basket: Basket,
+): string[] {
+  const t = { ...useText(), ...useLoginText(), ...useSaleText() };
+  const f = useFormat();
+  const isOnline = useOnline();
+  const token = session && model.account.committee.tokenBySymbol(session.login.token);
+  const returnLimit = BigInt(session?.login.returnRemainingUnits ?? 0);
+  const openCount = model.ledger.sales.filter(({ isOpen }) => isOpen).length;
+  return [
+    openCount >= OPEN_SALES_MAX && t.tooManySales(OPEN_SALES_MAX),
+    basket.lines.length >= LINES_MAX && t.basketFull,
+    token &&
+      isOverReturnLimit(session, basket) &&
+      (totalOf(basket) < 0n
+        ? t.returnLimitHelp(f.money(returnLimit, token))
+        : t.saleOverReturnLimit),
+    model.pendingOrder && !model.isFrozen && t.refundPendingHelp,
+    isOnline && session?.isGatewayDown && t.gatewayDown,
+  ].filter((text) => typeof text === 'string');
+}
+
+/**
+ * The till's home screen, where a sale starts. Its buttons keep their elements and places while it
+ * shows "Paid", fills a basket or marks what is sold out.
+ */
 export function CounterScreen(props: {
   model: TillModel;
   session: TillSession | undefined;
   checkout: Checkout;
-  products: readonly Product[];
+  products: readonly ListedProduct[];
   open: readonly SaleState[];
   /** A paid sale to show until the next one starts. */
   paid: SaleState | undefined;
@@ -88,31 +125,39 @@ export function CounterScreen(props: {
   const tokens = site.committee.tokens.filter(({ symbol }) => symbol === (login?.token ?? symbol));
   const signedName = useAwaitedStallName(model.account.publicKey, login === undefined);
   const hasEnded = login?.salesEnded ?? (site.salesEnded && signedName !== undefined);
-  const isGatewayDown = useOnline() && session?.isGatewayDown;
   const lastToken = model.ledger.sales.at(-1)?.sale.request.token;
   const token = (draft.token ?? lastToken ?? tokens[0]) as Token;
   const words = useWording(token);
   const [page, setPage] = useState<'basket' | 'return'>();
+  const [isMarking, setMarking] = useState(false);
   const deposits = login?.deposits?.map(({ units }) => BigInt(units)) ?? [
     ...new Set(products.map(({ deposit }) => deposit).filter((each) => each > 0n)),
   ];
   const hasButtons = products.length + deposits.length > 0;
-  const hasKeypad =
-    !paid && !hasEnded && (!hasButtons || (draft.hasKeypad ?? products.length === 0));
+  const hasProducts = products.length > 0 && !hasEnded;
+  // A stall without products sells by keypad, or only takes cups back. Its till remembers which.
+  const startPreference = `till-start.${model.account.address}`;
+  const startsOnKeypad = products.length === 0 && readPreference(startPreference) !== 'cups';
+  const hasKeypad = !paid && !hasEnded && (!hasButtons || (draft.hasKeypad ?? startsOnKeypad));
+  const hasOnlyCups = !hasKeypad && !hasProducts;
   const isClosed = hasEnded && deposits.length === 0;
-  const returnLimit = login?.returnRemainingUnits;
-  const isOverLimit = returnLimit !== undefined && netReturnOf(basket) > BigInt(returnLimit);
   const isFull = open.length >= OPEN_SALES_MAX;
   const total = totalOf(basket);
   const edit: EditBasket = (change) => onDraft((old) => ({ ...old, basket: change(old.basket) }));
-  const showKeypad = (shown: boolean): void => onDraft((old) => ({ ...old, hasKeypad: shown }));
+
+  function showKeypad(shown: boolean): void {
+    leavePaid();
+    if (products.length === 0) writePreference(startPreference, shown ? 'keypad' : 'cups');
+    onDraft((old) => ({ ...old, hasKeypad: shown }));
+  }
+
+  function add(change: (basket: Basket) => Basket): void {
+    leavePaid();
+    onDraft((old) => ({ ...old, hasKeypad, basket: change(old.basket) }));
+  }
 
   function clear(): void {
-    // A stall that only takes cups back keeps its buttons.
-    onDraft((old) => ({
-      basket: EMPTY_BASKET,
-      hasKeypad: products.length === 0 ? old.hasKeypad : undefined,
-    }));
+    onDraft(() => ({ basket: EMPTY_BASKET }));
     setPage(undefined);
   }
 
@@ -138,7 +183,8 @@ export function CounterScreen(props: {
   }
 
   function mainButton(): VNode {
-    if (isOverLimit) return <Button disabled>{t.overReturnLimit}</Button>;
+    if (total < 0n && isOverReturnLimit(session, basket))
+      return <Button disabled>{t.overReturnLimit}</Button>;
     if (total > 0n) {
       return (
         <Button disabled={isFull || hasEnded} onClick={charge}>
@@ -150,8 +196,7 @@ export function CounterScreen(props: {
       return <Button onClick={() => setPage('return')}>{t.payOut(f.money(-total, token))}</Button>;
     }
     if (isItemised(basket)) return <Button onClick={setOff}>{t.nothingToPay}</Button>;
-    if (hasEnded || (!hasKeypad && products.length === 0))
-      return <Button disabled>{t.countCups}</Button>;
+    if (hasOnlyCups) return <Button disabled>{t.countCups}</Button>;
     return <Button disabled>{hasKeypad ? t.enterAmount : t.chooseProducts}</Button>;
   }
 
@@ -175,58 +220,90 @@ export function CounterScreen(props: {
     );
   }
 
-  const actions = paid ? (
-    <>
-      <Items sale={paid.sale} />
-      <Button onClick={leavePaid}>{t.nextSale}</Button>
-    </>
-  ) : (
-    <>
-      {!hasKeypad && (
-        <div class="till-tools">
-          {!hasEnded && (
-            <button type="button" onClick={() => showKeypad(true)}>
-              {t.keypad}
-            </button>
-          )}
+  const tipButton = (
+    <button type="button" onClick={() => setPage('basket')}>
+      {basket.tip > 0n ? `${t.tip} ${words.number(basket.tip)}` : t.tip}
+    </button>
+  );
+  const cups = (
+    <CupButtons
+      {...{ deposits, basket, token }}
+      isLarge={hasOnlyCups}
+      disabled={isMarking}
+      onCup={(deposit) => add((old) => addReturn(old, deposit))}
+    />
+  );
+
+  function actions(): VNode {
+    if (paid) {
+      return (
+        <>
+          <div class="till-note">
+            <Icon name="check" />
+            <Items sale={paid.sale} />
+          </div>
+          <Button onClick={leavePaid}>{t.nextSale}</Button>
+        </>
+      );
+    }
+    if (isMarking) {
+      return (
+        <>
+          <div class="till-note">
+            <Icon name="ban" />
+            <p>{t.soldOutHelp}</p>
+          </div>
+          <Button onClick={() => setMarking(false)}>{t.done}</Button>
+        </>
+      );
+    }
+    return (
+      <>
+        {hasButtons && (
           <button type="button" class="till-summary" onClick={() => setPage('basket')}>
             {t.basket} <bdi>{describe(basket, words)}</bdi>
           </button>
-        </div>
-      )}
-      {mainButton()}
-    </>
+        )}
+        {hasProducts && (
+          <div class="till-basket">
+            <BasketLines basket={basket} token={token} onEdit={edit} />
+            <div class="till-tools">
+              {tipButton}
+              <button type="button" onClick={clear}>
+                {t.emptyBasket}
+              </button>
+            </div>
+          </div>
+        )}
+        {mainButton()}
+      </>
+    );
+  }
+
+  const title = isMarking ? t.markSoldOut : (login?.stall.name ?? signedName ?? t.newSale);
+  const aside = paid ? (
+    <div class="till-paid" role="status">
+      <Money amount={paid.sale.request.amount} token={paid.sale.request.token} />
+      <CardBalance checkout={props.checkout} sale={paid.sale} />
+    </div>
+  ) : (
+    !isMarking && <Menu open={open} onShow={onShow} />
   );
-  // The product buttons keep their elements and places from "Paid" to the next sale.
   return (
     <Screen
-      title={paid ? t.paid : (login?.stall.name ?? signedName ?? t.newSale)}
+      class={hasProducts ? 'till-counter till-counter-wide' : 'till-counter'}
+      title={paid ? t.paid : title}
       tone={paid && 'success'}
-      actions={!isClosed && actions}
+      aside={aside}
+      onBack={isMarking ? () => setMarking(false) : undefined}
+      actions={!isClosed && actions()}
     >
-      {paid ? (
-        <div class="till-paid" role="status">
-          <Money amount={paid.sale.request.amount} token={paid.sale.request.token} />
-          <CardBalance checkout={props.checkout} sale={paid.sale} />
-        </div>
-      ) : (
-        <Menu open={open} onShow={onShow} />
-      )}
-      {isFull && <Notice kind="warning">{t.tooManySales(OPEN_SALES_MAX)}</Notice>}
-      {basket.lines.length >= LINES_MAX && <Notice kind="warning">{t.basketFull}</Notice>}
-      {model.pendingOrder && !model.isFrozen && (
-        <Notice kind="warning">{t.refundPendingHelp}</Notice>
-      )}
-      {isGatewayDown && <Notice kind="warning">{t.gatewayDown}</Notice>}
-      {isOverLimit && (
-        <Notice kind="warning">{t.returnLimitHelp(f.money(BigInt(returnLimit), token))}</Notice>
-      )}
       {hasEnded && (
         <Notice kind="info">
           <strong>{t.salesEnded}.</strong> {isClosed ? t.salesEndedHelp : t.returnsContinue}
         </Notice>
       )}
-      {hasKeypad ? (
+      {hasKeypad && (
         <>
           <TokenPicker
             tokens={tokens}
@@ -248,32 +325,75 @@ export function CounterScreen(props: {
               compact
               maxLength={DESCRIPTION_CHARACTERS_MAX}
             />
-            {hasButtons && (
-              <button type="button" onClick={() => showKeypad(false)}>
-                {products.length > 0 ? t.products : t.cups}
-              </button>
-            )}
-            {products.length === 0 && (
-              <button type="button" onClick={() => setPage('basket')}>
-                {basket.tip > 0n ? `${t.tip} ${words.number(basket.tip)}` : t.tip}
-              </button>
-            )}
+            {products.length === 0 && tipButton}
           </div>
         </>
-      ) : (
+      )}
+      {!hasKeypad && hasProducts && (
         <ProductGrid
-          products={hasEnded ? [] : products}
-          deposits={deposits}
-          basket={basket}
-          token={token}
-          onEdit={(change) => {
-            leavePaid();
-            showKeypad(false);
-            edit(change);
+          {...{ products, basket, token, isMarking }}
+          isSoldOut={(name) => session?.isSoldOut(name) === true}
+          onProduct={(product) => {
+            if (isMarking) void session?.toggleSoldOut(product.name);
+            else add((old) => addProduct(old, product));
           }}
+          onCategory={leavePaid}
         />
       )}
+      {hasOnlyCups && cups}
+      {hasButtons && !hasEnded && (
+        <div class="till-bar">
+          {hasKeypad ? (
+            <Tool
+              key="buttons"
+              icon={hasProducts ? 'grid' : 'cup'}
+              label={hasProducts ? t.products : t.cups}
+              onClick={() => showKeypad(false)}
+            />
+          ) : (
+            <Tool
+              key="keypad"
+              icon="keypad"
+              label={t.keypad}
+              disabled={isMarking}
+              onClick={() => showKeypad(true)}
+            />
+          )}
+          {hasProducts && (
+            <Tool
+              icon="ban"
+              label={t.soldOut}
+              isActive={isMarking}
+              onClick={() => {
+                showKeypad(false);
+                setMarking(true);
+              }}
+            />
+          )}
+          {!hasOnlyCups && cups}
+        </div>
+      )}
     </Screen>
+  );
+}
+
+function Tool(props: {
+  icon: IconName;
+  label: string;
+  isActive?: boolean;
+  disabled?: boolean;
+  onClick: () => void;
+}): VNode {
+  return (
+    <button
+      type="button"
+      class={props.isActive ? 'till-tool till-tool-active' : 'till-tool'}
+      disabled={props.disabled}
+      onClick={props.onClick}
+    >
+      <Icon name={props.icon} />
+      {props.label}
+    </button>
   );
 }
 
@@ -286,22 +406,14 @@ function Menu(props: {
   const withPayment = open.filter(({ status }) => status !== 'waiting').length;
   return (
     <nav class="till-menu" aria-label={t.till}>
-      <button
-        type="button"
-        class={withPayment > 0 ? 'till-menu-news' : undefined}
+      <Tool
+        icon={withPayment > 0 ? 'receive' : 'clock'}
+        label={withPayment > 0 ? t.receivedCount(withPayment) : t.openCount(open.length)}
+        isActive={withPayment > 0}
         onClick={() => onShow('sales')}
-      >
-        <Icon name={withPayment > 0 ? 'receive' : 'clock'} />
-        {withPayment > 0 ? t.receivedCount(withPayment) : t.openCount(open.length)}
-      </button>
-      <button type="button" onClick={() => onShow('takings')}>
-        <Icon name="history" />
-        {t.takings}
-      </button>
-      <button type="button" onClick={() => onShow('stall')}>
-        <Icon name="settings" />
-        {t.stall}
-      </button>
+      />
+      <Tool icon="history" label={t.takings} onClick={() => onShow('takings')} />
+      <Tool icon="settings" label={t.stall} onClick={() => onShow('stall')} />
     </nav>
   );
 }

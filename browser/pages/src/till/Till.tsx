@@ -4,7 +4,6 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import {
   Announce,
   BackupScreen,
-  Banner,
   Button,
   DefaultBack,
   Notice,
@@ -18,20 +17,22 @@ import {
   useSite,
   useVisible,
 } from '../common/index.js';
-import { CounterScreen, type Draft, useProducts } from './CounterScreen.js';
+import { useConnectionState } from '../common/connection.js';
+import { CounterScreen, type Draft, useCounterWarnings, useProducts } from './CounterScreen.js';
 import { FrozenScreen, UnfreezeStall } from './FrozenScreen.js';
 import { OpenSalesScreen } from './OpenSalesScreen.js';
 import { PaymentScreen } from './PaymentScreen.js';
 import { ReturnOutcomeScreen } from './ReturnScreen.js';
 import { SaleScreen, isPaidLate } from './SaleScreen.js';
 import { StallScreen } from './StallScreen.js';
+import { type Condition, StatusBar } from './StatusBar.js';
 import { TakingsScreen } from './TakingsScreen.js';
 import { stallOf } from './WatchSetup.js';
 import { Arrivals } from './arrivals.js';
 import { EMPTY_BASKET } from './basket.js';
 import { Checkout } from './checkout.js';
 import { enableChime, playChime } from './chime.js';
-import type { SaleState } from './ledger.js';
+import { type SaleState, isCancelled } from './ledger.js';
 import { useLoginText } from './login-text.js';
 import { useSaleText } from './sale-text.js';
 import type { Search } from './search.js';
@@ -111,16 +112,7 @@ export function Till(props: TillProps): VNode {
       </Screen>
     );
   }
-  return (
-    <>
-      {model.hasStorageFailed && (
-        <div class="page-failure">
-          <Notice kind="error">{t.storageFailed}</Notice>
-        </div>
-      )}
-      <Screens {...props} model={model} checkout={checkout} />
-    </>
-  );
+  return <Screens {...props} model={model} checkout={checkout} />;
 }
 
 export function LoadingScreen(props: { hasFailed: boolean; onRetry: () => Promise<void> }): VNode {
@@ -149,6 +141,8 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
   const unseenReturn = session?.returns[0];
   const [draft, setDraft] = useState<Draft>({ basket: EMPTY_BASKET });
   const products = useProducts(model, session);
+  const warnings = useCounterWarnings(model, session, draft.basket);
+  const isOffline = useConnectionState() === 'offline';
   const state = sales.find(
     ({ sale }) => view.name === 'sale' && sale.request.orderId === view.orderId,
   );
@@ -183,6 +177,8 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
         );
       case 'sale': {
         if (paid) return undefined;
+        // Another tab has cancelled it, so the gateway would refund its payment.
+        if (state?.status === 'waiting' && isCancelled(state.sale)) return undefined;
         const close = (shown: SaleState): Promise<void> => checkout.close(shown).then(home);
         // Going back from a new code means correcting it, which cancels the sale.
         const back = (): void => {
@@ -289,24 +285,32 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
     }
   }
 
+  const inner = screen();
+
+  function conditions(): Condition[] {
+    const found: Condition[] = [];
+    const offer = (text: string, label: string, run: () => void): void => {
+      found.push({ text, action: { label, run } });
+    };
+    if (model.hasStorageFailed) found.push({ text: t.storageFailed });
+    if (model.isFrozen && view.name !== 'frozen' && view.name !== 'unfreeze') {
+      offer(t.frozenBanner, t.frozenAction, () => show({ name: 'frozen' }));
+    }
+    if (unconfirmed && view.name !== 'payment' && view.name !== 'sale') {
+      offer(t.unconfirmedBanner, t.unconfirmedAction, () => showPayment(unconfirmed.entry.key));
+    }
+    if (unseenReturn && view.name !== 'return' && view.name !== 'sale') {
+      offer(t.returnBanner, t.unconfirmedAction, () => showReturn(unseenReturn.orderId));
+    }
+    // Android does not rejoin a Wi-Fi without internet by itself (AOSP, `ClientModeImpl`).
+    if (isOffline) found.push({ text: t.offline });
+    return inner ? found : [...found, ...warnings.map((text) => ({ text }))];
+  }
+
   return (
     <DefaultBack.Provider value={view.name === 'counter' ? undefined : home}>
-      {model.isFrozen && view.name !== 'frozen' && view.name !== 'unfreeze' && (
-        <Banner action={t.frozenAction} onClick={() => show({ name: 'frozen' })}>
-          {t.frozenBanner}
-        </Banner>
-      )}
-      {unconfirmed && view.name !== 'payment' && view.name !== 'sale' && (
-        <Banner action={t.unconfirmedAction} onClick={() => showPayment(unconfirmed.entry.key)}>
-          {t.unconfirmedBanner}
-        </Banner>
-      )}
-      {unseenReturn && view.name !== 'return' && view.name !== 'sale' && (
-        <Banner action={t.unconfirmedAction} onClick={() => showReturn(unseenReturn.orderId)}>
-          {t.returnBanner}
-        </Banner>
-      )}
-      {screen() ?? (
+      <StatusBar conditions={conditions()} />
+      {inner ?? (
         <CounterScreen
           session={session}
           model={model}

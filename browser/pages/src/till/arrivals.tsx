@@ -8,8 +8,8 @@ import { useText } from './text.js';
 const SHOWN_MILLIS = 20_000;
 
 /**
- * Announces the payments that belong to no sale of this terminal: those to the sticker, and those at
- * other terminals. It waits while a sale is on screen, where they would pass for that customer's.
+ * Announces payments to the sticker. The till cannot tell who made one, so the notice is not green,
+ * and has the number that the payer's wallet shows. It waits while a sale is on screen.
  */
 export function Arrivals(props: { payments: readonly Payment[]; isPaused: boolean }): VNode {
   const { payments, isPaused } = props;
@@ -37,7 +37,7 @@ export function Arrivals(props: { payments: readonly Payment[]; isPaused: boolea
       {latest && (
         <p class="till-arrival">
           <strong>{t.arrived(f.money(latest.entry.amount, latest.entry.token))}</strong>{' '}
-          {f.time(latest.millis)} · {t.arrivedHow}
+          {t.arrivedCheck} <b class="mono">{latest.entry.id.slice(0, 8)}</b>
           {shown.length > 1 && ` · ${t.arrivedMore(shown.length - 1)}`}
         </p>
       )}

@@ -3,7 +3,8 @@
 // - Payable: the till has seen no payment, and the sale has no `attempt`.
 // - Attempted: its stored `attempt` is being sent, or has an unknown outcome, about which `resume`
 //   asks again. A refusal makes the sale payable again, and a `Step` says why.
-// - Paid: the account has verified a payment for it.
+// - Paid: the account has verified a payment for it, of any amount. As at the gateway, no refund
+//   makes it payable again.
 // - Cancelled: the seller has closed it unpaid. The stored sale is the outbox entry, which `resume`
 //   reports until the gateway answers. Only a refusal lets a payment count for it again.
 //
@@ -356,8 +357,9 @@ export class Checkout {
     if (reply.kind === 'ok') return this.accept(id, reply.value);
     if (reply.kind !== 'refused') void session.check();
     if (reply.kind === 'unknown') return undefined;
-    // Another card's payment is found by asking about the sale.
-    if (reply.kind === 'refused' && reply.code === 'SALE_PAID') return this.settle(id);
+    // Another card's payment, or this card's part payment, is found by asking about the sale.
+    if (reply.kind === 'refused' && ['SALE_PAID', 'SALE_REUSED'].includes(reply.code))
+      return this.settle(id);
     await model.updateSale(id, { attempt: undefined });
     if (reply.kind === 'unauthorized') return { kind: 'cardsPaused' };
     const { code, message } = reply;
@@ -374,7 +376,8 @@ export class Checkout {
   }
 
   private isPayable(id: string): boolean {
-    return this.isWaiting(id) && !this.model.saleOf(id).attempt;
+    const sale = this.model.saleOf(id);
+    return this.isWaiting(id) && !sale.attempt && !isCancelled(sale);
   }
 
   private isWaiting(id: string): boolean {

@@ -115,7 +115,7 @@ describe('a sale', () => {
   it('does not count a payment that was refunded in full', () => {
     const [exact, wrong] = [pay(1250n, { id }), pay(100n, { id })];
     expect(stateOf(sale, exact, refund(exact, 1250n, 1)).status).toBe('refunded');
-    expect(stateOf(sale, wrong, refund(wrong, 100n, 1)).status).toBe('waiting');
+    expect(stateOf(sale, wrong, refund(wrong, 100n, 1)).status).toBe('refunded');
   });
 
   it('reopens for a payment that arrives after it was closed or cancelled', () => {

@@ -187,7 +187,8 @@ function toSaleState(sale: Sale, payments: readonly Payment[]): SaleState {
   let status: SaleState['status'] = 'waiting';
   if (accepted !== undefined) status = 'paid';
   else if (surplus.length > 0) status = isCancelled(sale) ? 'cancelled' : 'wrongAmount';
-  else if (payments.some(isExact)) status = 'refunded';
+  // The gateway lets no second card pay a sale, even if the first paid a part and got it back.
+  else if (payments.length > 0) status = 'refunded';
   const { closedWith } = sale;
   const isOpen = !closedWith || kept.some(({ entry }) => !closedWith.includes(entry.key));
   return { sale, status, payments, surplus, isOpen };

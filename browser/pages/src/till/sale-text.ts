@@ -6,6 +6,11 @@ export const useSaleText = defineText(
     products: 'Products',
     keypad: 'Keypad',
     chooseProducts: 'Choose products',
+    allProducts: 'All',
+    otherProducts: 'Other',
+    soldOut: 'Sold out',
+    markSoldOut: 'Tap what is sold out',
+    soldOutHelp: 'For all your tills. Tap again to undo.',
     basket: 'Basket',
     basketFull: 'The basket is full. Charge it, and start another sale.',
     emptyBasket: 'Empty the basket',
@@ -102,6 +107,8 @@ export const useSaleText = defineText(
     overReturnLimit: 'Too many cups for today',
     returnLimitHelp: (amount: string) =>
       `This stall can give back only another ${amount} in deposits today. The organiser can raise its return limit.`,
+    saleOverReturnLimit:
+      'Return limit reached. You can still sell. Ask the organiser to raise it, or the stall may bear these deposits.',
     returnsContinue: 'You can still take cups back, see the takings and refund.',
     returnsEnded: 'Nothing was sent. The organiser has ended the return of deposits.',
     takeRest: (amount: string) => `Take the ${amount} that is left`,
@@ -131,6 +138,11 @@ export const useSaleText = defineText(
     products: 'Artikel',
     keypad: 'Betrag',
     chooseProducts: 'Artikel wählen',
+    allProducts: 'Alle',
+    otherProducts: 'Weitere',
+    soldOut: 'Ausverkauft',
+    markSoldOut: 'Ausverkauftes antippen',
+    soldOutHelp: 'Gilt für alle Kassen. Erneut tippen hebt es auf.',
     basket: 'Warenkorb',
     basketFull: 'Der Warenkorb ist voll. Kassieren Sie ihn und beginnen Sie einen neuen Verkauf.',
     emptyBasket: 'Warenkorb leeren',
@@ -230,6 +242,8 @@ export const useSaleText = defineText(
     overReturnLimit: 'Zu viele Becher für heute',
     returnLimitHelp: (amount) =>
       `Der Stand kann heute nur noch ${amount} Pfand zurückgeben. Der Veranstalter kann das Pfandlimit erhöhen.`,
+    saleOverReturnLimit:
+      'Pfandlimit erreicht. Sie können weiter verkaufen. Lassen Sie es vom Veranstalter erhöhen, sonst trägt womöglich der Stand dieses Pfand.',
     returnsContinue: 'Sie können weiter Becher zurücknehmen, die Einnahmen sehen und erstatten.',
     returnsEnded: 'Nichts wurde gesendet. Der Veranstalter hat die Pfandrückgabe beendet.',
     takeRest: (amount) => `Den Rest von ${amount} abbuchen`,

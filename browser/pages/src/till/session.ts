@@ -14,6 +14,7 @@ import {
 import { BasketOutbox } from './basket-outbox.js';
 import { type Basket, totalOf } from './basket.js';
 import type { Payment } from './ledger.js';
+import { SoldOutOutbox } from './sold-out-outbox.js';
 
 const LOGIN_KEY = 'till/login';
 const LOGIN_VERSION = 1;
@@ -45,6 +46,7 @@ export function loginOf(code: string, response: LoginResponse): Login {
     isRevoked: false,
     ...known,
     priceList: response.priceList,
+    soldOut: response.soldOut,
     deposits: response.deposits,
     returnRemainingUnits: response.returnRemainingUnits,
   };
@@ -99,6 +101,7 @@ export class TillSession {
   private readonly prefix: string;
   private readonly returnPrefix: string;
   private readonly outbox: BasketOutbox;
+  private readonly marks: SoldOutOutbox;
   /** The id of the payout that this tab is sending. */
   private sendingReturn: string | undefined;
 
@@ -109,6 +112,7 @@ export class TillSession {
     this.prefix = `till/refunds/${login.stall.address}/`;
     this.returnPrefix = `till/returns/${login.stall.address}/`;
     this.outbox = new BasketOutbox(login.stall.address);
+    this.marks = new SoldOutOutbox(login.stall.address);
   }
 
   /** Reads the storage, which another tab may have changed. */
@@ -117,21 +121,37 @@ export class TillSession {
     this.intents = new Map(
       records.map(([key, intent]) => [key.slice(this.prefix.length), intent as RefundIntent]),
     );
+    await this.marks.load();
     await Promise.all([this.loadReturns(), this.outbox.load()]);
   }
 
   /** Asks the gateway about the login. A revoked one can return, when a restore is repaired. */
   async check(): Promise<void> {
+    const delivered = this.marks.delivered();
     const reply = await requestLogin(this.login.code);
     this.isGatewayDown = reply.kind !== 'ok' && reply.kind !== 'unauthorized';
     if (reply.kind === 'ok') {
       await this.outbox.repeatAfter(reply.value.restores ?? 0);
       await this.update(loginOf(this.login.code, reply.value));
+      this.marks.forget(delivered);
+      void this.marks.send(this.login.code);
     }
     if (reply.kind === 'unauthorized') await this.update({ ...this.login, isRevoked: true });
     this.onChange();
     if (reply.kind === 'ok')
       void Promise.all([this.outbox.send(this.login.code), this.settleReturns()]);
+  }
+
+  isSoldOut(name: string): boolean {
+    return this.marks.get(name) ?? this.login.soldOut?.includes(name) ?? false;
+  }
+
+  /** Takes effect here at once, and at the stall's other tills once the gateway has it. */
+  async toggleSoldOut(name: string): Promise<void> {
+    const stored = this.marks.add(name, !this.isSoldOut(name));
+    this.onChange();
+    await stored;
+    await this.marks.send(this.login.code);
   }
 
   /**

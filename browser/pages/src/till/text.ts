@@ -7,6 +7,8 @@ export const useText = defineText(
     done: 'Done',
     storageFailed:
       'The till could not use this browser’s storage, so it may miss payments. Free some space and reload the page.',
+    offline:
+      'Offline. Join the event’s Wi-Fi again in the settings. If asked, stay connected without internet, and tick “Don’t ask again for this network”. If that does not help, turn off mobile data.',
     linkIgnored: 'Link not opened',
     linkIgnoredHelp:
       'This device is already set up as a stall’s till. Nothing has changed. Open the link on another device.',
@@ -40,7 +42,7 @@ export const useText = defineText(
     paid: 'Paid',
     salePaid: (amounts: string) => `An open sale was paid: ${amounts}`,
     arrived: (amount: string) => `Received ${amount}`,
-    arrivedHow: 'sticker or other terminal',
+    arrivedCheck: 'Check the payment number:',
     arrivedMore: (count: number) => `${count} more`,
     backlog: (count: number) => `Loading earlier payments: ${count}`,
     saleAt: (time: string) => `Sale started at ${time}`,
@@ -52,7 +54,8 @@ export const useText = defineText(
     wrongAmountHelp: (received: string, due: string) =>
       `Received ${received} instead of ${due}. Refund it and start a new sale, or settle the difference.`,
     viewOrRefund: 'View or refund',
-    saleRefunded: 'This sale was paid and then refunded in full.',
+    saleRefunded:
+      'All that was paid for this sale has been refunded. To sell the goods, start a new sale.',
 
     takings: 'Takings',
     takingsToday: 'Today’s takings',
@@ -155,6 +158,8 @@ export const useText = defineText(
     done: 'Fertig',
     storageFailed:
       'Die Kasse konnte den Speicher des Browsers nicht nutzen und übersieht womöglich Zahlungen. Geben Sie Speicherplatz frei und laden Sie die Seite neu.',
+    offline:
+      'Offline. Wählen Sie das WLAN in den Einstellungen neu. Bleiben Sie auch ohne Internet verbunden, und kreuzen Sie „Für dieses Netzwerk nicht mehr fragen“ an. Hilft das nicht, schalten Sie mobile Daten aus.',
     linkIgnored: 'Link nicht geöffnet',
     linkIgnoredHelp:
       'Dieses Gerät ist bereits als Kasse eines Stands eingerichtet. Nichts wurde geändert. Öffnen Sie den Link auf einem anderen Gerät.',
@@ -188,7 +193,7 @@ export const useText = defineText(
     paid: 'Bezahlt',
     salePaid: (amounts) => `Ein offener Verkauf wurde bezahlt: ${amounts}`,
     arrived: (amount) => `${amount} erhalten`,
-    arrivedHow: 'Aufkleber oder anderes Terminal',
+    arrivedCheck: 'Zahlungsnummer vergleichen:',
     arrivedMore: (count) => `${count} weitere`,
     backlog: (count) => `Frühere Zahlungen laden: ${count}`,
     saleAt: (time) => `Verkauf begonnen um ${time}`,
@@ -201,7 +206,8 @@ export const useText = defineText(
     wrongAmountHelp: (received, due) =>
       `${received} statt ${due} erhalten. Erstatten Sie den Betrag und kassieren Sie neu, oder gleichen Sie die Differenz aus.`,
     viewOrRefund: 'Zur Erstattung',
-    saleRefunded: 'Dieser Verkauf wurde bezahlt und danach vollständig erstattet.',
+    saleRefunded:
+      'Alles, was für diesen Verkauf gezahlt wurde, ist erstattet. Um die Ware zu verkaufen, beginnen Sie einen neuen Verkauf.',
 
     takings: 'Einnahmen',
     takingsToday: 'Einnahmen heute',

@@ -1,6 +1,7 @@
-import { SigningKey } from '@meshpay/client';
+import { SigningKey, randomOrderId } from '@meshpay/client';
 import { expect, it, vi } from 'vitest';
 import { USD, World } from '../../../client/test/wallet/world.js';
+import { saleId } from '../common/sale-id.js';
 import { TillModel } from './till-model.js';
 
 vi.mock('./sale-store.js', () => ({
@@ -27,6 +28,27 @@ it('shows a payment that was stored between loading and watching', async () => {
   const stop = model.watch();
   await world.elapse(15_000);
   expect([model.completeness, model.ledger.sales[0]?.status]).toEqual(['complete', 'paid']);
+  stop();
+});
+
+it('announces a payment to the sticker, but not another till’s sale', async () => {
+  const world = new World();
+  const { wallet } = world.device(SigningKey.generate());
+  const model = new TillModel(wallet, () => undefined);
+  await world.run(model.load());
+  const now = vi.spyOn(Date, 'now').mockReturnValue(0);
+  const stop = model.watch();
+  await world.elapse(15_000);
+  now.mockRestore();
+  const sticker = randomOrderId();
+  for (const id of [saleId('other till', 10n), sticker]) {
+    const order = world.order(world.fundedKey(), wallet.publicKey, 10n, 0n, { id });
+    const certificate = world.certify(order);
+    for (const authority of world.authorities) authority.execute(certificate);
+  }
+  await world.elapse(15_000);
+  expect(model.ledger.payments).toHaveLength(2);
+  expect(model.arrivals.map(({ entry }) => entry.id)).toEqual([sticker]);
   stop();
 });
 

@@ -8,6 +8,7 @@ import {
   type Token,
   Wallet,
 } from '@meshpay/client';
+import { isSaleOf } from '../common/sale-id.js';
 import type { Basket } from './basket.js';
 import { type WatchedDay, dayOf } from './booking.js';
 import { type Ledger, type Payment, type Sale, type SaleState, buildLedger } from './ledger.js';
@@ -48,6 +49,7 @@ export class TillModel {
   private readonly sales = new Map<string, Sale>();
   private readonly entries = new Map<string, HistoryEntry>();
   private cachedLedger: Ledger | undefined;
+  private cachedArrivals: Payment[] | undefined;
   private isResuming = false;
   private lastTurn: Promise<unknown> = Promise.resolve();
   private watched: WatchedDay[] = [];
@@ -78,11 +80,12 @@ export class TillModel {
     ));
   }
 
-  /** The new payments that belong to no sale of this terminal, oldest first. */
+  /** The new payments that are not known to pay any till's sale, oldest first. */
   get arrivals(): Payment[] {
-    return this.ledger.payments.filter(
-      ({ sale, seenMillis }) => !sale && seenMillis > this.inSyncMillis,
-    );
+    return (this.cachedArrivals ??= this.ledger.payments.filter(
+      ({ entry, sale, seenMillis }) =>
+        !sale && seenMillis > this.inSyncMillis && !isSaleOf(entry.id, entry.amount),
+    ));
   }
 
   /** Reads the storage, which another tab may have changed, and completes a pending refund. */
@@ -276,6 +279,7 @@ export class TillModel {
     clearTimeout(this.redrawTimer);
     this.redrawTimer = undefined;
     this.cachedLedger = undefined;
+    this.cachedArrivals = undefined;
     this.onChange();
   }
 }

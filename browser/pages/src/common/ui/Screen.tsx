@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useBackGesture } from '../back.js';
-import { guardScreen } from '../tap-guard.js';
+import { guardScreen, isBeingTapped } from '../tap-guard.js';
 import { useText } from '../text.js';
 import { Icon } from './Icon.js';
 
@@ -12,6 +12,10 @@ export interface ScreenProps {
   /** The main action first, then any others. They stay in view. */
   actions?: ComponentChildren;
   tone?: 'success';
+  /** Shares the row of the heading. */
+  aside?: ComponentChildren;
+  /** For a screen with a layout of its own. */
+  class?: string;
   children?: ComponentChildren;
 }
 
@@ -23,15 +27,17 @@ function isSubmission({ key, repeat, isComposing, target }: KeyboardEvent): bool
 }
 
 /** One step of a page. Its heading takes the focus, so that a screen reader announces the step. */
-export function Screen({ title, onBack, actions, tone, children }: ScreenProps): VNode {
+export function Screen(props: ScreenProps): VNode {
+  const { title, onBack, actions, tone, aside, children } = props;
   const t = useText();
   const heading = useRef<HTMLHeadingElement>(null);
+  const body = useRef<HTMLDivElement>(null);
   const actionBar = useRef<HTMLDivElement>(null);
   useBackGesture(onBack);
   useLayoutEffect(() => {
     document.title = `${title} · MeshPay`;
     heading.current?.focus({ preventScroll: true });
-    scrollTo(0, 0);
+    if (!isBeingTapped(body.current)) scrollTo(0, 0);
     guardScreen(actionBar.current);
   }, [title]);
   useLayoutEffect(() => {
@@ -45,7 +51,7 @@ export function Screen({ title, onBack, actions, tone, children }: ScreenProps):
   }, []);
 
   return (
-    <main class={tone ? `screen screen-${tone}` : 'screen'}>
+    <main class={['screen', tone && `screen-${tone}`, props.class].filter(Boolean).join(' ')}>
       <div class="screen-head">
         {onBack && (
           <button
@@ -61,8 +67,11 @@ export function Screen({ title, onBack, actions, tone, children }: ScreenProps):
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>
+        {aside}
       </div>
-      <div class="screen-body">{children}</div>
+      <div class="screen-body" ref={body}>
+        {children}
+      </div>
       {actions && (
         // The key gives each step its own buttons, so that none inherits a busy state.
         <div class="screen-actions" key={title} ref={actionBar}>
