@@ -13,7 +13,7 @@ import type { Command } from './outbox.js';
 import type { Action, Product, Stall } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useColourName, useText } from './text/products.js';
-import { Choice, NumberField, OpensForm, Panel, parseNumber, Table } from './ui.js';
+import { NumberField, OpensForm, Panel, parseNumber, Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
 
@@ -135,16 +135,20 @@ function ProductForm(props: { stall: Stall; products: Product[]; before?: Produc
         maxLength={64}
         hint={categories.length > 0 ? t.categoriesInUse(categories.join(', ')) : t.categoryHint}
       />
-      <div>
-        <span class="field-label">{t.colour}</span>
-        <Choice
-          label={t.colour}
-          options={['automatic', ...COLOURS]}
-          names={colourNames}
-          value={colour}
-          onChange={setColour}
-        />
-      </div>
+      <fieldset class="swatches">
+        <legend class="field-label">{t.colour}</legend>
+        {(['automatic', ...COLOURS] as const).map((each) => (
+          <label key={each} data-colour={each}>
+            <input
+              type="radio"
+              name="colour"
+              checked={each === colour}
+              onChange={() => setColour(each)}
+            />
+            {colourNames[each]}
+          </label>
+        ))}
+      </fieldset>
       <TextField
         {...field('position')}
         inputMode="decimal"

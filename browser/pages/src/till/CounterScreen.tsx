@@ -135,9 +135,12 @@ export function CounterScreen(props: {
   ];
   const hasButtons = products.length + deposits.length > 0;
   const hasProducts = products.length > 0 && !hasEnded;
-  // A stall without products sells by keypad, or only takes cups back. Its till remembers which.
+  // A stall without products sells by keypad, or only takes cups back. Its till remembers which,
+  // and until it knows, shows the cups above the keypad.
   const startPreference = `till-start.${model.account.address}`;
-  const startsOnKeypad = products.length === 0 && readPreference(startPreference) !== 'cups';
+  const start = readPreference(startPreference);
+  const isUndecided = products.length === 0 && !start && model.ledger.sales.length === 0;
+  const startsOnKeypad = products.length === 0 && start !== 'cups';
   const hasKeypad = !paid && !hasEnded && (!hasButtons || (draft.hasKeypad ?? startsOnKeypad));
   const hasOnlyCups = !hasKeypad && !hasProducts;
   const isClosed = hasEnded && deposits.length === 0;
@@ -212,6 +215,7 @@ export function CounterScreen(props: {
       <ReturnScreen
         {...{ model, session, basket, token }}
         onSent={(orderId) => {
+          if (isUndecided) writePreference(startPreference, 'cups');
           clear();
           props.onReturn(orderId);
         }}
@@ -342,7 +346,7 @@ export function CounterScreen(props: {
       )}
       {hasOnlyCups && cups}
       {hasButtons && !hasEnded && (
-        <div class="till-bar">
+        <div class={isUndecided ? 'till-bar till-bar-leading' : 'till-bar'}>
           {hasKeypad ? (
             <Tool
               key="buttons"

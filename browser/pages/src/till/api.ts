@@ -3,7 +3,10 @@ import type { TillOperations, TillRequest } from '../common/contract.js';
 import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
 
-type LaterFields = 'deposits' | 'returnRemainingUnits' | 'restores' | 'accounting';
+/** A refusal that names a command or a flag is written for the operator, not for a seller. */
+const COMMAND = /\bmeshpay [a-z]|\s--[a-z]/;
+
+type LaterFields = 'soldOut' | 'deposits' | 'returnRemainingUnits' | 'restores' | 'accounting';
 
 /** The fields of a session that the till stores. An earlier page has stored fewer. */
 export type LoginResponse = Omit<TillRequest.Session, 'priceList' | LaterFields> &
@@ -92,7 +95,8 @@ function call<T>(operation: string, loginCode: string, body: object): Promise<Re
     loginCode,
     failure: (status, code, message) => {
       if (code === 'UNAUTHORIZED') return { kind: 'unauthorized' };
-      return [400, 409].includes(status) ? { kind: 'refused', code, message } : undefined;
+      const reason = COMMAND.test(message) ? `ask the organiser about ${code}` : message;
+      return [400, 409].includes(status) ? { kind: 'refused', code, message: reason } : undefined;
     },
   });
 }

@@ -14,7 +14,7 @@ const PATHS = {
   clock: `${CIRCLE}M12 7v5l3 2`,
   close: 'M6 6l12 12M18 6 6 18',
   copy: 'M9 9h11v11H9zM5 15H4V4h11v1',
-  cup: 'M5 4h14l-2 17H7zM6 9h12',
+  cup: 'M5 8h14l-2.5 13h-9zM12 15l2-12h4',
   delete: 'M9 5h12v14H9l-6-7zM12 9.5l5 5M17 9.5l-5 5',
   download: 'M12 4v11M7 10l5 5 5-5M4 20h16',
   forward: 'M9 5l7 7-7 7',
