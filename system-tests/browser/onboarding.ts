@@ -29,6 +29,7 @@ export async function confirmBackup(page: Page, words: readonly string[]): Promi
 /** Creates and backs up a wallet from the welcome screen. */
 export async function createWallet(page: Page): Promise<string[]> {
   await page.getByRole('button', { name: 'Create wallet' }).click();
+  await expect(page.getByRole('img', { name: 'Your wallet’s code' })).toBeVisible();
   await page.getByRole('button', { name: 'Backup', exact: true }).click();
   const words = await recoveryWords(page);
   await confirmBackup(page, words);

@@ -25,7 +25,9 @@ for (const [name, engine] of Object.entries(ENGINES)) {
 
       await test.step('the visitor creates a wallet, and confirms its recovery words', async () => {
         await phone.goto(site.url);
-        await phone.click('Create wallet', 'Backup', 'Show recovery card');
+        await phone.click('Create wallet');
+        await phone.expectText(/Balance 0\.00 USD.* Show this code/);
+        await phone.click('Backup', 'Show recovery card');
         await expect.poll(() => phone.texts('.words li')).toHaveLength(24);
         const words = await phone.texts('.words li');
         await phone.click('I have saved it');

@@ -69,7 +69,7 @@ final class SiteBuildCommandTest {
   private static void assertShowsLogo(String html, int times) throws Exception {
     String image = "data:image/png;base64," + Base64.getEncoder().encodeToString(png("logo"));
     assertEquals(1, Pattern.compile(image, Pattern.LITERAL).matcher(html).results().count());
-    assertEquals(times, Pattern.compile("href=\"#logo\"").matcher(html).results().count());
+    assertEquals(times, Pattern.compile("class=\"logo\"").matcher(html).results().count());
   }
 
   private static void assertExportHoldsValidCards(Path directory) throws Exception {

@@ -4,6 +4,7 @@ import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.google.zxing.qrcode.encoder.Encoder;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -102,7 +103,7 @@ public final class QrCode {
 
   private byte[] image(int pixels) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-    try (DeflaterOutputStream rows = new DeflaterOutputStream(compressed)) {
+    try (OutputStream rows = new BufferedOutputStream(new DeflaterOutputStream(compressed))) {
       for (int y = 0; y < pixels; y++) {
         rows.write(0); // Filter type 0: none.
         for (int x = 0; x < pixels; x += Byte.SIZE) { // A module is as wide as a byte.

@@ -9,7 +9,7 @@ import java.util.Base64;
 /** An event's logo. Pages embed it as an image, in which an SVG file can run and load nothing. */
 public final class Logo {
   /** Shows the logo on a page that has its {@link #definition}, scaled to fit the element. */
-  static final String ELEMENT = "<svg class=\"logo\"><use href=\"#logo\"/></svg>";
+  static final String ELEMENT = "<i class=\"logo\"></i>";
 
   private static final int BYTES_MAX = 2 << 20;
 
@@ -54,9 +54,17 @@ public final class Logo {
     return content.clone();
   }
 
-  /** Returns the image as hidden HTML, so that a thousand cards share one copy. */
+  /**
+   * Returns the image as a style, so that a thousand cards share one copy. Browsers print a
+   * background only with {@code print-color-adjust} (CSS Color Adjustment, level 1).
+   */
   String definition() {
-    return "<svg style=\"position: absolute; width: 0; height: 0\"><symbol id=\"logo\"><image width=\"100%%\" height=\"100%%\" href=\"data:%s;base64,%s\"/></symbol></svg>"
+    return """
+        <style>
+        .logo { display: block; background: url(data:%s;base64,%s) center / contain no-repeat;
+          -webkit-print-color-adjust: exact; print-color-adjust: exact }
+        </style>
+        """
         .formatted(mediaType, Base64.getEncoder().encodeToString(content));
   }
 }

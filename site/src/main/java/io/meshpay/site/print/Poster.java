@@ -31,13 +31,13 @@ public record Poster(
       h1 { display: flex; justify-content: center; align-items: center; gap: 5mm; font-size: 30pt; line-height: 1.1; margin: 0 0 3mm }
       h2 { font-size: 18pt; margin: 0 }
       header p { font-size: 20pt; margin: 0 }
-      main, footer { display: grid; grid-template-columns: 1fr 1fr; gap: 10mm; margin-top: 7mm }
+      main, footer { display: grid; grid-template-columns: 1fr 1fr; gap: 6mm; margin-top: 4mm }
       section p { font-size: 14pt; margin: 0 }
       svg { width: 56mm; shape-rendering: crispEdges }
       .logo { flex: none; width: 45mm; height: 22mm }
       code { font-size: 15pt; font-weight: bold; white-space: pre-wrap }
       footer { border-top: 1mm solid; padding-top: 4mm }
-      footer { row-gap: 2mm; font-size: 11pt }
+      footer { row-gap: 2mm; font-size: 10pt }
       footer p { margin: 0 }
       address { grid-column: 1 / -1; font-style: normal; text-align: center }
       ul { margin: 0; padding-left: 5mm }
@@ -68,7 +68,7 @@ public record Poster(
     <meta charset="utf-8">
     <title>%1$s</title>
     <style>
-    %2$s</style>
+    %2$s</style>%12$s
     <header>
     <h1>%11$s%1$s</h1>
     <p>Pay with your phone · <span lang="de">Mit dem Handy bezahlen</span></p>
@@ -107,7 +107,8 @@ public record Poster(
             Html.escape(url),
             ADVICE,
             refundAdvice(),
-            logo == null ? "" : logo.definition() + Logo.ELEMENT);
+            logo == null ? "" : Logo.ELEMENT,
+            logo == null ? "" : logo.definition());
   }
 
   private String refundAdvice() {
