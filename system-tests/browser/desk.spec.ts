@@ -78,6 +78,15 @@ async function confirmCashOutAtOnce(desks: Page[]): Promise<Page> {
   return desks[(await titles()).indexOf('Hand out the cash')] as Page;
 }
 
+/** Closes the shift, which reveals what the drawer should hold. */
+async function closeShift(page: Page, expected: string | RegExp): Promise<void> {
+  await tap(page, 'Close shift');
+  await page.getByLabel('The drawer is empty').check();
+  await tap(page, 'Close shift now');
+  await expect(page.locator('.money-large')).toHaveText(expected);
+  await tap(page, 'Done');
+}
+
 async function creditsOf(site: Site, address: string): Promise<LedgerEntry[]> {
   const { credits } = await site.gatewayApi<{ credits: LedgerEntry[] }>('/credits?limit=1000');
   return credits.filter((credit) => credit.address === address);
@@ -117,11 +126,12 @@ test('a double tap credits once, the wallet shows it, and the shift adds up', as
   await button(page, 'Done').click();
   await button(page, 'Your shift').click();
   await expect(page.getByText('Top-ups (1)')).toBeVisible();
+  await expect(page.getByText('Your drawer should hold')).toBeHidden();
   await expectStep(page, 'Your shift');
   await button(page, 'Close shift').click();
   await expect(button(page, 'Close shift now')).toBeDisabled();
   await page.getByLabel('Cash in the drawer').fill('12');
-  await expect(page.getByText(/0\.50.USD too little/)).toBeVisible();
+  await expect(page.getByRole('main')).not.toContainText(/(12|0)\.50/);
   await expectStep(page, 'Close the shift?');
   await button(page, 'Close shift now').click();
   await expectStep(page, 'Shift closed');
@@ -217,6 +227,7 @@ test('of two cashiers, exactly one hands out a withdrawal', async ({ page, site,
   await expectStep(page, 'Cash-out');
   for (const desk of desks) await button(desk, /5\.00 USD/).click();
   await expectStep(page, 'Check the withdrawal');
+  await expect(page.getByText('Your drawer may not hold this much')).toBeVisible();
 
   const winner = await confirmCashOutAtOnce(desks);
   const [paid] = await withdrawals();
@@ -229,8 +240,7 @@ test('of two cashiers, exactly one hands out a withdrawal', async ({ page, site,
   await button(winner, 'Cash handed out').click();
   await button(winner, 'Your shift').click();
   await expect(winner.getByText('Cash-outs (1)')).toBeVisible();
-  await expect(winner.locator('.money-large')).toHaveText(/^[-−]5\.00 USD$/);
-  await button(winner, 'Back').click();
+  await closeShift(winner, /^[-−]5\.00 USD$/);
   await scan(winner, code);
   await expect(winner.getByText('Already paid out')).toBeVisible();
 });
@@ -296,8 +306,8 @@ test('a mistaken top-up is questioned, and corrected once with the visitor @http
   await button(page, 'Done').click();
   await button(page, 'Your shift').click();
   await expect(page.getByText('Corrections (2)')).toBeVisible();
-  await expect(page.locator('.money-large')).toHaveText('0.00 USD');
   await expectStep(page, 'Your shift');
+  await closeShift(page, '0.00 USD');
   const reference = expect.stringContaining(`cashier ${cashier}`);
   expect(await withdrawals()).toMatchObject([
     { amount: '180.00', status: 'paid', reference },
@@ -423,21 +433,21 @@ test('a card is topped up, corrected, replaced, and cashed out once @https', asy
     await enterProof(desk, 'The card’s PIN', '2468');
     await enterAmount(desk, '5', 'Pay out cash');
     await tap(desk, 'Continue');
+    await expectScreen(desk, 'Check the withdrawal');
+    await expect(desk.getByText('Your drawer may not hold')).toHaveCount(desk === page ? 0 : 1);
   }
   const winner = await confirmCashOutAtOnce(desks);
   await winner.reload();
   await expect(winner.getByText('do not hand it out again')).toBeVisible();
   await tap(winner, 'Cash handed out', 'Your shift');
   await expect(winner.getByText('Cash-outs (1)')).toBeVisible();
-  await expect(winner.locator('.money-large')).toHaveText(
-    winner === page ? /^15\.00/ : /^[-−]5\.00/,
-  );
+  await closeShift(winner, winner === page ? /^15\.00/ : /^[-−]5\.00/);
   await expect
     .poll(() => site.gatewayApi('/console/money', {}))
     .toMatchObject({ status: 'balanced' });
 
   const { address } = newAccount();
-  await tap(winner, 'Back');
+
   await scan(winner, replacement.link);
   await expectCard(winner, '15.00');
   await tap(winner, 'Move to a phone', 'PIN forgotten');

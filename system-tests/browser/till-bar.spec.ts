@@ -99,14 +99,32 @@ test('a bar sells two products in three taps, and takes cups back @https', async
 
   await test.step('a payment is found by its item or its payer', async () => {
     await button(page, 'Takings').click();
-    // The gateway knew no basket yet, so the site advanced the deposit, and the takings are whole.
-    await expect(main).toContainText(/Refunds\s*0\.00 USD\s*Stall’s balance\s*22\.00/);
+    // The gateway knew no basket yet, so the site advanced the deposit.
+    await expect(main).toContainText(/Deposits paid out\s*[-−]2\.00 USD.*Stall’s balance\s*22\.00/);
     await expectAccessible(page);
     await page.getByLabel('Search').fill('fries');
     await expect(row(page, 'Payment')).toHaveText([/Fries <b>large<\/b> \+5\.00/]);
     await expectAccessible(page);
     await typeCode(page, formatLink(site.url, { kind: 'address', address: customer.publicKey }));
     await expect(row(page, 'Payment')).toHaveCount(3);
+  });
+
+  await test.step('one of two beers is refunded with its deposit', async () => {
+    await row(page, '2× Beer').click();
+    await button(page, 'Refund').click();
+    await page.getByLabel('Amount to refund').fill('6');
+    await expect(main).toContainText('not off the deposit');
+    await button(page, 'One more Beer').click();
+    await page.getByLabel('PIN').fill(terminal.pin);
+    await expectAccessible(page);
+    await button(page, /^Refund 6\.50/).click();
+    await button(page, 'Done').click();
+    await expectCents(customer, 3650n);
+    await expect
+      .poll(() => site.gatewayApi('/console/products', { stall: stallId }))
+      .toMatchObject({ total: { depositUnits: '200', refundUnits: '0' } });
+    await button(page, 'Back').click();
+    await expectScreen(page, 'Today’s takings');
     await button(page, 'Back').click();
   });
 

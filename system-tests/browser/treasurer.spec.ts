@@ -84,6 +84,33 @@ test(
       await expect(line(desk, 'Difference of the card terminal')).toContainText('0.00');
     });
 
+    await test.step('a top-up by bank card goes back on the terminal', async () => {
+      const card = await site.newCard();
+      const scanCard = async (): Promise<void> => {
+        await press(desk, 'Done', 'Scan a visitor’s code');
+        await desk.getByLabel('Paste a code or link').fill(card.link);
+        await press(desk, 'Continue');
+      };
+      await scanCard();
+      await press(desk, 'Top up', '9', 'Bank card', 'Confirm top-up');
+      await scanCard();
+      await press(desk, 'Pay out cash', /^Everything/);
+      await expect(desk.getByText('Your drawer may not hold this much')).toBeVisible();
+      await press(
+        desk,
+        'Refund to the bank card',
+        'Refunded on the terminal',
+        /^Your shift/,
+        'Close shift',
+      );
+      await desk.getByLabel('The drawer is empty').check();
+      await desk.getByLabel('The card terminal’s payments').fill('9');
+      await desk.getByLabel('The card terminal’s refunds').fill('9');
+      await press(desk, 'Close shift now');
+      await expect(desk.locator('.money-large')).toHaveText('0.00 USD');
+      await expect(line(desk, 'Difference of the card terminal')).toContainText('0.00');
+    });
+
     await test.step('bank transfers need a bank account', async () => {
       await site.untilStallListHas('cashOnly');
       await openWallet(phone, formatLink(site.url, { kind: 'restore', seed: account.key.seed }));

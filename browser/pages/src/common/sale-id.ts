@@ -29,6 +29,13 @@ export function isSaleOf(orderId: string, amount: bigint): boolean {
   return withCheck(bytesOf(orderId), amount) === orderId;
 }
 
+/** Whether this till has made the id. The check has 16 bits, so it serves only for reports. */
+export function isFromTill(orderId: string, terminalId: string): boolean {
+  const id = bytesOf(orderId);
+  const till = hash('MeshPay till', id.subarray(0, NONCE_BYTES), utf8ToBytes(terminalId));
+  return id.subarray(NONCE_BYTES, CHECK_OFFSET).every((byte, i) => byte === till[i]);
+}
+
 function withCheck(id: Uint8Array, amount: bigint): string {
   const units = new Uint8Array(8);
   new DataView(units.buffer).setBigInt64(0, amount);

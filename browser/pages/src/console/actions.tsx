@@ -1,6 +1,7 @@
 import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { TillRequest } from '../common/contract.js';
 import { Button, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
 import { LoginsScreen } from './logins.js';
@@ -68,6 +69,10 @@ function useDetails(): (entry: Action) => string {
         return formatIban((JSON.parse(details) as { iban: string }).iban);
       case 'sold-out':
         return details.replaceAll('\n', '; ') || '–';
+      case 'refund-items':
+        return (JSON.parse(details) as TillRequest.RefundableLines).lines
+          .map(({ name, quantity }) => `${quantity}× ${name}`)
+          .join(', ');
       case 'set-clock':
         return `→ ${dateTime(Number(details))}`;
       case 'refund':

@@ -129,11 +129,14 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
   const { money } = useFigures();
   const [units, amountField] = useAmount(t.counted, undefined, t.countHint);
 
+  // The gateway keeps the total of an earlier count unless one of these is entered.
+  const hasRefunds = shift.terminal?.refundUnits !== undefined;
   const [terminalUnits, terminalField] = useAmount(
-    t.terminalTotal,
-    shift.terminal?.countedUnits,
+    hasRefunds ? t.terminalPayments : t.terminalTotal,
+    hasRefunds ? undefined : shift.terminal?.countedUnits,
     t.terminalHint,
   );
+  const [terminalRefundUnits, refundField] = useAmount(t.terminalRefunds);
   const warning = shift.closedMillis === undefined && <Notice>{t.countCloses}</Notice>;
   return (
     <CommandForm
@@ -143,7 +146,13 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
           ? undefined
           : {
               operation: 'count-drawer',
-              body: { cashier, shift: shift.shift, countedUnits: units, terminalUnits },
+              body: {
+                cashier,
+                shift: shift.shift,
+                countedUnits: units,
+                terminalUnits,
+                terminalRefundUnits,
+              },
               subject: cashier,
               units,
             }
@@ -154,9 +163,14 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
             rows={[
               [t.cashier, cashier],
               [t.counted, money(units ?? 0n)],
-              ...(terminalUnits === undefined
+              ...((terminalUnits ?? terminalRefundUnits) === undefined
                 ? []
-                : [[t.terminalTotal, money(terminalUnits)] as const]),
+                : [
+                    [
+                      t.terminalTotal,
+                      money((terminalUnits ?? 0n) - (terminalRefundUnits ?? 0n)),
+                    ] as const,
+                  ]),
             ]}
           />
           {warning}
@@ -165,6 +179,7 @@ export function CountDrawer({ cashier, shift }: { cashier: string; shift: Drawer
     >
       {amountField}
       {shift.terminal && terminalField}
+      {hasRefunds && refundField}
       {warning}
     </CommandForm>
   );

@@ -17,7 +17,7 @@ import type { Health, Results } from './responses.js';
 import { lookUp, useSession } from './session.js';
 import { useRefusal, useText } from './text/clock.js';
 import { useText as useFrameText } from './text/frame.js';
-import { OpensForm } from './ui.js';
+import { OpensForm, ServerMessage } from './ui.js';
 
 /** The smallest difference that `ClockSetter` in the web node corrects. */
 const TOLERANCE_MILLIS = 60_000;
@@ -121,7 +121,9 @@ function ClockScreen(): VNode {
       {stalls.isStale && <p>{t.needsGateway}</p>}
       {reply && (
         <Notice kind="error">
-          {reply.kind === 'refused' ? (lookUp(refusals, reply.code) ?? reply.message) : t.noAnswer}
+          {reply.kind === 'refused'
+            ? (lookUp(refusals, reply.code) ?? <ServerMessage text={reply.message} />)
+            : t.noAnswer}
         </Notice>
       )}
     </Screen>

@@ -7,6 +7,7 @@ import type { Command, StoredCommand } from './outbox.js';
 import { RETAINED_RESULTS, resultView } from './results.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useActionName, useRefusalReason, useText } from './text/frame.js';
+import { ServerMessage } from './ui.js';
 
 interface FormProps {
   title: string;
@@ -149,8 +150,12 @@ export function CommandScreen(props: {
         t.refused,
         closeButton(t.back),
         <Outcome kind="error">
-          <p>{lookUp(reasons, reply.code) ?? <span lang="en">{reply.message}</span>}</p>
-          {reply.code === 'BOOKING_MISMATCH' && <p lang="en">{reply.message}</p>}
+          <p>{lookUp(reasons, reply.code) ?? <ServerMessage text={reply.message} />}</p>
+          {reply.code === 'BOOKING_MISMATCH' && (
+            <p>
+              <ServerMessage text={reply.message} />
+            </p>
+          )}
           <p>{isRepeat ? t.earlierAttempt : t.nothingChanged}</p>
         </Outcome>,
       );

@@ -6,7 +6,7 @@ import { Loaded } from './live.js';
 import type { Health, Problem } from './responses.js';
 import { lookUp, useSession } from './session.js';
 import { useProblemText, useRoleName, useText } from './text/health.js';
-import { Badge, OpensForm, Panel, Table, Tiles } from './ui.js';
+import { Badge, OpensForm, Panel, ServerMessage, Table, Tiles } from './ui.js';
 
 const TONES = {
   ok: 'success',
@@ -148,7 +148,9 @@ function ProblemNotice({ problem }: { problem: Problem }): VNode {
       {code === 'CLOCK_WRONG' && <OpensClock />}
       <details>
         <summary>{t.forTechnician}</summary>
-        <p lang="en">{problem.detail}</p>
+        <p>
+          <ServerMessage text={problem.detail} />
+        </p>
       </details>
     </Notice>
   );

@@ -98,13 +98,19 @@ export function MoneyVerdict({ money }: { money: Money }): VNode {
 }
 
 export function OwedPanel({
-  money: { owed },
+  money: { owed: accounts, stallDepositsUnits },
   children,
 }: {
   money: Money;
   children?: ComponentChildren;
 }): VNode {
   const t = useText();
+  // Deposits are the organiser's, also while they are in a stall's account.
+  const owed = {
+    ...accounts,
+    stallsUnits: accounts.stallsUnits - stallDepositsUnits,
+    feesUnits: accounts.feesUnits + stallDepositsUnits,
+  };
   const names = useCreditor();
   const { money } = useFigures();
   return (

@@ -9,14 +9,16 @@ import { MoneyVerdict, OwedPanel, useMoney } from './money.js';
 import { ProductSalesScreen } from './product-sales.js';
 import type { Sales, SalesFigures } from './responses.js';
 import { useFigures, useSession } from './session.js';
+import { StallForm } from './stall-form.js';
 import { useText } from './text/sales.js';
-import { Opens, Panel, Table, Tiles } from './ui.js';
+import { Opens, OpensForm, Panel, Table, Tiles } from './ui.js';
 
 const POLL_MILLIS = 2000;
 const HOUR_MILLIS = 3_600_000;
 /** Keeps the first hours of a day from filling the whole chart. */
 const HOURS_MIN = 6;
 const HOURS_MAX = 168;
+const RETURN_WARNING_PERCENT = 80n;
 const NOTHING: SalesFigures = {
   sales: 0,
   saleUnits: 0n,
@@ -61,6 +63,7 @@ export function OverviewTab(): VNode {
   const money = useMoney();
   return (
     <Screen title={t.overview}>
+      <ReturnLimitWarnings />
       <Loaded live={sales}>
         {(value) => (
           <>
@@ -81,6 +84,36 @@ export function OverviewTab(): VNode {
         )}
       </Loaded>
     </Screen>
+  );
+}
+
+/** Names the stalls that have used most of today's limit for returned cups. */
+function ReturnLimitWarnings(): VNode | null {
+  const t = useText();
+  const { money } = useFigures();
+  const site = useSession().stalls.value;
+  if (!site || site.returnsEnded) return null;
+  const stalls = site.stalls.filter(
+    ({ status, returnLimitUnits: limit, returnRemainingUnits: left }) =>
+      status === 'open' && limit > 0n && (limit - left) * 100n >= limit * RETURN_WARNING_PERCENT,
+  );
+  return (
+    <>
+      {stalls.map((stall) => (
+        <Notice key={stall.id} kind="warning">
+          <p>
+            {stall.returnRemainingUnits === 0n
+              ? t.returnLimitReached(stall.name)
+              : t.returnLimitNear(stall.name, money(stall.returnRemainingUnits))}
+          </p>
+          <OpensForm
+            label={t.raiseLimit}
+            subject={stall.name}
+            screen={<StallForm stall={stall} />}
+          />
+        </Notice>
+      ))}
+    </>
   );
 }
 

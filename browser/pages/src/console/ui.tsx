@@ -3,6 +3,7 @@ import { InputError, parseIban } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatTypedAmount, parseTypedAmount } from '../common/amounts.js';
+import { withoutCommands } from '../common/commands.js';
 import { Button, Notice, TextField, useLocale } from '../common/index.js';
 import type { StallResult } from './responses.js';
 import { lookUp, useSession } from './session.js';
@@ -138,13 +139,27 @@ export function PrintButton(): VNode {
   );
 }
 
-/** Messages for a technician, which the servers write only in English. */
+/**
+ * A message that the servers write only in English. In place of a command, it names a section of the
+ * manual. It cannot link there, because the manual's scripts must stay off the wallets' origin.
+ */
+export function ServerMessage({ text }: { text: string }): VNode {
+  const { askTechnician } = useText();
+  const shown = withoutCommands(text);
+  return (
+    <>
+      <span lang="en">{shown}</span>
+      {shown !== text && ` ${askTechnician}`}
+    </>
+  );
+}
+
 export function Problems({ messages }: { messages: readonly string[] }): VNode {
   return (
     <>
       {messages.map((message) => (
         <Notice key={message} kind="warning">
-          <span lang="en">{message}</span>
+          <ServerMessage text={message} />
         </Notice>
       ))}
     </>
@@ -159,7 +174,7 @@ export function StallProblems({ stalls }: { stalls: readonly StallResult[] }): V
         ({ name, problemCode, problem }) =>
           problemCode && (
             <Notice key={name} kind="warning">
-              {name}: {lookUp(reasons, problemCode) ?? <span lang="en">{problem}</span>}
+              {name}: {lookUp(reasons, problemCode) ?? <ServerMessage text={problem ?? ''} />}
             </Notice>
           ),
       )}

@@ -25,7 +25,7 @@ export interface Transaction extends Account {
   readonly sequenceNumber: bigint;
   /** The visitor's pickup secret. The node needs it to start a cash-out, but not to finish one. */
   readonly secret?: string;
-  /** Whether a top-up, or the top-up that a correction reduces, was paid by bank card. */
+  /** Whether the money moves on the card terminal instead of in cash. */
   readonly onTerminal?: boolean;
 
   /** The key of the top-up that a correction reduces. */
@@ -55,6 +55,7 @@ export type Operation =
       readonly key: string;
       readonly countedUnits?: bigint;
       readonly terminalUnits?: bigint;
+      readonly terminalRefundUnits?: bigint;
     };
 
 export const isCardChange = (operation: Operation): operation is CardChange =>
@@ -77,6 +78,7 @@ export type Shift = Omit<Read<CashierRequest.Standing>, Lists> & Record<Lists, E
 export type PastTopUp = Read<CashierRequest.PastTopUp> & Entry;
 export type Withdrawal = Read<CashierRequest.CashWithdrawal>;
 export type Visitor = Omit<Read<CashierRequest.VisitorFacts>, 'topUps'> & { topUps?: PastTopUp[] };
+export type Payable = Read<CashierRequest.Payable>;
 export type CardFacts = Read<CashierRequest.CardFacts>;
 
 const REFUSALS = [
@@ -86,6 +88,7 @@ const REFUSALS = [
   'NOT_CORRECTABLE',
   'CREDIT_REJECTED',
   'NOT_PAYABLE',
+  'NOT_REFUNDABLE',
   'KEY_REUSED',
   'INVALID_REQUEST',
   'HOLDER_UNPROVEN',

@@ -80,7 +80,15 @@ export function CardScreen(props: {
         />
       );
     case 'confirm':
-      return <ConfirmScreen {...common} draft={step.draft} token={token} start={startProven} />;
+      return (
+        <ConfirmScreen
+          {...common}
+          draft={step.draft}
+          payable={card.payable}
+          token={token}
+          start={startProven}
+        />
+      );
     case 'correction':
       if (sequenceNumber === undefined) break;
       return (

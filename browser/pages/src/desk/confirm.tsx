@@ -1,7 +1,8 @@
 import { parseAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { Address, Button, Card, Money, Notice, Party, Screen } from '../common/index.js';
-import type { Account, Transaction } from './api.js';
+import { useRef } from 'preact/hooks';
+import { Address, Button, Card, Money, Notice, Party, Screen, useFormat } from '../common/index.js';
+import type { Account, Payable, Transaction } from './api.js';
 import { useCardText } from './card-text.js';
 import type { Start } from './session.js';
 import { useTextFor } from './text.js';
@@ -30,6 +31,8 @@ export function AccountName({ account }: { account: Account }): VNode {
 export function ConfirmScreen(props: {
   draft: Transaction;
   token: Token;
+  /** What a cash-out can be paid with. */
+  payable?: Payable;
   start: Start;
   onBack: () => void;
 }): VNode {
@@ -40,13 +43,28 @@ export function ConfirmScreen(props: {
     CASH_OUT: [t.confirmCashOut, t.confirmCashOutHint, t.confirmCashOutButton] as const,
     CORRECTION: [t.confirmCorrection, t.confirmCorrectionHint, t.confirmCorrectionButton] as const,
   }[draft.kind];
+  const format = useFormat();
+  const payable = draft.kind === 'CASH_OUT' ? props.payable : undefined;
+  const isDrawerShort = payable !== undefined && draft.units > payable.drawerUnits;
+  const terminalUnits = payable?.terminalUnits ?? 0n;
+  const canRefund = draft.units <= terminalUnits;
+  // The outbox keeps one operation for each key, so a tap on the other button must not replace it.
+  const chosen = useRef<Transaction>();
+  const confirm = (choice: Transaction) => (): Promise<void> =>
+    props.start((chosen.current ??= choice), true);
+  const actions = (
+    <>
+      {canRefund && (
+        <Button onClick={confirm({ ...draft, onTerminal: true })}>{t.refundOnTerminal}</Button>
+      )}
+      <Button kind={canRefund || isDrawerShort ? 'secondary' : 'primary'} onClick={confirm(draft)}>
+        {button}
+      </Button>
+    </>
+  );
   const amount = draft.kind === 'CORRECTION' ? -draft.units : draft.units;
   return (
-    <Screen
-      title={title}
-      onBack={props.onBack}
-      actions={<Button onClick={() => props.start(draft, true)}>{button}</Button>}
-    >
+    <Screen title={title} onBack={props.onBack} actions={actions}>
       <p class="center">
         <Money amount={amount} token={props.token} size="large" />
       </p>
@@ -59,7 +77,11 @@ export function ConfirmScreen(props: {
           </p>
         )}
       </Card>
-      <Notice>{hint}</Notice>
+      {isDrawerShort && <Notice kind="warning">{t.drawerShort}</Notice>}
+      <Notice>
+        {terminalUnits > 0n && `${t.paidByBankCard(format.money(terminalUnits, props.token))} `}
+        {hint}
+      </Notice>
     </Screen>
   );
 }

@@ -19,7 +19,7 @@ import { AccountName, CardName } from './confirm.js';
 import type { Result } from './outbox.js';
 import type { Session } from './session.js';
 import { ShiftTotals } from './shift.js';
-import { useRefusalReason, useRefusedTitle, useText, useTextFor, useUnknownHint } from './text.js';
+import { useRefusalReason, useRefusedTitle, useTextFor, useUnknownHint } from './text.js';
 
 const RETRY_MILLIS = 3000;
 
@@ -67,8 +67,9 @@ export function OperationScreen(props: {
   const onTerminal = 'onTerminal' in operation && operation.onTerminal;
   const t = useTextFor('serial' in operation ? operation.serial : undefined, onTerminal);
   const group = isCardChange(operation) ? 'CARD' : operation.kind;
-  const unknownHint = useUnknownHint()[onTerminal && group === 'TOP_UP' ? 'TERMINAL' : group];
-  const refusedTitle = useRefusedTitle()[group];
+  const wording = onTerminal && group === 'CASH_OUT' ? 'TERMINAL_REFUND' : group;
+  const unknownHint = useUnknownHint()[onTerminal && group === 'TOP_UP' ? 'TERMINAL' : wording];
+  const refusedTitle = useRefusedTitle()[wording];
   const changedTitles = useChangedTitle();
   const reasons = useRefusalReason();
   const format = useFormat();
@@ -159,6 +160,7 @@ export function OperationScreen(props: {
         <p class="center muted">
           <bdi>{session.cashier}</bdi> · {format.dateTime(atMillis)}
         </p>
+        {Boolean(totals.differenceUnits) && <Notice kind="warning">{t.countDiffers}</Notice>}
         <Card>
           <ShiftTotals totals={totals} token={session.token} />
         </Card>
@@ -224,6 +226,7 @@ export function OperationScreen(props: {
         {subject}
         <p class="muted">{format.dateTime(atMillis)}</p>
         {isTopUp && <p>{t.toppedUpHint}</p>}
+        {!isTopUp && onTerminal && <p>{t.terminalRefundHint}</p>}
       </Outcome>
     </Screen>
   );
@@ -238,7 +241,7 @@ function EarlierCashOut(props: {
   onClose: () => Promise<void>;
 }): VNode {
   const { session, operation, completed, waiting } = props;
-  const t = useText();
+  const t = useTextFor(undefined, operation.onTerminal);
   const format = useFormat();
   const isOtherCode = waiting !== undefined && waiting.secret !== operation.secret;
   return (

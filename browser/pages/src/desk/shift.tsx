@@ -35,7 +35,9 @@ export function ShiftTotals({ totals, token }: { totals: Totals; token: Token })
   ];
   if (countedUnits !== undefined)
     rows.push([t.counted, countedUnits], [t.difference, countedUnits - expectedUnits]);
+
   if (terminal) rows.push([t.terminalExpected(terminal.topUps), terminal.expectedUnits]);
+  if (terminal?.refundUnits) rows.push([t.terminalRefunded, -terminal.refundUnits]);
   if (terminal?.differenceUnits !== undefined)
     rows.push([t.terminalDifference, terminal.differenceUnits]);
   return (
@@ -100,7 +102,7 @@ export function NotArrived({ shift, token }: { shift: Shift; token: Token }): VN
   );
 }
 
-/** The open shift: its totals, its latest entries, and closing it. */
+/** The open shift. Its sums appear only once it is closed, so that they cannot steer the count. */
 export function ShiftScreen({
   session,
   start,
@@ -114,27 +116,24 @@ export function ShiftScreen({
 }): VNode {
   const { token } = session;
   const t = useText();
-  const format = useFormat();
   const query = useQuery(() => session.api.shift());
   const [closingKey, setClosingKey] = useState<string>();
   const [typedUnits, setTypedUnits] = useState<bigint>();
   const [terminalUnits, setTerminalUnits] = useState<bigint>();
+  const [terminalRefundUnits, setTerminalRefundUnits] = useState<bigint>();
   const [isEmpty, setEmpty] = useState(false);
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.shift} query={query} onBack={onBack} />;
   const { totals, recent } = query.reply.value;
 
-  const summary = (
-    <Card>
-      <ShiftTotals totals={totals} token={token} />
-    </Card>
-  );
-
   if (closingKey !== undefined) {
     const countedUnits = isEmpty ? 0n : typedUnits;
-    const difference = countedUnits === undefined ? 0n : countedUnits - totals.expectedUnits;
+
     const close = (): Promise<void> =>
-      start({ kind: 'CLOSE_SHIFT', key: closingKey, countedUnits, terminalUnits }, true);
+      start(
+        { kind: 'CLOSE_SHIFT', key: closingKey, countedUnits, terminalUnits, terminalRefundUnits },
+        true,
+      );
     return (
       <Screen
         title={t.closeTitle}
@@ -155,28 +154,22 @@ export function ShiftScreen({
           />
         )}
         <Checkbox label={t.emptyDrawer} checked={isEmpty} onChange={setEmpty} />
-        {difference < 0n && (
-          <Notice kind="warning">{t.short(format.money(-difference, token))}</Notice>
-        )}
-        {difference > 0n && (
-          <Notice kind="warning">{t.over(format.money(difference, token))}</Notice>
-        )}
         {totals.terminal && (
           <AmountField
-            label={t.terminalTotal}
+            label={totals.terminal.refundUnits ? t.terminalPayments : t.terminalTotal}
             token={token}
             initial={terminalUnits}
             onChange={setTerminalUnits}
           />
         )}
-        {totals.terminal &&
-          terminalUnits !== undefined &&
-          terminalUnits !== totals.terminal.expectedUnits && (
-            <Notice kind="warning">
-              {t.terminalDiffers(format.money(totals.terminal.expectedUnits, token))}
-            </Notice>
-          )}
-        {summary}
+        {totals.terminal?.refundUnits !== undefined && (
+          <AmountField
+            label={t.terminalRefunds}
+            token={token}
+            initial={terminalRefundUnits}
+            onChange={setTerminalRefundUnits}
+          />
+        )}
       </Screen>
     );
   }
@@ -192,7 +185,22 @@ export function ShiftScreen({
       }
     >
       <NotArrived shift={query.reply.value} token={token} />
-      {summary}
+      <Card>
+        <div class="stack">
+          <p>
+            {t.inCash}:{' '}
+            {[
+              t.topUps(totals.topUps),
+              t.cashOuts(totals.cashOuts),
+              t.corrections(totals.corrections),
+            ].join(' · ')}
+          </p>
+          {totals.floatUnits > 0n && (
+            <Facts rows={[[t.float, <Money amount={totals.floatUnits} token={token} />]]} />
+          )}
+          <p class="muted">{t.blindCount}</p>
+        </div>
+      </Card>
       {recent.length > 0 && (
         <>
           <h2>{t.recent}</h2>

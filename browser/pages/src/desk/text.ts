@@ -65,7 +65,7 @@ export const useText = defineText(
       'Count the cash before you confirm. You can correct a top-up only together with the visitor.',
     confirmTopUpButton: 'Confirm top-up',
     confirmCashOut: 'Check the withdrawal',
-    confirmCashOutHint: 'Hand out the cash only when the next screen says so.',
+    confirmCashOutHint: 'Pay only when the next screen says so.',
     confirmCashOutButton: 'Confirm cash-out',
     confirmCorrection: 'Check the correction',
     confirmCorrectionHint: 'Show this to the visitor before you confirm. Give back no cash yet.',
@@ -116,12 +116,18 @@ export const useText = defineText(
     byBankCard: 'Bank card',
     terminalExpected: (count: number) => `By bank card (${count}), not in the drawer`,
     terminalTotal: 'The card terminal’s total, if only you have used it',
-    terminalDiffers: (amount: string) =>
-      `The card terminal should show ${amount}. Check it again. If others have used it too, leave the field empty.`,
+    terminalPayments: 'The card terminal’s payments, if only you have used it',
+    terminalRefunds: 'The card terminal’s refunds, if only you have used it',
+    terminalRefunded: 'Of that, refunds to bank cards',
+    refundOnTerminal: 'Refund to the bank card',
+    paidByBankCard: (amount: string) => `Up to ${amount} can go back to the visitor’s bank card.`,
+    terminalRefundHint:
+      'Refund this amount to the bank card that paid. Give no cash. If the terminal refuses, call the organiser.',
+    drawerShort: 'Your drawer may not hold this much. Look first, or ask the organiser for cash.',
     terminalDifference: 'Difference of the card terminal',
     emptyDrawer: 'The drawer is empty',
-    short: (amount: string) => `${amount} too little. Count again before you close.`,
-    over: (amount: string) => `${amount} too much. Count again before you close.`,
+    blindCount: 'You see the sums after you have counted your drawer.',
+    countDiffers: 'Your count differs. Count again with the organiser, who can correct it.',
     recent: 'Latest entries',
     closeShift: 'Close shift',
     closeTitle: 'Close the shift?',
@@ -249,12 +255,20 @@ export const useText = defineText(
     byBankCard: 'Bankkarte',
     terminalExpected: (count) => `Per Bankkarte (${count}), nicht in der Kasse`,
     terminalTotal: 'Summe des Kartenterminals, wenn nur Sie es benutzt haben',
-    terminalDiffers: (amount) =>
-      `Das Kartenterminal sollte ${amount} zeigen. Prüfen Sie es noch einmal. Haben es auch andere benutzt, lassen Sie das Feld leer.`,
+    terminalPayments: 'Zahlungen am Kartenterminal, wenn nur Sie es benutzt haben',
+    terminalRefunds: 'Erstattungen am Kartenterminal, wenn nur Sie es benutzt haben',
+    terminalRefunded: 'Davon auf Bankkarten erstattet',
+    refundOnTerminal: 'Auf die Bankkarte erstatten',
+    paidByBankCard: (amount) => `Bis zu ${amount} können auf die Bankkarte des Gasts zurückgehen.`,
+    terminalRefundHint:
+      'Erstatten Sie diesen Betrag auf die Bankkarte, mit der bezahlt wurde. Geben Sie kein Bargeld heraus. Lehnt das Terminal ab, rufen Sie den Veranstalter.',
+    drawerShort:
+      'So viel ist womöglich nicht in Ihrer Kasse. Sehen Sie erst nach, oder bitten Sie den Veranstalter um Bargeld.',
     terminalDifference: 'Differenz des Kartenterminals',
     emptyDrawer: 'Die Kasse ist leer',
-    short: (amount) => `${amount} zu wenig. Zählen Sie noch einmal, bevor Sie abschließen.`,
-    over: (amount) => `${amount} zu viel. Zählen Sie noch einmal, bevor Sie abschließen.`,
+    blindCount: 'Die Summen sehen Sie, nachdem Sie Ihre Kasse gezählt haben.',
+    countDiffers:
+      'Ihre Zählung weicht ab. Zählen Sie mit dem Veranstalter nach; er kann sie korrigieren.',
     recent: 'Letzte Buchungen',
     closeShift: 'Schicht abschließen',
     closeTitle: 'Schicht abschließen?',
@@ -277,6 +291,13 @@ const useOnTerminalText = defineText(
     correctedHint:
       'This top-up was paid by bank card, so give no cash. If the terminal charged too much as well, refund this amount there.',
     giveBackOnce: 'This correction was already recorded. Do not refund it twice.',
+    handOut: 'Refund on the terminal',
+    handedOut: 'Refunded on the terminal',
+    handOutOnce:
+      'This refund was already recorded. If the terminal has made it, do not make it again.',
+    earlierCashOut: 'Earlier refund to a bank card not closed',
+    lateCashOutHint:
+      'This refund was interrupted, and was recorded only now. Make it on the terminal, only for the visitor below. If they have left, tell the operator.',
   },
   {
     confirmTopUp: 'Bankkarte belasten',
@@ -288,6 +309,13 @@ const useOnTerminalText = defineText(
     correctedHint:
       'Diese Aufladung wurde per Bankkarte bezahlt; geben Sie also kein Bargeld heraus. Hat auch das Terminal zu viel abgebucht, erstatten Sie diesen Betrag dort.',
     giveBackOnce: 'Diese Korrektur war bereits gebucht. Erstatten Sie sie nicht zweimal.',
+    handOut: 'Am Terminal erstatten',
+    handedOut: 'Am Terminal erstattet',
+    handOutOnce:
+      'Diese Erstattung war bereits gebucht. Hat das Terminal sie schon ausgeführt, wiederholen Sie sie nicht.',
+    earlierCashOut: 'Frühere Erstattung auf eine Bankkarte noch offen',
+    lateCashOutHint:
+      'Diese Erstattung wurde unterbrochen und erst jetzt gebucht. Führen Sie sie am Terminal aus, nur für den unten genannten Gast. Ist er gegangen, informieren Sie den Veranstalter.',
   },
 );
 
@@ -306,6 +334,7 @@ export const useUnknownHint = defineText(
     TOP_UP: 'Keep the cash and do not enter this top-up again.',
     TERMINAL: 'Do not charge the bank card or enter this top-up again.',
     CASH_OUT: 'Do not hand out the cash yet.',
+    TERMINAL_REFUND: 'Do not refund anything on the terminal yet.',
     CORRECTION: 'Do not give back any cash yet.',
     CLOSE_SHIFT: 'The shift may not be closed yet.',
     CARD: 'Ask the visitor to wait.',
@@ -315,6 +344,7 @@ export const useUnknownHint = defineText(
     TERMINAL:
       'Belasten Sie die Bankkarte nicht erneut und geben Sie diese Aufladung nicht noch einmal ein.',
     CASH_OUT: 'Geben Sie das Geld noch nicht heraus.',
+    TERMINAL_REFUND: 'Erstatten Sie am Terminal noch nichts.',
     CORRECTION: 'Geben Sie noch kein Geld zurück.',
     CLOSE_SHIFT: 'Die Schicht ist möglicherweise noch nicht abgeschlossen.',
     CARD: 'Bitten Sie den Gast zu warten.',
@@ -326,6 +356,7 @@ export const useRefusedTitle = defineText(
   {
     TOP_UP: 'Not topped up',
     CASH_OUT: 'Do not hand out cash',
+    TERMINAL_REFUND: 'Do not refund',
     CORRECTION: 'Give back no cash',
     CLOSE_SHIFT: 'Shift not closed',
     CARD: 'Not done',
@@ -333,6 +364,7 @@ export const useRefusedTitle = defineText(
   {
     TOP_UP: 'Nicht aufgeladen',
     CASH_OUT: 'Nicht auszahlen',
+    TERMINAL_REFUND: 'Nicht erstatten',
     CORRECTION: 'Nichts zurückgeben',
     CLOSE_SHIFT: 'Schicht noch offen',
     CARD: 'Nicht ausgeführt',
@@ -349,6 +381,8 @@ export const useRefusalReason = defineText(
     CREDIT_REJECTED: 'The gateway refused this address or amount.',
     NOT_PAYABLE:
       'This withdrawal has already been paid, is on hold, or is out of date. Scan again.',
+    NOT_REFUNDABLE:
+      'This is more than the visitor has paid by bank card. Scan again, and pay cash.',
     KEY_REUSED: 'The reference was already used for something else. Tell the operator.',
     HOLDER_UNPROVEN: 'This needs the card’s PIN or the code on its stub. Open the card again.',
     OTHER_CURRENCY: 'Cards are in another currency. Send the visitor to another cashier.',
@@ -382,6 +416,8 @@ export const useRefusalReason = defineText(
     CREDIT_REJECTED: 'Das Gateway hat diese Adresse oder diesen Betrag abgelehnt.',
     NOT_PAYABLE:
       'Diese Auszahlung ist bereits erfolgt, gesperrt oder überholt. Scannen Sie noch einmal.',
+    NOT_REFUNDABLE:
+      'So viel hat der Gast nicht per Bankkarte bezahlt. Scannen Sie noch einmal und zahlen Sie bar aus.',
     KEY_REUSED: 'Die Referenz wurde bereits anders verwendet. Informieren Sie den Veranstalter.',
     HOLDER_UNPROVEN:
       'Dafür ist die PIN oder der Code auf dem Abschnitt nötig. Öffnen Sie die Karte erneut.',

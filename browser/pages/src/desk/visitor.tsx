@@ -90,7 +90,10 @@ export function VisitorScreen(props: {
 
   if (draft) {
     const cancel = (): void => setDraft(undefined);
-    return <ConfirmScreen draft={draft} token={token} start={start} onBack={cancel} />;
+    const payable = query.reply?.kind === 'ok' ? query.reply.value.payable : undefined;
+    return (
+      <ConfirmScreen draft={draft} payable={payable} token={token} start={start} onBack={cancel} />
+    );
   }
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.visitor} query={query} onBack={onBack} />;

@@ -1,23 +1,103 @@
-import { refundNumber } from '@meshpay/client';
+import { type Token, refundNumber } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   Address,
   AmountField,
   Button,
   Facts,
+  List,
   Money,
   Notice,
   Outcome,
+  Row,
   Screen,
+  Spinner,
   useFormat,
 } from '../common/index.js';
 import { PIN_DIGITS_MIN, PinField } from './PinField.js';
+import { requestTill } from './api.js';
 import type { Payment } from './ledger.js';
 import { useLoginText } from './login-text.js';
+import {
+  type RefundChoice,
+  type SoldLine,
+  chooseItems,
+  hasDeposit,
+  unitPrice,
+} from './refund-choice.js';
+import { useRefundText } from './refund-text.js';
+import { useSaleText } from './sale-text.js';
 import type { RefundResult, TillSession } from './session.js';
 import { useText } from './text.js';
 import type { TillModel } from './till-model.js';
+
+/** Asks the gateway, which also knows the other tills' baskets. Undefined until it has answered. */
+function useSoldLines(session: TillSession, { entry }: Payment): SoldLine[] | undefined {
+  const [lines, setLines] = useState<SoldLine[] | undefined>(
+    session.isGatewayDown ? [] : undefined,
+  );
+  useEffect(() => {
+    if (lines) return;
+    const payment = { orderId: entry.id, units: String(entry.amount) };
+    void requestTill('refundable-items', session.login.code, payment).then((reply) =>
+      setLines(reply.kind === 'ok' ? reply.value.lines : []),
+    );
+  }, []);
+  return lines;
+}
+
+function ItemPicker(props: {
+  sold: readonly SoldLine[];
+  counts: readonly number[];
+  token: Token;
+  onChange: (counts: number[]) => void;
+}): VNode {
+  const { sold } = props;
+  const t = { ...useSaleText(), ...useRefundText() };
+  const f = useFormat();
+  const count = (index: number): number => props.counts[index] ?? 0;
+  const add = (index: number, step: number) => (): void =>
+    props.onChange(sold.map((_, i) => count(i) + (i === index ? step : 0)));
+  return (
+    <>
+      <p class="muted">{t.chooseItems}</p>
+      <List>
+        {sold.map((line, i) => (
+          <Row
+            key={i}
+            title={<bdi>{line.name}</bdi>}
+            detail={(hasDeposit([line]) ? t.soldWithDeposit : t.sold)(
+              line.quantity,
+              f.money(unitPrice(line), props.token),
+            )}
+            end={
+              <span class="till-stepper">
+                <button
+                  type="button"
+                  aria-label={t.oneLess(line.name)}
+                  disabled={count(i) === 0}
+                  onClick={add(i, -1)}
+                >
+                  −
+                </button>
+                <output>{count(i)}</output>
+                <button
+                  type="button"
+                  aria-label={t.oneMore(line.name)}
+                  disabled={count(i) === line.quantity}
+                  onClick={add(i, 1)}
+                >
+                  +
+                </button>
+              </span>
+            }
+          />
+        ))}
+      </List>
+    </>
+  );
+}
 
 /** A refund that the gateway signs, after it has checked the PIN and the stall's limit. */
 export function GatewayRefundScreen(props: {
@@ -27,28 +107,37 @@ export function GatewayRefundScreen(props: {
   onBack: () => void;
 }): VNode {
   const { model, session, payment, onBack } = props;
-  const t = { ...useText(), ...useLoginText() };
+  const t = { ...useText(), ...useLoginText(), ...useRefundText() };
   const f = useFormat();
   const { token, order } = payment.entry;
   const unconfirmed = session.unconfirmedRefundOf(payment);
   // Fixed for the life of this screen, so that a retry or a second terminal cannot pay again.
   const [number] = useState(unconfirmed?.number ?? payment.nextRefundNumber);
-  const [amount, setAmount] = useState<bigint | undefined>(
-    unconfirmed?.amount ?? payment.refundable,
-  );
+  const sold = useSoldLines(session, payment);
+  const [choice, setChoice] = useState<RefundChoice>({
+    amount: unconfirmed?.amount ?? payment.refundable,
+    counts: [],
+    lines: unconfirmed?.lines,
+  });
+  const { amount, counts, lines } = choice;
+  // The amount field keeps its own text, so a choice of items replaces the field.
+  const [fieldKey, setFieldKey] = useState(0);
   /** Whether this till has sent a request that may have paid the refund. */
   const [isOwn, setOwn] = useState(unconfirmed !== undefined);
   const [isSending, setSending] = useState(false);
   const [pin, setPin] = useState('');
+  const pinField = useRef<HTMLDivElement>(null);
   const [result, setResult] = useState<RefundResult>();
   const remaining = BigInt(session.login.refundRemainingUnits);
 
   async function refund(): Promise<void> {
     if (amount === undefined) return;
+    // A long basket pushes the field out of view.
+    if (pin.length < PIN_DIGITS_MIN) return pinField.current?.querySelector('input')?.focus();
     setResult(undefined);
     setSending(true);
     try {
-      const next = await session.refund(payment.entry, { number, amount }, pin);
+      const next = await session.refund(payment.entry, { number, amount, lines }, pin);
       if (next.kind === 'unknown' || (next.kind === 'ok' && !next.value.repeated)) setOwn(true);
       setResult(next);
       void model.refresh();
@@ -71,6 +160,14 @@ export function GatewayRefundScreen(props: {
     );
   }
 
+  // Items that appeared later would move the fields under a finger.
+  if (!sold && !unconfirmed)
+    return (
+      <Screen title={t.refundNoun} onBack={onBack}>
+        <Spinner />
+      </Screen>
+    );
+
   const limitText = remaining === 0n ? t.limitReached : t.limitTooLow(f.money(remaining, token));
   function explain(code: string, message: string): string {
     switch (code) {
@@ -82,6 +179,7 @@ export function GatewayRefundScreen(props: {
         return limitText;
       case 'MORE_THAN_PAID':
       case 'OTHER_REFUND':
+      case 'NOT_IN_SALE':
         return t.otherRefund;
       case 'INSUFFICIENT_BALANCE':
         return t.paidOut;
@@ -97,13 +195,24 @@ export function GatewayRefundScreen(props: {
   // An earlier attempt may itself have used up the limit.
   const isAllowed =
     unconfirmed !== undefined || (amount !== undefined && !isTooLarge && !isOverLimit);
+  function advice(): ['info' | 'warning', string] {
+    const atMost = t.refundAtMost(f.money(payment.refundable, token));
+    if (isTooLarge || isOverLimit) return ['warning', isTooLarge ? atMost : limitText];
+    if (lines || amount === undefined) return ['info', hasDeposit(lines) ? t.takeCups : atMost];
+    if (amount === payment.refundable)
+      return counts.length > 0 ? ['warning', t.cupsSetOff] : ['info', t.wholeSale];
+    if (hasDeposit(sold)) return ['warning', t.amountOnly];
+    const mayHaveDeposit = sold?.length === 0 && Boolean(session.login.deposits?.length);
+    return mayHaveDeposit ? ['warning', t.amountWithoutItems] : ['info', atMost];
+  }
+  const [adviceKind, adviceText] = advice();
   const label = amount === undefined ? t.enterAmount : t.refundAmount(f.money(amount, token));
   return (
     <Screen
       title={unconfirmed ? t.unconfirmed : t.refundNoun}
       onBack={onBack}
       actions={
-        <Button disabled={!isAllowed || pin.length < PIN_DIGITS_MIN} onClick={refund}>
+        <Button disabled={!isAllowed} onClick={refund}>
           {unconfirmed ? t.retry : label}
         </Button>
       }
@@ -121,20 +230,30 @@ export function GatewayRefundScreen(props: {
         </Outcome>
       ) : (
         <>
+          {sold && sold.length > 0 && (
+            <ItemPicker
+              {...{ sold, counts, token }}
+              onChange={(next) => {
+                setChoice(chooseItems(sold, next, payment.refundable));
+                setFieldKey(fieldKey + 1);
+              }}
+            />
+          )}
           <AmountField
+            key={fieldKey}
             label={t.amountToRefund}
             token={token}
             initial={amount}
-            onChange={setAmount}
+            onChange={(typed) =>
+              setChoice((old) => (typed === old.amount ? old : { amount: typed, counts: [] }))
+            }
           />
-          <Notice kind={isTooLarge || isOverLimit ? 'warning' : 'info'}>
-            {isOverLimit && !isTooLarge
-              ? limitText
-              : t.refundAtMost(f.money(payment.refundable, token))}
-          </Notice>
+          <Notice kind={adviceKind}>{adviceText}</Notice>
         </>
       )}
-      <PinField label={t.pin} hint={t.pinHint} value={pin} onInput={setPin} />
+      <div ref={pinField}>
+        <PinField label={t.pin} hint={t.pinHint} value={pin} onInput={setPin} />
+      </div>
       <Facts rows={[[t.customer, <Address address={order.sender} short />]]} />
     </Screen>
   );

@@ -17,16 +17,27 @@ import {
 } from '../common/index.js';
 import { Workbook } from '../common/workbook.js';
 import { SearchField } from './SearchField.js';
-import { dayOf } from './booking.js';
 import { type Search, searchPayments } from './search.js';
 import type { TillSession } from './session.js';
-import { linesByDay, reconcile, toCells, toCsv, totals } from './takings.js';
+import { useTakingsText } from './takings-text.js';
+import {
+  type Line,
+  depositPayouts,
+  linesByDay,
+  linesByTill,
+  reconcile,
+  toCells,
+  toCsv,
+  totals,
+} from './takings.js';
 import { useText } from './text.js';
 import type { Completeness, TillModel } from './till-model.js';
 
 const ROWS_PER_PAGE = 50;
+const NO_LINES: Line[] = [];
+const TITLES = { payment: 'payment', refund: 'refundNoun', deposit: 'depositPayout' } as const;
 
-/** One day's payments and refunds at all terminals of the stall. */
+/** One business day's takings at all terminals of the stall. */
 export function TakingsScreen(props: {
   model: TillModel;
   session: TillSession | undefined;
@@ -41,15 +52,25 @@ export function TakingsScreen(props: {
 }): VNode {
   const { completeness, search } = props;
   const { payments, others } = props.model.ledger;
-  const t = useText();
+  const dayOf = props.model.days;
+  const accounting = props.session?.login.accounting;
+  const t = { ...useText(), ...useTakingsText() };
   const f = useFormat();
   const locale = useLocale();
   const { tokens } = useSite().committee;
   const [rowsShown, setRowsShown] = useState(ROWS_PER_PAGE);
-  const byDay = useMemo(() => linesByDay(payments), [payments]);
+  const byDay = useMemo(
+    () => linesByDay(payments, accounting && depositPayouts(others, accounting.feeAccount), dayOf),
+    [payments, others, accounting],
+  );
   const today = dayOf(Date.now());
   const day = props.day ?? today;
-  const lines = byDay.get(day) ?? [];
+  const lines = byDay.get(day) ?? NO_LINES;
+  const byTill = useMemo(
+    () =>
+      accounting && accounting.terminals.length > 1 ? linesByTill(lines, accounting.terminals) : [],
+    [lines, accounting],
+  );
   const listed = search ? [...linesByDay(searchPayments(payments, search)).values()].flat() : lines;
   const allLines = [...byDay.values()].flat();
   const backdated = allLines.filter(
@@ -58,7 +79,9 @@ export function TakingsScreen(props: {
   const undated = lines.filter(({ source }) => source === 'undated');
   const sumOf = (some: typeof lines): string =>
     totals(some, tokens)
-      .map(({ token, received, refunded }) => f.money(received - refunded, token))
+      .map(({ token, received, refunded, paidOut }) =>
+        f.money(received - refunded - paidOut, token),
+      )
       .join(', ');
   const days = [...new Set([today, day, ...byDay.keys()])].sort();
   const [earlier, later] = [-1, 1].map((step) => days[days.indexOf(day) + step]);
@@ -78,19 +101,14 @@ export function TakingsScreen(props: {
       title={day === today ? t.takingsToday : t.takingsOn(date)}
       onBack={props.onBack}
       actions={
-        <>
-          <Button
-            kind="secondary"
-            icon="download"
-            disabled={lines.length === 0}
-            onClick={exportXlsx}
-          >
-            {t.exportXlsx}
+        !search &&
+        payments.length > 0 &&
+        (props.session !== undefined || props.model.canRefund) && (
+          // An empty search lists the newest payments without the totals above them.
+          <Button kind="secondary" icon="refund" onClick={() => props.onSearch({ text: '' })}>
+            {t.refundSale}
           </Button>
-          <Button kind="quiet" disabled={lines.length === 0} onClick={exportCsv}>
-            {t.exportCsv}
-          </Button>
-        </>
+        )
       }
     >
       {completeness === 'checking' && <Spinner label={t.checking} />}
@@ -104,17 +122,27 @@ export function TakingsScreen(props: {
         listed.length === 0 && <p class="muted">{t.nothingFound}</p>
       ) : (
         <>
-          {totals(lines, tokens).map(({ token, payments, received, refunded }) => (
+          {totals(lines, tokens).map(({ token, payments, received, refunded, paidOut }) => (
             <Card key={token.id}>
-              <Money amount={received - refunded} token={token} size="large" />
+              <Money amount={received - refunded - paidOut} token={token} size="large" />
               <Facts
                 rows={[
                   [t.paymentCount(payments), <Money amount={received} token={token} />],
                   [t.refunds, <Money amount={-refunded} token={token} />],
+                  ...(paidOut === 0n
+                    ? []
+                    : [[t.depositsPaidOut, <Money amount={-paidOut} token={token} />] as const]),
                 ]}
               />
             </Card>
           ))}
+          {byTill.length > 0 && (
+            <section aria-label={t.byTill}>
+              <Facts
+                rows={byTill.map(({ till, lines }) => [till?.name ?? t.noTill, sumOf(lines)])}
+              />
+            </section>
+          )}
           {backdated.length > 0 && <Notice kind="warning">{t.backdated(sumOf(backdated))}</Notice>}
           {undated.length > 0 && <Notice kind="warning">{t.undated(sumOf(undated))}</Notice>}
           {tokens.map((token) => {
@@ -128,7 +156,7 @@ export function TakingsScreen(props: {
               [
                 [t.otherDays, otherDays],
                 [t.topUps, topUps],
-                [t.depositsPaidOut, -deposits],
+                [t.depositsSettled, -deposits],
                 [t.spent, -spent],
               ] as const
             ).filter(([, amount]) => amount !== 0n);
@@ -149,18 +177,29 @@ export function TakingsScreen(props: {
               {dayButton(t.laterDay, later)}
             </div>
           )}
+          <Button
+            kind="secondary"
+            icon="download"
+            disabled={lines.length === 0}
+            onClick={exportXlsx}
+          >
+            {t.exportXlsx}
+          </Button>
+          <Button kind="quiet" disabled={lines.length === 0} onClick={exportCsv}>
+            {t.exportCsv}
+          </Button>
         </>
       )}
       <List>
         {listed.slice(0, rowsShown).map(({ kind, millis, amount, entry, payment }) => (
           <Row
             key={entry.key}
-            title={kind === 'refund' ? t.refundNoun : t.payment}
-            detail={[(search ? f.dateTime : f.time)(millis), payment.sale?.request.reference]
+            title={t[TITLES[kind]]}
+            detail={[(search ? f.dateTime : f.time)(millis), payment?.sale?.request.reference]
               .filter(Boolean)
               .join(' · ')}
             end={<Money amount={amount} token={entry.token} signed />}
-            onClick={() => props.onPayment(payment.entry.key)}
+            onClick={payment && (() => props.onPayment(payment.entry.key))}
           />
         ))}
       </List>

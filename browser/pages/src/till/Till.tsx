@@ -30,6 +30,7 @@ import { TakingsScreen } from './TakingsScreen.js';
 import { stallOf } from './WatchSetup.js';
 import { Arrivals } from './arrivals.js';
 import { EMPTY_BASKET } from './basket.js';
+import { businessDays } from './business-day.js';
 import { Checkout } from './checkout.js';
 import { enableChime, playChime } from './chime.js';
 import { type SaleState, isCancelled } from './ledger.js';
@@ -73,7 +74,13 @@ export function Till(props: TillProps): VNode {
   const { committee } = useSite();
   const [, setRevision] = useState(0);
   const redraw = (): void => setRevision((old) => old + 1);
-  const model = useMemo(() => new TillModel(props.account, redraw), [props.account]);
+  const model = useMemo(
+    () =>
+      new TillModel(props.account, redraw, (millis) =>
+        businessDays(props.session?.login.accounting)(millis),
+      ),
+    [props.account, props.session],
+  );
   const checkout = useMemo(
     () => new Checkout(model, props.session, redraw),
     [model, props.session],

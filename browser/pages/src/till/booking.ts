@@ -21,6 +21,9 @@ export interface Booking {
   readonly source: 'seen' | 'claimed' | 'undated';
 }
 
+/** Returns the day on which an instant counts, such as `2026-08-14`. */
+export type DayOf = (millis: number) => string;
+
 /** Earlier timestamps are placeholders, or come from a clock that was never set. */
 const CLAIM_MIN_MILLIS = Date.UTC(2020, 0, 1);
 
@@ -40,9 +43,10 @@ export function book(
   seenMillis: number,
   claimedMillis: number,
   watched: readonly WatchedDay[],
+  days: DayOf,
 ): Booking {
   const before = watched.filter(({ firstMillis }) => firstMillis < seenMillis).at(-1);
-  if (before && dayOf(before.firstMillis) === dayOf(seenMillis)) {
+  if (before && days(before.firstMillis) === days(seenMillis)) {
     return { millis: seenMillis, seenMillis, source: 'seen' };
   }
   const earliestMillis = before?.lastMillis ?? CLAIM_MIN_MILLIS;

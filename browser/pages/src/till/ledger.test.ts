@@ -12,10 +12,19 @@ import {
   toHex,
 } from '@meshpay/client';
 import { describe, expect, it } from 'vitest';
+import { saleId } from '../common/sale-id.js';
 import type { WatchedDay } from './booking.js';
 import { type Sale, type SaleState, buildLedger } from './ledger.js';
 import { searchPayments } from './search.js';
-import { linesByDay, reconcile, textCell, toCsv, totals } from './takings.js';
+import {
+  depositPayouts,
+  linesByDay,
+  linesByTill,
+  reconcile,
+  textCell,
+  toCsv,
+  totals,
+} from './takings.js';
 
 const stall = SigningKey.generate();
 const customer = SigningKey.generate();
@@ -162,8 +171,8 @@ describe('takings', () => {
     ]);
     expect([...days.keys()]).toEqual(['2026-08-14', '2026-08-13']);
     expect(totals(days.get('2026-08-14') ?? [], committee.tokens)).toEqual([
-      { token: usd, payments: 1, received: 1000n, refunded: 200n },
-      { token: beer, payments: 1, received: 3n, refunded: 0n },
+      { token: usd, payments: 1, received: 1000n, refunded: 200n, paidOut: 0n },
+      { token: beer, payments: 1, received: 3n, refunded: 0n, paidOut: 0n },
     ]);
   });
 
@@ -228,6 +237,36 @@ describe('takings', () => {
       spent: 50n,
       balance: 5420n,
     });
+  });
+
+  it('count deposits that went to visitors, but not those that went to the site', () => {
+    const id = '00000000-0000-8000-8063-757073000000';
+    const handover = transfer(stall, gateway, 100n, { id });
+    const history = [
+      transfer(gateway, stall, 500n, { id }),
+      transfer(stall, customer, 400n, { id }),
+      handover,
+    ];
+    const { others } = buildLedger(committee, history, []);
+    const days = linesByDay([], depositPayouts(others, handover.counterparty));
+    expect(totals(days.get('2026-08-14') ?? [], [usd])).toMatchObject([{ paidOut: 400n }]);
+    expect(reconcile(days, others, '2026-08-14', usd)).toMatchObject({
+      deposits: -400n,
+      balance: 0n,
+    });
+  });
+
+  it('are split by the till that made the sale, also for part payments and refunds', () => {
+    const tills = ['left', 'idle', 'right'].map((id) => ({ id, name: id }));
+    const at = (till: string): { id: string } => ({ id: saleId(till, 500n, new Uint8Array(3)) });
+    const first = pay(500n, at('left'));
+    const history = [first, refund(first, 100n, 1), pay(350n, at('right')), pay(7n, at('other'))];
+    const split = linesByTill(daysOf(history).get('2026-08-14') ?? [], tills);
+    expect(split.map(({ till, lines }) => [till?.name, ...totals(lines, [usd])])).toMatchObject([
+      ['left', { received: 500n, refunded: 100n }],
+      ['right', { received: 350n }],
+      [undefined, { received: 7n }],
+    ]);
   });
 
   it('are exported oldest first, with negative refunds', () => {

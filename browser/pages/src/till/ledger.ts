@@ -8,7 +8,7 @@ import {
 } from '@meshpay/client';
 import { isSaleOf } from '../common/sale-id.js';
 import type { Basket } from './basket.js';
-import { type Booking, type WatchedDay, book } from './booking.js';
+import { type Booking, type DayOf, type WatchedDay, book, dayOf } from './booking.js';
 
 /** A payment request that this terminal has shown to a customer. */
 export interface Sale {
@@ -68,8 +68,8 @@ export interface Ledger {
   readonly payments: readonly Payment[];
   /** Oldest first. */
   readonly sales: readonly SaleState[];
-  /** Top-ups, withdrawals and spending: all that changes the balance but is not takings. */
-  readonly others: readonly HistoryEntry[];
+  /** Top-ups, withdrawals and spending: all that is neither a payment nor its refund. */
+  readonly others: readonly (HistoryEntry & Booking)[];
 }
 
 const millisOf = (micros: bigint): number => Number(micros / 1000n);
@@ -79,6 +79,7 @@ export function buildLedger(
   history: readonly HistoryEntry[],
   sales: readonly Sale[],
   watched: readonly WatchedDay[] = [],
+  days: DayOf = dayOf,
 ): Ledger {
   const salesById = new Map(sales.map((sale) => [sale.request.orderId, sale]));
   const sent = history.filter(({ kind }) => kind === 'sent');
@@ -94,6 +95,7 @@ export function buildLedger(
         salesById.get(entry.id),
         sentByRecipient.get(entry.counterparty) ?? [],
         watched,
+        days,
       ),
     );
   const receivedById = groupBy(received, ({ entry }) => entry.id);
@@ -107,7 +109,12 @@ export function buildLedger(
   );
   return {
     payments,
-    others: history.filter((entry) => !counted.has(entry)),
+    others: history
+      .filter((entry) => !counted.has(entry))
+      .map((entry) => ({
+        ...entry,
+        ...book(millisOf(entry.recordedMicros), millisOf(entry.timestampMicros), watched, days),
+      })),
     sales: [...sales]
       .sort((a, b) => a.createdMillis - b.createdMillis)
       .map((sale) => toSaleState(sale, paymentsById.get(sale.request.orderId) ?? [])),
@@ -119,11 +126,13 @@ function toPayment(
   sale: Sale | undefined,
   sent: HistoryEntry[],
   watched: readonly WatchedDay[],
+  days: DayOf,
 ): Received {
   const booking = book(
     millisOf(entry.recordedMicros),
     sale?.createdMillis ?? millisOf(entry.timestampMicros),
     watched,
+    days,
   );
   const refunds: Refund[] = [];
   let left = entry.amount;
@@ -132,7 +141,10 @@ function toPayment(
     const number = refundNumber(each.order, entry.order);
     if (number === undefined) continue;
     const claimedMillis = Math.max(millisOf(each.timestampMicros), booking.millis);
-    refunds.push({ entry: each, ...book(millisOf(each.recordedMicros), claimedMillis, watched) });
+    refunds.push({
+      entry: each,
+      ...book(millisOf(each.recordedMicros), claimedMillis, watched, days),
+    });
     left -= each.amount;
     lastNumber = Math.max(lastNumber, number);
   }

@@ -33,21 +33,11 @@ export const useLoginText = defineText(
 
     pin: 'PIN',
     pinHint: 'The PIN came with this till’s login code.',
-    limitReached: 'The stall has reached its refund limit. Ask the organiser to raise it.',
-    limitTooLow: (amount: string) =>
-      `The stall can refund only another ${amount} today. Ask the organiser to raise the limit.`,
     notSent: 'Nothing was sent, because the organiser’s server cannot be reached. Try again later.',
-    wrongPin: 'The PIN is wrong. Nothing was sent.',
-    pinLocked: 'Nothing was sent. After too many wrong PINs, you must wait up to 15 minutes.',
-    otherRefund: 'Nothing was sent. Another terminal has just refunded some of this payment.',
-    paidOut: 'Nothing was sent, because the stall’s takings have been paid out. Ask the organiser.',
     paused:
       'Refunds are paused until the organiser confirms a restored backup. Tell the organiser.',
-    unconfirmed: 'Refund not confirmed',
     unconfirmedBanner: 'A refund is not confirmed.',
     unconfirmedAction: 'Check',
-    unconfirmedHelp:
-      'This refund may already have been paid, so do not also refund it in cash. Enter the PIN and try again. It is never paid twice.',
   },
   {
     loggingIn: 'Kasse wird eingerichtet',
@@ -83,25 +73,11 @@ export const useLoginText = defineText(
 
     pin: 'PIN',
     pinHint: 'Die PIN haben Sie mit dem Anmeldecode dieser Kasse erhalten.',
-    limitReached:
-      'Der Stand hat sein Limit für Erstattungen erreicht. Bitten Sie den Veranstalter, es zu erhöhen.',
-    limitTooLow: (amount) =>
-      `Der Stand kann heute nur noch ${amount} erstatten. Bitten Sie den Veranstalter, das Limit zu erhöhen.`,
     notSent:
       'Nichts wurde gesendet, weil der Server des Veranstalters nicht erreichbar ist. Versuchen Sie es später erneut.',
-    wrongPin: 'Die PIN ist falsch. Nichts wurde gesendet.',
-    pinLocked:
-      'Nichts wurde gesendet. Nach zu vielen falschen PINs müssen Sie bis zu 15 Minuten warten.',
-    otherRefund:
-      'Nichts wurde gesendet. Ein anderes Terminal hat soeben etwas von dieser Zahlung erstattet.',
-    paidOut:
-      'Nichts wurde gesendet, weil die Einnahmen des Stands schon ausgezahlt sind. Fragen Sie den Veranstalter.',
     paused:
       'Erstattungen ruhen, bis der Veranstalter eine wiederhergestellte Sicherung bestätigt. Sagen Sie ihm Bescheid.',
-    unconfirmed: 'Erstattung nicht bestätigt',
     unconfirmedBanner: 'Eine Erstattung ist nicht bestätigt.',
     unconfirmedAction: 'Prüfen',
-    unconfirmedHelp:
-      'Diese Erstattung wurde womöglich schon gezahlt, erstatten Sie also nicht zusätzlich in bar. Geben Sie die PIN ein und versuchen Sie es erneut. Sie wird nie doppelt gezahlt.',
   },
 );

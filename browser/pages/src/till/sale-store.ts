@@ -1,6 +1,6 @@
 import { type Account, PaymentRequest, toHex } from '@meshpay/client';
 import { keyValues } from '../common/index.js';
-import { type WatchedDay, dayOf } from './booking.js';
+import type { DayOf, WatchedDay } from './booking.js';
 import type { Sale } from './ledger.js';
 
 type SaleRecord = Omit<Sale, 'request'> & { readonly request: string };
@@ -35,7 +35,7 @@ export class SaleStore {
   }
 
   /** Records a check that found the history complete. Another tab may have made the day's first. */
-  async recordCheck(millis: number): Promise<void> {
+  async recordCheck(millis: number, dayOf: DayOf): Promise<void> {
     const key = this.watchedPrefix + dayOf(millis);
     const known = (await keyValues.get(key)) as WatchedDay | undefined;
     const day: WatchedDay = { firstMillis: known?.firstMillis ?? millis, lastMillis: millis };

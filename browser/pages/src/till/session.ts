@@ -1,4 +1,5 @@
 import { type HistoryEntry, formatAddress, refundNumber } from '@meshpay/client';
+import type { TillRequest } from '../common/contract.js';
 import { keyValues } from '../common/index.js';
 import {
   type LoginResponse,
@@ -25,6 +26,7 @@ const FINAL_REFUSALS = [
   'REFUND_LIMIT',
   'MORE_THAN_PAID',
   'OTHER_REFUND',
+  'NOT_IN_SALE',
   'INSUFFICIENT_BALANCE',
   'WRONG_PIN',
   'PIN_LOCKED',
@@ -48,6 +50,7 @@ export function loginOf(code: string, response: LoginResponse): Login {
     priceList: response.priceList,
     soldOut: response.soldOut,
     deposits: response.deposits,
+    accounting: response.accounting,
     returnRemainingUnits: response.returnRemainingUnits,
   };
 }
@@ -67,6 +70,8 @@ export const storedLogin = {
 export interface RefundIntent {
   readonly number: number;
   readonly amount: bigint;
+  /** Absent in a refund by amount. */
+  readonly lines?: TillRequest.Line[];
 }
 
 export type RefundResult = Reply<RefundResponse> | { readonly kind: 'notSent' };
@@ -214,6 +219,7 @@ export class TillSession {
       orderId: payment.id,
       number: intent.number,
       units: String(intent.amount),
+      lines: intent.lines,
       pin,
     });
     const isSettled =

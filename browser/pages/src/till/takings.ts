@@ -1,17 +1,20 @@
 // A day's totals and their export. Pure functions without I/O.
 import { type HistoryEntry, type Token, equalBytes, formatAmount } from '@meshpay/client';
+import type { TillRequest } from '../common/contract.js';
 import { isDepositReturn } from '../common/price-list.js';
+import { isFromTill } from '../common/sale-id.js';
 import type { Cells } from '../common/workbook.js';
-import { type Booking, dayOf, localTime } from './booking.js';
+import { type Booking, type DayOf, dayOf, localTime } from './booking.js';
 import { type Ledger, type Payment, groupBy } from './ledger.js';
 
-/** A payment or one of its refunds. A refund counts on the day on which it was made. */
+/** A payment, a refund or a payout of deposits. Each counts on the day on which it was made. */
 export interface Line extends Booking {
-  readonly kind: 'payment' | 'refund';
-  /** Negative for a refund. */
+  readonly kind: 'payment' | 'refund' | 'deposit';
+  /** Negative unless it is a payment. */
   readonly amount: bigint;
   readonly entry: HistoryEntry;
-  readonly payment: Payment;
+  /** Absent for a payout of deposits. */
+  readonly payment?: Payment;
 }
 
 export interface Total {
@@ -19,13 +22,15 @@ export interface Total {
   readonly payments: number;
   readonly received: bigint;
   readonly refunded: bigint;
+  /** The deposits that were paid out. */
+  readonly paidOut: bigint;
 }
 
 /** How one day's takings lead to the stall's balance. */
 export interface Reconciliation {
   readonly otherDays: bigint;
   readonly topUps: bigint;
-  /** Deposits that were paid out or handed over to the site, less the site's advances. */
+  /** Deposits that were handed over to the site, less the site's advances. */
   readonly deposits: bigint;
   /** Withdrawals, and all other payments that are not refunds. */
   readonly spent: bigint;
@@ -41,19 +46,55 @@ const TYPES: Record<string, string> = { time: 'date', amount: 'number' };
  */
 const FORMULA = /(^|;)(?=[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g;
 
-/** Groups payments and refunds by {@link dayOf}, newest first. */
-export function linesByDay(payments: readonly Payment[]): Map<string, Line[]> {
-  const lines = payments.flatMap((payment): Line[] => [
-    { ...payment, kind: 'payment', amount: payment.entry.amount, payment },
-    ...payment.refunds.map((refund): Line => ({
-      ...refund,
-      kind: 'refund',
-      amount: -refund.entry.amount,
-      payment,
-    })),
-  ]);
+/** Returns the deposits that went to visitors. Only its recipient tells one from a handover. */
+export function depositPayouts(others: Ledger['others'], feeAccount: string): Line[] {
+  return others
+    .filter(
+      ({ kind, id, counterparty }) =>
+        kind === 'sent' && isDepositReturn(id) && counterparty !== feeAccount,
+    )
+    .map((entry) => ({ ...entry, kind: 'deposit', amount: -entry.amount, entry }));
+}
+
+/** Groups payments, their refunds and the payouts of deposits by day, newest first. */
+export function linesByDay(
+  payments: readonly Payment[],
+  payouts: readonly Line[] = [],
+  days: DayOf = dayOf,
+): Map<string, Line[]> {
+  const lines = payments
+    .flatMap((payment): Line[] => [
+      { ...payment, kind: 'payment', amount: payment.entry.amount, payment },
+      ...payment.refunds.map((refund): Line => ({
+        ...refund,
+        kind: 'refund',
+        amount: -refund.entry.amount,
+        payment,
+      })),
+    ])
+    .concat(payouts);
   lines.sort((a, b) => b.millis - a.millis);
-  return groupBy(lines, ({ millis }) => dayOf(millis));
+  return groupBy(lines, ({ millis }) => days(millis));
+}
+
+/**
+ * Groups payments and their refunds by the till that made the sale. Those of no till, such as
+ * payments to the sticker, come last, without a name.
+ */
+export function linesByTill(
+  lines: readonly Line[],
+  tills: readonly TillRequest.Terminal[],
+): { till?: TillRequest.Terminal; lines: Line[] }[] {
+  const groups = groupBy(
+    lines.filter(({ payment }) => payment),
+    ({ payment }) => {
+      const matches = tills.filter(({ id }) => payment && isFromTill(payment.entry.id, id));
+      return matches.length === 1 ? matches[0] : undefined;
+    },
+  );
+  return [...tills, undefined]
+    .map((till) => ({ till, lines: groups.get(till) ?? [] }))
+    .filter((each) => each.lines.length > 0);
 }
 
 /** Returns one total for each token that has lines, or a zero total for the first token. */
@@ -65,7 +106,13 @@ export function totals(lines: readonly Line[], tokens: readonly Token[]): Total[
     const sum = (kind: Line['kind']): bigint =>
       ofKind(kind).reduce((total, { entry }) => total + entry.amount, 0n);
     const payments = ofKind('payment').length;
-    return { token, payments, received: sum('payment'), refunded: sum('refund') };
+    return {
+      token,
+      payments,
+      received: sum('payment'),
+      refunded: sum('refund'),
+      paidOut: sum('deposit'),
+    };
   });
 }
 
@@ -80,13 +127,16 @@ export function reconcile(
     items.reduce((total, { amount }) => total + amount, 0n);
   const net = (lines: readonly Line[]): bigint =>
     sum(lines.filter(({ entry }) => entry.token.id === token.id));
+  const all = [...byDay.values()].flat();
+  const counted = new Set(all.map(({ entry }) => entry.key));
   const moved = others.filter(
-    ({ token: { id }, withdrawal, order }) =>
+    ({ key, token: { id }, withdrawal, order }) =>
+      !counted.has(key) &&
       id === token.id &&
       withdrawal !== 'voided' &&
       (order.kind === 'withdrawal' || !equalBytes(order.sender, order.recipient)),
   );
-  const takings = net([...byDay.values()].flat());
+  const takings = net(all);
   const sumOf = (isReceived: boolean, isDeposit: boolean): bigint =>
     sum(
       moved.filter(
@@ -109,11 +159,11 @@ export function toCells(lines: readonly Line[]): Cells {
       kind,
       formatAmount(amount, entry.token),
       entry.token.symbol,
-      payment.sale?.request.reference ?? '',
+      payment?.sale?.request.reference ?? '',
       entry.counterparty,
       entry.id,
       entry.key,
-      kind === 'refund' ? payment.entry.key : '',
+      kind === 'refund' && payment ? payment.entry.key : '',
     ]);
   return { titles, types: titles.map((title) => TYPES[title] ?? 'text'), rows };
 }

@@ -58,27 +58,8 @@ export const useText = defineText(
       'All that was paid for this sale has been refunded. To sell the goods, start a new sale.',
 
     takings: 'Takings',
-    takingsToday: 'Today’s takings',
-    takingsOn: (date: string) => `Takings on ${date}`,
-    incomplete: 'May be incomplete',
-    incompleteHelp:
-      'The till cannot confirm that it has seen every payment. Check again when the network is back.',
-    paymentCount: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
-    refunds: 'Refunds',
-    backdated: (amount: string) =>
-      `This terminal first saw another ${amount} on this day. It is listed under earlier days, by the customers’ clocks, which can be wrong.`,
     undated: (amount: string) =>
       `${amount} of this total came while this terminal was not watching, and may be from an earlier day.`,
-    otherDays: 'Takings on other days',
-    topUps: 'Top-ups',
-    depositsPaidOut: 'Deposits paid out or settled',
-    spent: 'Withdrawn or spent',
-    balance: 'Stall’s balance',
-    earlierDay: 'Earlier day',
-    laterDay: 'Later day',
-    showMore: 'Show more',
-    exportXlsx: 'Export spreadsheet',
-    exportCsv: 'Export CSV',
     search: 'Search',
     searchHint: 'Amount, time (14:30), item or payment number',
     scanPayer: 'Scan card or wallet',
@@ -86,8 +67,6 @@ export const useText = defineText(
     scannedPayer: 'Payments from the scanned card or wallet',
     cardLookupFailed: 'The till cannot look up this card right now. Search by amount or time.',
     showAll: 'Show all',
-    nothingFound:
-      'No payment matches. Items and card numbers are known only to the till that made the sale.',
 
     payment: 'Payment',
     time: 'Time',
@@ -210,27 +189,8 @@ export const useText = defineText(
       'Alles, was für diesen Verkauf gezahlt wurde, ist erstattet. Um die Ware zu verkaufen, beginnen Sie einen neuen Verkauf.',
 
     takings: 'Einnahmen',
-    takingsToday: 'Einnahmen heute',
-    takingsOn: (date) => `Einnahmen am ${date}`,
-    incomplete: 'Möglicherweise unvollständig',
-    incompleteHelp:
-      'Die Kasse kann nicht bestätigen, dass sie alle Zahlungen kennt. Prüfen Sie erneut, wenn das Netz wieder da ist.',
-    paymentCount: (count) => (count === 1 ? '1 Zahlung' : `${count} Zahlungen`),
-    refunds: 'Erstattungen',
-    backdated: (amount) =>
-      `Weitere ${amount} hat dieses Terminal an diesem Tag erstmals gesehen. Sie stehen unter früheren Tagen, nach den Uhren der Kundschaft, die falsch gehen können.`,
     undated: (amount) =>
       `${amount} dieser Summe kamen, während dieses Terminal nicht in Betrieb war, und stammen womöglich von einem früheren Tag.`,
-    otherDays: 'Einnahmen anderer Tage',
-    topUps: 'Aufladungen',
-    depositsPaidOut: 'Ausgezahltes oder abgerechnetes Pfand',
-    spent: 'Ausgezahlt oder ausgegeben',
-    balance: 'Guthaben des Stands',
-    earlierDay: 'Früherer Tag',
-    laterDay: 'Späterer Tag',
-    showMore: 'Mehr anzeigen',
-    exportXlsx: 'Tabelle exportieren',
-    exportCsv: 'CSV exportieren',
     search: 'Suchen',
     searchHint: 'Betrag, Uhrzeit (14:30), Artikel oder Zahlungsnummer',
     scanPayer: 'Karte oder Wallet scannen',
@@ -240,8 +200,6 @@ export const useText = defineText(
     cardLookupFailed:
       'Die Kasse kann diese Karte gerade nicht nachschlagen. Suchen Sie nach Betrag oder Uhrzeit.',
     showAll: 'Alle anzeigen',
-    nothingFound:
-      'Keine Zahlung passt. Artikel und Kartennummern kennt nur die Kasse, die verkauft hat.',
 
     payment: 'Zahlung',
     time: 'Zeit',

@@ -10,7 +10,7 @@ import {
 } from '@meshpay/client';
 import { isSaleOf } from '../common/sale-id.js';
 import type { Basket } from './basket.js';
-import { type WatchedDay, dayOf } from './booking.js';
+import { type DayOf, type WatchedDay, dayOf } from './booking.js';
 import { type Ledger, type Payment, type Sale, type SaleState, buildLedger } from './ledger.js';
 import { SaleStore } from './sale-store.js';
 
@@ -62,6 +62,7 @@ export class TillModel {
   constructor(
     readonly account: Account,
     private readonly onChange: () => void,
+    readonly days: DayOf = dayOf,
   ) {
     this.saleStore = new SaleStore(account);
   }
@@ -77,6 +78,7 @@ export class TillModel {
       [...entries.values()],
       [...sales.values()],
       this.watched,
+      this.days,
     ));
   }
 
@@ -243,11 +245,14 @@ export class TillModel {
   private async recordCheck(): Promise<void> {
     const [millis, previous] = [Date.now(), this.recordedCheckMillis];
     this.inSyncMillis = Math.min(this.inSyncMillis, millis);
-    if (millis - previous < CHECK_RECORD_INTERVAL_MILLIS && dayOf(millis) === dayOf(previous))
+    if (
+      millis - previous < CHECK_RECORD_INTERVAL_MILLIS &&
+      this.days(millis) === this.days(previous)
+    )
       return;
     this.recordedCheckMillis = millis;
     try {
-      await this.saleStore.recordCheck(millis);
+      await this.saleStore.recordCheck(millis, this.days);
       this.watched = await this.saleStore.watchedDays();
     } catch {
       this.hasStorageFailed = true;

@@ -14,6 +14,8 @@ export const useText = defineText(
     leftInSafe: (amount: string) => `${amount} after payouts and bank deposits`,
     terminal: 'Card terminal',
     terminalTotal: 'The card terminal’s total',
+    terminalPayments: 'The card terminal’s payments',
+    terminalRefunds: 'The card terminal’s refunds',
     terminalHint:
       'What the terminal reports for this shift. Enter nothing if several cashiers have shared it.',
     differenceNote: 'of all counted drawers',
@@ -66,6 +68,8 @@ export const useText = defineText(
     leftInSafe: (amount) => `${amount} nach Auszahlungen und Einzahlungen bei der Bank`,
     terminal: 'Kartenterminal',
     terminalTotal: 'Summe des Kartenterminals',
+    terminalPayments: 'Zahlungen am Kartenterminal',
+    terminalRefunds: 'Erstattungen am Kartenterminal',
     terminalHint:
       'Was das Terminal für diese Schicht meldet. Geben Sie nichts ein, wenn mehrere Kassenkräfte es geteilt haben.',
     differenceNote: 'aller Zählungen',

@@ -18,7 +18,7 @@ export const useText = defineText(
     set: 'Use this device’s time',
     isSet: 'The clock is set',
     untilBoot:
-      'The desk machine will forget this time when it restarts. Set the clock again then, and run “meshpay site check” to learn why.',
+      'The desk machine will forget this time when it restarts. Set the clock again then. Your technician can find the cause; see “Check the site” in the manual.',
     unreached: (machines: string) =>
       `These machines keep their old time, which changes no sale: ${machines}. Switch them on or install their bundles again, and repeat this.`,
     noAnswer: 'The site has not confirmed this. Compare the times again.',
@@ -41,7 +41,7 @@ export const useText = defineText(
     set: 'Zeit dieses Geräts übernehmen',
     isSet: 'Die Uhr ist gestellt',
     untilBoot:
-      'Der Kassenrechner vergisst diese Zeit beim Neustart. Stellen Sie die Uhr dann erneut; den Grund nennt „meshpay site check“.',
+      'Der Kassenrechner vergisst diese Zeit beim Neustart. Stellen Sie die Uhr dann erneut. Ihre Technik findet den Grund; siehe „Check the site“ im Handbuch.',
     unreached: (machines) =>
       `Diese Rechner behalten ihre alte Zeit, was keinen Verkauf ändert: ${machines}. Schalten Sie sie ein oder installieren Sie ihr Paket erneut, und wiederholen Sie dies.`,
     noAnswer: 'Die Anlage hat das nicht bestätigt. Vergleichen Sie die Zeiten erneut.',

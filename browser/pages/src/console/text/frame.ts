@@ -74,7 +74,8 @@ export const useText = defineText(
     revokeLoginHelp: (name: string) =>
       `The login of “${name}” stops working at once, on every device. You cannot undo this.`,
     loginsHelp:
-      'To add or replace a login, edit site.toml or use “meshpay site build --new-login”, and install again.',
+      'Your technician can add or replace a login. See “Site file and machines” in the manual.',
+    askTechnician: 'Ask your technician, and see “Check the site” in the manual.',
     newer: 'Newer',
     older: 'Older',
   },
@@ -154,7 +155,8 @@ export const useText = defineText(
     revokeLoginHelp: (name) =>
       `Die Anmeldung von „${name}“ wird sofort auf allen Geräten ungültig. Das lässt sich nicht rückgängig machen.`,
     loginsHelp:
-      'Für eine neue Anmeldung ändern Sie site.toml oder nutzen „meshpay site build --new-login“, und installieren erneut.',
+      'Ihre Technik kann Anmeldungen hinzufügen oder ersetzen. Siehe „Site file and machines“ im Handbuch.',
+    askTechnician: 'Fragen Sie Ihre Technik; siehe „Check the site“ im Handbuch.',
     newer: 'Neuere',
     older: 'Ältere',
   },
@@ -181,6 +183,7 @@ export const useActionName = defineText(
     'sold-out': 'Change what is sold out',
     refund: 'Refund',
     'auto-refund': 'Automatic refund',
+    'refund-items': 'Choose items to refund',
     'wrong-pin': 'Wrong PIN',
     'block-card': 'Block a card',
     'unblock-card': 'Unblock a card',
@@ -255,6 +258,7 @@ export const useActionName = defineText(
     'sold-out': 'Ausverkaufte Artikel ändern',
     refund: 'Erstattung',
     'auto-refund': 'Automatische Erstattung',
+    'refund-items': 'Artikel zur Erstattung wählen',
     'wrong-pin': 'Falsche PIN',
     'block-card': 'Karte sperren',
     'unblock-card': 'Karte entsperren',

@@ -94,9 +94,9 @@ export const useReason = defineText(
   {
     NO_QUORUM: () => 'Too few machines answer. See Health.',
     LEDGER_LACKS_TOP_UPS: (amount: string) =>
-      `The gateway’s ledger lacks top-ups of ${amount}. Run “sudo meshpay site restore” on the desk machine.`,
+      `The gateway’s ledger lacks top-ups of ${amount}. Your technician must restore it; see “Restore a backup” in the manual.`,
     LEDGER_LACKS_WITHDRAWALS: (amount: string) =>
-      `The gateway’s ledger lacks withdrawals of ${amount}. Run “sudo meshpay site restore” on the desk machine.`,
+      `The gateway’s ledger lacks withdrawals of ${amount}. Your technician must restore it; see “Restore a backup” in the manual.`,
     STALL_DIFFERS: (amount: string, stall: string) =>
       `The recorded sales of ${stall} differ from its signed balance by ${amount}.`,
     MORE_HELD_THAN_ISSUED: (amount: string) =>
@@ -111,9 +111,9 @@ export const useReason = defineText(
   {
     NO_QUORUM: () => 'Zu wenige Rechner antworten. Siehe Zustand.',
     LEDGER_LACKS_TOP_UPS: (amount) =>
-      `Im Buch des Gateways fehlen Aufladungen über ${amount}. Führen Sie auf dem Rechner am Schalter „sudo meshpay site restore“ aus.`,
+      `Im Buch des Gateways fehlen Aufladungen über ${amount}. Ihre Technik muss es wiederherstellen; siehe „Restore a backup“ im Handbuch.`,
     LEDGER_LACKS_WITHDRAWALS: (amount) =>
-      `Im Buch des Gateways fehlen Auszahlungen über ${amount}. Führen Sie auf dem Rechner am Schalter „sudo meshpay site restore“ aus.`,
+      `Im Buch des Gateways fehlen Auszahlungen über ${amount}. Ihre Technik muss es wiederherstellen; siehe „Restore a backup“ im Handbuch.`,
     STALL_DIFFERS: (amount, stall) =>
       `Die erfassten Verkäufe von ${stall} weichen um ${amount} vom signierten Guthaben ab.`,
     MORE_HELD_THAN_ISSUED: (amount) =>

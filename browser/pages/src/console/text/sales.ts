@@ -14,6 +14,11 @@ export const useText = defineText(
     byTills: 'including deposits paid out',
     health: 'Health',
     incomplete: (names: string) => `Recent sales may be missing for: ${names}.`,
+    returnLimitNear: (stall: string, left: string) =>
+      `${stall} can give back only another ${left} in deposits today.`,
+    returnLimitReached: (stall: string) =>
+      `${stall} has reached today’s limit for returned cups. It cannot pay deposits out, and may bear those that it takes off a sale.`,
+    raiseLimit: 'Raise the limit',
     byHour: 'Takings by hour',
     byDay: 'Takings by day',
     byStall: 'Takings by stall',
@@ -52,6 +57,10 @@ export const useText = defineText(
     byTills: 'mit ausgezahltem Pfand',
     health: 'Zustand',
     incomplete: (names) => `Die neuesten Verkäufe fehlen womöglich bei: ${names}.`,
+    returnLimitNear: (stall, left) => `${stall} kann heute nur noch ${left} Pfand zurückgeben.`,
+    returnLimitReached: (stall) =>
+      `${stall} hat das heutige Limit für Pfand erreicht. Der Stand kann kein Pfand auszahlen und trägt verrechnetes Pfand womöglich selbst.`,
+    raiseLimit: 'Limit erhöhen',
     byHour: 'Umsatz nach Stunde',
     byDay: 'Umsatz nach Tag',
     byStall: 'Umsatz nach Stand',
