@@ -1,4 +1,4 @@
-// Writes docs/images/console.png for the README. See scripts.config.ts for the command.
+// Writes docs/images/console.png when docs/images/make.sh runs it.
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { salesTile } from './console-page.js';
@@ -8,7 +8,7 @@ const PICTURE = fileURLToPath(new URL('../../docs/images/console.png', import.me
 
 test.use({ viewport: { width: 1280, height: 860 } });
 
-test('picture of the console', async ({ page, demo }) => {
+test('console.png', async ({ page, demo }) => {
   await page.goto(demo.console);
   await expect(salesTile(page)).toHaveText('100');
   await expect(page.locator('.notice.tone-success')).toBeVisible();
