@@ -171,11 +171,14 @@ test(
       await page.getByLabel('Name').fill('=Chai');
       await page.getByLabel('Price').fill('4');
       await page.getByLabel('Deposit').fill('2');
+      await page.getByLabel('Category').fill('Hot');
+      await page.getByLabel('Teal').check();
       await inspect(page, 'product');
       await press(page, 'Save', 'Done', 'Edit: =Chai');
       await page.getByLabel('Price').fill('5');
       await press(page, 'Save', 'Done');
-      await expect(line(page, '=Chai')).toContainText('5.00');
+      await expect(line(page, '=Chai · Hot')).toContainText('5.00');
+      await expect(page.locator('.swatch')).toHaveAttribute('data-colour', 'teal');
       await inspect(page, 'price-list');
       const basket = {
         orderId: saleId,
@@ -331,7 +334,7 @@ test(
       await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
       await expect(line(page, 'Edit a stall')).toContainText(/50\.00.USD → 15\.00.USD/);
       await expect(line(page, 'Change the price list').first()).toContainText(
-        'Before: =Chai 4.00 + 2.00 deposit · New: =Chai 5.00 + 2.00 deposit',
+        'Before: =Chai 4.00 + 2.00 deposit, Hot, Teal · New: =Chai 5.00 + 2.00 deposit, Hot, Teal',
       );
       await inspect(page, 'log');
       await openTab(page, 'Payouts');

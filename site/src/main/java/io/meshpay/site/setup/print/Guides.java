@@ -21,7 +21,7 @@ final class Guides {
       """
       <article>
       <p>%1$s</p><h1>Selling at your stall</h1>
-      <p class="rule">Hand over the goods only when your own till shows “Paid” or “Received”. Never trust the customer’s screen.</p>
+      <p class="rule">Hand over the goods only when your own till shows a green “Paid”. Never trust the customer’s screen alone.</p>
       <h2>Before you open</h2>
       <ol>
       <li>Join the Wi-Fi <b>%2$s</b> with a charged phone or tablet. Stay connected without internet. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
@@ -33,7 +33,7 @@ final class Guides {
       <ol>
       <li>Tap the products, or enter an amount, and tap “Charge”. “Basket” corrects a line or adds a tip.</li>
       <li>The customer holds their card to your camera or scanner, or scans the code on your till. If their phone then shows a code, scan that too. The first time, tap “Use camera” and allow it.</li>
-      <li>Wait for “Paid”. If the customer scans your sticker instead, check the amount after “Received”.</li>
+      <li>Your sticker gives a blue “Received” instead. Check its amount, and its number on their phone.</li>
       </ol>
       <h2>Deposits and refunds</h2>
       <p>Tap “Deposit back” for each returned cup. If you owe money, tap “Pay out”, and scan the card or the wallet’s code under “Top up or receive”. You take back the cups of every stall, at the organiser’s cost.</p>
@@ -53,7 +53,7 @@ final class Guides {
       </article>
       <article lang="de">
       <p>%1$s</p><h1>Verkaufen an Ihrem Stand</h1>
-      <p class="rule">Geben Sie Ware erst heraus, wenn Ihre eigene Kasse „Bezahlt“ oder „erhalten“ zeigt. Verlassen Sie sich nie auf das Handy des Gasts.</p>
+      <p class="rule">Geben Sie Ware erst heraus, wenn Ihre eigene Kasse grün „Bezahlt“ zeigt. Verlassen Sie sich nie allein auf das Handy des Gasts.</p>
       <h2>Bevor Sie öffnen</h2>
       <ol>
       <li>Verbinden Sie ein geladenes Handy oder Tablet mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> von selbst zurück.</li>
@@ -65,7 +65,7 @@ final class Guides {
       <ol>
       <li>Tippen Sie auf die Artikel oder geben Sie einen Betrag ein, dann auf „kassieren“. Im „Warenkorb“ korrigieren Sie oder ergänzen Trinkgeld.</li>
       <li>Der Gast hält die Karte vor Ihre Kamera oder Ihren Scanner oder scannt den Code auf Ihrer Kasse. Zeigt das Handy danach einen Code, scannen Sie auch diesen. Erlauben Sie beim ersten Mal die Kamera.</li>
-      <li>Warten Sie auf „Bezahlt“. Scannt der Gast den Aufkleber, prüfen Sie den Betrag bei „erhalten“.</li>
+      <li>Beim Aufkleber erscheint blau „erhalten“. Prüfen Sie den Betrag und die Nummer am Handy.</li>
       </ol>
       <h2>Pfand und Erstattungen</h2>
       <p>Tippen Sie für jeden Becher auf „Pfand zurück“. Bekommt der Gast Geld, tippen Sie auf „auszahlen“ und scannen die Karte oder im Wallet den Code unter „Aufladen, empfangen“. Sie nehmen die Becher aller Stände zurück; das Pfand trägt der Veranstalter.</p>

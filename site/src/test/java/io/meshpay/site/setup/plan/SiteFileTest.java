@@ -350,6 +350,21 @@ final class SiteFileTest {
     assertOnly(SiteFile.NAME, "productsSheet needs a workbook");
   }
 
+  @Test
+  void aMergedCategoryAppliesToEachOfItsLines() throws Exception {
+    Files.writeString(directory.resolve("stalls.csv"), STALLS);
+    try (OutputStream file = Files.newOutputStream(directory.resolve("menu.xlsx"));
+        Workbook book = new Workbook(file, "test", null)) {
+      Worksheet sheet = book.newWorksheet("Menu");
+      fill(sheet, "stall,product,price,category\nGrill,Steak,9,Meat\nGrill,Wurst,4\nGrill,Bun,1");
+      sheet.range(1, 3, 2, 3).merge();
+    }
+    site.append("stalls = 'stalls.csv'\nproducts = 'menu.xlsx'");
+    assertEquals(
+        List.of("Meat", "Meat", ""),
+        read().stalls().getLast().products().stream().map(Product::category).toList());
+  }
+
   private static void fill(Worksheet sheet, String csv) {
     List<String> rows = csv.lines().toList();
     for (int row = 0; row < rows.size(); row++) {
