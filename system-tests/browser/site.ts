@@ -317,7 +317,12 @@ export class Site {
     for (;;) yield* (await meshpay<{ cards: PrintedCard[] }>(...words)).cards;
   }
 
-  async fundedCard(amount: string): Promise<TestCard> {
+  async crewCard(number: number): Promise<PrintedCard> {
+const words = ['site', 'cards', '--dir', this.directory, '--crew', `${number}-${number}`];
+return (await meshpay<{ cards: [PrintedCard] }>(...words)).cards[0];
+}
+
+async fundedCard(amount: string): Promise<TestCard> {
     const card = await this.newCard();
     await this.fund(card.address, amount);
     return card;

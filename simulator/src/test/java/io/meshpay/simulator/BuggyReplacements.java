@@ -19,6 +19,7 @@ import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.replication.LogPresence;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.pipeline.request.RequestKind;
@@ -37,6 +38,8 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.transport.Link;
+import io.meshpay.site.accounts.access.CardRegistry;
+import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.sales.index.RefundQueue;
 import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
@@ -93,6 +96,11 @@ public final class BuggyReplacements {
   }
 
   public static void nothing(Object callee, long argument) {}
+
+  public static CustodialCard anyUsableCard(Object registry, Object serial)
+      throws SiteRefusal, LedgerException {
+    return ((CardRegistry) registry).usable((String) serial);
+  }
 
   public static Supplier<LogPresence> alwaysAbsent(Object access) {
     return () -> LogPresence.ABSENT;

@@ -42,6 +42,8 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.merkle.MerkleTree;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.transport.Link;
+import io.meshpay.site.accounts.access.CardRegistry;
+import io.meshpay.site.accounts.card.CardMoves;
 import io.meshpay.site.accounts.sales.index.RefundQueue;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableDisk;
@@ -334,6 +336,9 @@ enum InjectedBug {
       InjectedBugSearch.EVENT,
       new Patch(
           "io.meshpay.site.accounts.card.CardPayments", "java.util.Set", "remove", "removeAll")),
+  A_CREW_CARD_IS_CASHED(
+      InjectedBugSearch.EVENT,
+      new Patch(CardMoves.class.getName(), CardRegistry.class, "cashable", "anyUsableCard")),
   LIMITS_FOLLOW_THE_WALL_CLOCK(
       InjectedBugSearch.EVENT, new Patch("", LedgerClock.class, "steadyMillis", "wallMillis")),
   A_CANCELLED_SALE_IS_COLLECTED(

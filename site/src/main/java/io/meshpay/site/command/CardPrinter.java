@@ -41,6 +41,9 @@ record CardPrinter(CardIssuer issuer, CardSheet sheet) {
 
   private String html(Entry card) {
     CardCode code = card.code();
+    if (CardCode.isCrew(code.serial())) {
+      return sheet.crewCard(code.link(issuer.url()), code.serial(), code.stubCode());
+    }
     return sheet.paymentCard(
         code.link(issuer.url()),
         code.serial(),

@@ -8,6 +8,8 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FileOwnership;
 import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CrewRange;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.print.LanguageOption;
 import io.meshpay.site.setup.build.CardIssuer;
 import io.meshpay.site.setup.build.SiteBuild;
@@ -34,8 +36,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "cards",
     description = {
-      "Print sheets of payment cards: blank ones, or those of a list of aid recipients.",
-      "Blank cards need no running site. A list needs the gateway's machine, and is only previewed"
+      "Print sheets of payment cards: blank ones, crew cards, or those of a list of aid recipients.",
+      "Blank and crew cards need no running site. A list needs the gateway's machine, and is only previewed"
           + " until you add --pay. Each recipient is credited once for each period."
     },
     footer = {
@@ -43,6 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Examples:",
       "  meshpay site cards --count 200 --language ar,en",
       "  meshpay site cards --count 2000 --export",
+      "  meshpay site cards --crew 1-50",
       "  sudo meshpay site cards --list recipients.xlsx --period 2027-01 --pay",
       "",
       "Exit codes: 0 success, 1 refused or lines left out, 2 invalid usage, 3 unfinished;"
@@ -53,12 +56,12 @@ final class SiteCardsCommand extends JsonCommand {
 
   private static final String PRINT_ADVICE =
       """
-      Blank cards: %d. Open %s in a browser, and print it once, at 100 %% size.
+      %s cards: %d. Open %s in a browser, and print it once, at 100 %% size.
       Then delete the file, and lock the sheets away: a copy can spend what a card gets later.
       """;
   private static final String EXPORT_ADVICE =
       """
-      Blank cards: %d. Give %s to the print shop; it includes instructions.
+      %s cards: %d. Give %s to the print shop; it includes instructions.
       THIS FILE IS MONEY: anyone who has a copy can take what the cards get later.
       Hand it over in person or encrypted, and have every copy deleted after delivery.
       """;
@@ -100,6 +103,14 @@ final class SiteCardsCommand extends JsonCommand {
         description = "Print this many blank cards, at most " + COUNT_MAX + ".")
     int count;
 
+    @Option(
+        names = "--crew",
+        required = true,
+        paramLabel = "FIRST-LAST",
+        description =
+            "Print the crew cards with these numbers, which the console funds. A number always gives the same card.")
+    @Nullable String crew;
+
     @ArgGroup(exclusive = false)
     @Nullable AidOptions aid;
   }
@@ -115,26 +126,23 @@ final class SiteCardsCommand extends JsonCommand {
   }
 
   private int printBlank(Output output) throws CommandFailure, IOException {
-    if (source.count < 1 || source.count > COUNT_MAX) {
+    String crew = source.crew;
+    if (crew == null && (source.count < 1 || source.count > COUNT_MAX)) {
       throw CommandFailure.usage("invalid --count: expected 1 to " + COUNT_MAX);
     }
     Path organiser = Objects.requireNonNullElse(directory, Path.of(""));
     boolean isOrganiser = Files.exists(organiser.resolve(SiteFile.NAME));
     CardIssuer issuer =
         isOrganiser ? CardIssuer.ofOrganiser(organiser) : CardIssuer.ofMachine(data());
-    // Of two cards with one serial, only the first to be used would work.
-    Set<String> serials = new HashSet<>();
-    List<CardPrinter.Entry> cards =
-        Stream.generate(() -> new CardPrinter.Entry(CardCode.random(issuer.keys()), ""))
-            .filter(each -> serials.add(each.code().serial()))
-            .limit(source.count)
-            .toList();
+    Stream<CardCode> codes =
+        crew == null ? blankCodes(issuer.keys()) : crewCodes(issuer.keys(), crew);
+    List<CardPrinter.Entry> cards = codes.map(each -> new CardPrinter.Entry(each, "")).toList();
     // In the print directory, "site erase-keys" deletes the sheet with the other secrets.
     Path file =
         Objects.requireNonNullElse(
             out,
             (isOrganiser ? organiser.resolve(SiteBuild.PRINT) : Path.of(""))
-                .resolve(isExport ? "cards.zip" : "cards.html"));
+                .resolve((crew == null ? "cards" : "crew-cards") + (isExport ? ".zip" : ".html")));
     CardPrinter printer = printer(issuer);
     List<Path> files = isExport ? List.of(printer.export(file, cards)) : printer.write(file, cards);
     List<String> names = files.stream().map(Path::toString).toList();
@@ -151,8 +159,30 @@ final class SiteCardsCommand extends JsonCommand {
           .put("address", Address.format(each.code().account()));
     }
     String advice = isExport ? EXPORT_ADVICE : PRINT_ADVICE;
-    output.result(json, advice.formatted(cards.size(), String.join(", ", names)).lines().toList());
+    output.result(
+        json,
+        advice
+            .formatted(crew == null ? "Blank" : "Crew", cards.size(), String.join(", ", names))
+            .lines()
+            .toList());
     return ExitCode.DONE;
+  }
+
+  private Stream<CardCode> blankCodes(CustodialKeys keys) {
+    // Of two cards with one serial, only the first to be used would work.
+    Set<String> serials = new HashSet<>();
+    return Stream.generate(() -> CardCode.random(keys))
+        .filter(each -> serials.add(each.serial()))
+        .limit(source.count);
+  }
+
+  private static Stream<CardCode> crewCodes(CustodialKeys keys, String range)
+      throws CommandFailure {
+    try {
+      return CrewRange.parse(range).cards(keys);
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage("invalid --crew: " + e.getMessage());
+    }
   }
 
   private int creditList(AidOptions aid, Output output)

@@ -75,8 +75,21 @@ public final class CardSheet {
             + labelled("serial", serial)
             + labelled("stubCode", stubCode)
             + refundNotice(refunds);
+    return withStub(link, serial, texts("card", "cardHelp", "cardSecret"), stub);
+  }
+
+  /** Renders a crew card with its stub, which promises no money back. */
+  public String crewCard(String link, String serial, String stubCode) {
+    String stub =
+        texts("stub", "stubHelp", "crewRefund")
+            + labelled("serial", serial)
+            + labelled("crewCode", stubCode);
+    return withStub(link, serial, texts("crewCard", "cardHelp", "crewSecret"), stub);
+  }
+
+  private String withStub(String link, String serial, String body, String stub) {
     return "<article>%s<section><div>%s</div></section></article>"
-        .formatted(front(link, code(serial), texts("card", "cardHelp", "cardSecret")), stub);
+        .formatted(front(link, code(serial), body), stub);
   }
 
   private String refundNotice(TillRequest.RefundTerms refunds) {

@@ -47,6 +47,9 @@ final class EventPeople {
   /** A till's login code and PIN. */
   record TillLogin(String code, String pin) {}
 
+  private static final List<?> ONE_BEER =
+      List.of(Map.of("name", "Beer", "priceUnits", "400", "depositUnits", "200", "quantity", 1));
+
   private final TestSite site;
   private final SiteApi api;
   private final ExpectedBooks books;
@@ -124,15 +127,7 @@ final class EventPeople {
       throws Exception {
     Sale sale = buy(visitor, stall, 650 - 200L * cupsBack - otherCents);
     Map<String, Object> basket = new HashMap<>(cups(sale.order().orderId().toString(), cupsBack));
-    basket.putAll(
-        Map.of(
-            "lines",
-            List.of(
-                Map.of("name", "Beer", "priceUnits", "400", "depositUnits", "200", "quantity", 1)),
-            "tipUnits",
-            "50",
-            "otherUnits",
-            "" + otherCents));
+    basket.putAll(Map.of("lines", ONE_BEER, "tipUnits", "50", "otherUnits", "" + otherCents));
     baskets.add(Map.entry(stall.id, basket));
     api.call("/till/basket", till.code(), basket);
     books.deposit(stall, 200 - 200L * cupsBack);
@@ -200,22 +195,31 @@ final class EventPeople {
     visitor.cents += api.call("/card/move", "", request).path("units").asLong();
   }
 
-  Response refund(TillLogin till, Sale sale, long cents) throws Exception {
-    Response response =
-        api.attempt(
-            "/till/refund",
-            till.code(),
-            Map.of(
-                "payer",
-                sale.visitor().address,
-                "sequenceNumber",
-                "" + sale.order().sequenceNumber(),
-                "units",
-                "" + cents,
-                "number",
-                1,
-                "pin",
-                till.pin()));
+  /** Refunds the beer of a sale with its cup. The stall keeps the tip. */
+  void refundBeer(TillLogin till, Sale sale) {
+    assertEquals("", refund(till, sale, 600, Map.of("lines", ONE_BEER)).code());
+    books.deposit(sale.stall(), -200);
+  }
+
+  Response refund(TillLogin till, Sale sale, long cents) {
+    return refund(till, sale, cents, Map.of());
+  }
+
+  private Response refund(TillLogin till, Sale sale, long cents, Map<String, ?> more) {
+    Map<String, Object> request = new HashMap<>(more);
+    request.putAll(
+        Map.of(
+            "payer",
+            sale.visitor().address,
+            "sequenceNumber",
+            "" + sale.order().sequenceNumber(),
+            "units",
+            "" + cents,
+            "number",
+            1,
+            "pin",
+            till.pin()));
+    Response response = api.attempt("/till/refund", till.code(), request);
     if (response.status() == 200) {
       sale.visitor().cents += cents;
       books.refund(day, sale.stall(), cents);
@@ -246,7 +250,46 @@ final class EventPeople {
     books.withdrawToBank(iban, withdrawAll(visitor, "A visitor " + iban));
   }
 
-  private long withdrawAll(Visitor visitor, String recipient) throws Exception {
+  void donate(Visitor visitor) throws Exception {
+    books.donations += withdrawAll(visitor, "cash:" + "646f6e6174696f6e".repeat(2));
+  }
+
+  /** Sends a request from a card's own page, with its stub. */
+  Response askAsHolder(CardCode card, String operation, Map<String, ?> more) {
+    Map<String, Object> request = new HashMap<>(more);
+    request.putAll(
+        Map.of(
+            "key",
+            newKey(),
+            "attempt",
+            newKey(),
+            "card",
+            card.digits(),
+            "stubCode",
+            card.stubCode()));
+    return api.attempt("/card/" + operation, "", request);
+  }
+
+  /** Asks a cashier to move 1.00 to or from a card. */
+  Response askAtDesk(String cashier, String operation, CardCode card) throws Exception {
+    JsonNode facts = desk(cashier, "card", Map.of("card", card.digits()));
+    Map<String, Object> request =
+        new HashMap<>(Map.of("key", newKey(), "card", card.digits(), "units", "100", "secret", ""));
+    List.of("address", "serial", "sequenceNumber")
+        .forEach(each -> request.put(each, facts.path(each).asString()));
+    return api.attempt("/desk/" + operation, site.login("cashier/" + cashier, "code"), request);
+  }
+
+  void awaitBalance(CardCode card, long cents) throws Exception {
+    Poll.until(
+        () ->
+            desk("cashier-1", "card", Map.of("card", card.digits()))
+                .path("balanceUnits")
+                .asString("")
+                .equals("" + cents));
+  }
+
+  long withdrawAll(Visitor visitor, String recipient) throws Exception {
     long cents = visitor.cents;
     try (RelayPhone phone = openWallet(visitor)) {
       long nowMicros = micros(site.now());

@@ -31,6 +31,7 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
   private long safeCents() {
     return books.cashIn
         - books.cashToVisitors
+        - books.cashFromSafe
         - books.cashToStalls
         - MISSING_CENTS
         - DEPOSITED_CENTS;
@@ -75,27 +76,25 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
     Path csv = directory.resolve("report.csv");
     JsonNode report = siteCommand(0, "report", "--csv", csv.toString());
     Map<String, Long> reported = rows(report.path("sections"));
+    long leftCents = visitors.stream().mapToLong(each -> each.cents).sum();
     assertEquals(
-        Map.of(
-            "cash",
-            books.cashIn,
-            "terminal",
-            books.terminalIn,
-            "visitorsCash",
-            books.cashToVisitors,
-            "visitorsBank",
-            books.bankToVisitors,
-            "stallsCash",
-            books.cashToStalls,
-            "stallsBank",
-            books.bankToStalls,
-            "fees",
-            books.fees,
-            "deposits",
-            books.deposits,
-            "visitors",
-            visitors.stream().mapToLong(each -> each.cents).sum()),
+        Map.ofEntries(
+            Map.entry("cash", books.cashIn),
+            Map.entry("terminal", books.terminalIn),
+            Map.entry("crew", books.crewFunded),
+            Map.entry("visitorsCash", books.cashToVisitors + books.cashFromSafe),
+            Map.entry("visitorsBank", books.bankToVisitors),
+            Map.entry("stallsCash", books.cashToStalls),
+            Map.entry("stallsBank", books.bankToStalls),
+            Map.entry("crewLeftovers", books.crewTakenBack),
+            Map.entry("fees", books.fees),
+            Map.entry("deposits", books.deposits),
+            Map.entry("donations", books.donations),
+            Map.entry("unclaimed", leftCents),
+            Map.entry("visitors", leftCents),
+            Map.entry("booked", -leftCents)),
         reported);
+    assertEquals("[]", report.path("notes").toString());
     assertEquals(
         Map.of(
             "drawers",
@@ -104,6 +103,8 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
             -UNCHARGED_CENTS,
             "terminalCharges",
             -CHARGE_CENTS,
+            "other",
+            books.crewFunded - books.crewTakenBack,
             "safe",
             safeCents(),
             "bank",
@@ -115,14 +116,16 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
     String text = CommandRun.of("site", "report", "--dir=" + site.file("")).out();
     assertTrue(
         text.matches(
-            "(?s).*Came in +" + BigDecimal.valueOf(books.cashIn + books.terminalIn, 2) + ".*"),
+            "(?s).*Came in +"
+                + BigDecimal.valueOf(books.cashIn + books.terminalIn + books.crewFunded, 2)
+                + ".*"),
         text);
     System.out.println(text);
-    assertJournal(visitors);
+    assertJournal(leftCents);
   }
 
   /** An accounting program accepts the exported journal, and its balances are the test's own. */
-  private void assertJournal(List<Visitor> visitors) throws Exception {
+  private void assertJournal(long leftCents) throws Exception {
     JsonNode export = people.console("export", Map.of("kind", "hledger"));
     assertTrue(export.path("next").isNull());
     Path journal =
@@ -150,8 +153,12 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
             -books.deposits,
             "income:fees",
             -books.fees,
-            "liabilities:circulation",
-            -visitors.stream().mapToLong(each -> each.cents).sum()),
+            "assets:crew",
+            books.crewFunded - books.crewTakenBack,
+            "income:donations",
+            -books.donations,
+            "income:unclaimed",
+            -leftCents),
         balances);
     assertEquals(
         export.path("text").asString().lines().filter(each -> each.startsWith("20")).count() + 1,

@@ -45,10 +45,17 @@ final class ExpectedBooks {
   long terminalIn;
   long cashIn;
   long cashToVisitors;
+
+  /** What visitors have got from the safe, and not from a drawer. */
+  long cashFromSafe;
+
   long bankToVisitors;
   long cashToStalls;
   long bankToStalls;
   long fees;
+  long donations;
+  long crewFunded;
+  long crewTakenBack;
   long deposits;
 
   void topUp(String cashier, long cents) {

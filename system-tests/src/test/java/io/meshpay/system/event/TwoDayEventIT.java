@@ -8,6 +8,9 @@ import static io.meshpay.system.event.EventReports.figures;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.meshpay.protocol.address.Address;
+import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.system.event.EventPeople.Sale;
 import io.meshpay.system.event.EventPeople.TillLogin;
 import io.meshpay.system.event.EventPeople.Visitor;
@@ -61,6 +64,8 @@ final class TwoDayEventIT {
   private static final List<Duration> CLOCK_ERRORS =
       Stream.of(0, 0, 0, 0, -5, 26, -24 * 400, 24 * 3_650).map(Duration::ofHours).toList();
   private static final long FLOAT_CENTS = 20_000;
+  private static final long CREW_CENTS = 1_500;
+  private static final long MEAL_CENTS = 850;
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final String FRIDAY = "2026-07-17";
   private static final String SATURDAY = "2026-07-18";
@@ -89,6 +94,7 @@ final class TwoDayEventIT {
   private final StallBook cupReturn = new StallBook("cups", 500, "");
 
   @AutoClose private TestSite site;
+  private CustodialKeys keys;
   private EventPeople people;
   private EventReports reports;
 
@@ -109,8 +115,11 @@ final class TwoDayEventIT {
     turnClockTo(SATURDAY + "T01:30");
     visitorsBuy();
     cupsGoRound();
+    theCrewEats();
+    takeBackFromCrew(2, 2, CREW_CENTS);
     assertSalesByDay();
     visitorsLeave(VISITORS / 8);
+    visitorsDonate();
     countDrawers(MISSING_CENTS, UNCHARGED_CENTS);
     moveToBank("safe", DEPOSITED_CENTS);
 
@@ -134,10 +143,12 @@ final class TwoDayEventIT {
     turnClockTo(SUNDAY + "T00:45");
     visitorsBuy();
     cupsGoRound();
+    theCrewEats();
     assertSalesByDay();
 
     // Closing: most visitors take their money back, and settling is interrupted.
     visitorsLeave(VISITORS / 2);
+    visitorsDonate();
     countDrawers(0, 0);
     recordFloat(CASHIERS.getLast(), Map.of("shift", "2"));
     people.console("end-sales", Map.of());
@@ -145,6 +156,7 @@ final class TwoDayEventIT {
     people.console("end-returns", Map.of());
     assertEquals("RETURNS_ENDED", returnCups(cupReturn, 1));
     assertSalesByDay();
+    takeBackFromCrew(1, 2, 3 * CREW_CENTS - 2 * MEAL_CENTS);
     settleAllThroughKills();
     settleAndUploadBankFile();
 
@@ -169,6 +181,13 @@ final class TwoDayEventIT {
     assertEquals(0, uploadBankStatement().path("paid").asInt());
     moveToBank("terminal", books.terminalIn - UNCHARGED_CENTS);
     theProviderKeepsACharge();
+
+    // After the deadline, the treasurer books what is left. One visitor claims theirs even later.
+    assertEquals("BEFORE_DEADLINE", bookUnclaimed());
+    turnClockTo("2026-07-20T09:00");
+    assertEquals("", bookUnclaimed());
+    aLateClaimsTransferFails();
+    assertEquals("", bookUnclaimed());
 
     assertEquals(books.owedByIban, bank.paidByIban);
     reports.assertStatements(stalls);
@@ -196,6 +215,8 @@ final class TwoDayEventIT {
             iban = "%s"
             logins = ["organiser-1"]
             cardTerminal = true
+            [refunds]
+            deadline = 2026-07-19
             """
                 .formatted(ZONE, EventBank.ORGANISER_IBAN));
     CASHIERS.forEach(each -> toml.append("[[cashier]]\nname = '" + each + "'\nlimit = 50000\n"));
@@ -214,6 +235,7 @@ final class TwoDayEventIT {
     stalls.forEach(each -> tills.put(each.id, printedTill(each)));
     site.setClock(localTime(FRIDAY + "T16:00"));
     site.start();
+    keys = CustodialKeys.read(directory.resolve("keys/site.secret"));
     people = new EventPeople(site, books, random);
     reports = new EventReports(site, people, books, directory);
   }
@@ -334,6 +356,8 @@ final class TwoDayEventIT {
         assertEquals("", people.refund(till, sale, 650).code());
         books.deposit(stall, -200);
         stall.tips -= 50;
+      } else if (i == 3) {
+        people.refundBeer(till, sale);
       }
     }
     assertEquals("", returnCups(stalls.get(0), 3));
@@ -357,6 +381,68 @@ final class TwoDayEventIT {
         people.withdrawToBank(visitor, EventBank.iban(1_000 + random.nextInt(1_000_000)));
       }
     }
+  }
+
+  /** One gives what is left on a phone, and one what is left on a card. */
+  private void visitorsDonate() throws Exception {
+    people.donate(visitors.removeLast());
+    CardCode card = CardCode.random(keys);
+    people.topUp(CASHIERS.getFirst(), Address.format(card.account()), 130);
+    assertEquals("", people.askAsHolder(card, "donate", Map.of()).code());
+    books.donations += 130;
+  }
+
+  /** Two crew cards get the day's allowance. The first buys a meal, and tries to cash the rest. */
+  private void theCrewEats() throws Exception {
+    Map<String, ?> request =
+        Map.of("key", people.newKey(), "first", 1, "last", 2, "units", "" + CREW_CENTS);
+    people.console("fund-crew", request);
+    people.console("fund-crew", request);
+    books.crewFunded += 2 * CREW_CENTS;
+    people.awaitBalance(CardCode.crew(keys, 2), CREW_CENTS);
+
+    CardCode card = CardCode.crew(keys, 1);
+    people.buy(card, stalls.get(2), MEAL_CENTS);
+    Stream.of(
+            people.askAtDesk(CASHIERS.getFirst(), "top-up", card),
+            people.askAtDesk(CASHIERS.getFirst(), "cash-out", card),
+            people.askAsHolder(card, "move", Map.of("address", visitors.getFirst().address)),
+            people.askAsHolder(card, "payout", Map.of("recipient", "Crew " + EventBank.iban(7))))
+        .forEach(each -> assertEquals("CREW_CARD", each.code()));
+  }
+
+  private void takeBackFromCrew(int first, int last, long leftCents) throws Exception {
+    Map<String, ?> request = Map.of("key", people.newKey(), "first", first, "last", last);
+    assertEquals(leftCents, cents(people.console("empty-crew", request), "units"));
+    books.crewTakenBack += leftCents;
+  }
+
+  private String bookUnclaimed() throws Exception {
+    long cents = visitors.stream().mapToLong(each -> each.cents).sum();
+    Map<String, ?> request = Map.of("key", people.newKey(), "units", "" + cents);
+    return site.web()
+        .api()
+        .attempt("/console/book-unclaimed", people.organiserLogin(), request)
+        .code();
+  }
+
+  /** The bank rejects it after the file was marked as executed, so the visitor gets cash. */
+  private void aLateClaimsTransferFails() throws Exception {
+    Visitor late = visitors.removeLast();
+    long number = late.nextNumber;
+    books.cashFromSafe += people.withdrawAll(late, "A visitor " + EventBank.iban(8));
+    Poll.until(() -> people.console("payouts", Map.of()).at("/forBank/payments").asInt() == 1);
+    JsonNode file = people.console("bank-file", Map.of("key", people.newKey()));
+    Map<String, ?> order = Map.of("order", file.at("/order/order").asString());
+    String transfer =
+        people.console("bank-transfers", order).at("/transfers/0/endToEndId").asString();
+    people.console("bank-paid", order);
+    people.console(
+        "mark-transfer", Map.of("key", people.newKey(), "transfer", transfer, "failed", true));
+    people.console(
+        "pay-withdrawal",
+        Map.of(
+            "key", people.newKey(), "account", late.address, "number", number, "method", "cash"));
   }
 
   /** The thief lacks the PIN. The organiser revokes the till, and the stall gets another. */

@@ -10,7 +10,6 @@ import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.site.Requests;
-import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
@@ -21,6 +20,7 @@ import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CrewRange;
 import io.meshpay.site.contract.LeftoverRequest.Crew;
 import io.meshpay.site.contract.LeftoverRequest.CrewChange;
 import io.meshpay.site.contract.LeftoverRequest.CrewTotals;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,23 +52,6 @@ public record CrewCards(
   private static final String FUND = "fund-crew";
   private static final String EMPTY = "empty-crew";
 
-  /** The numbers of some cards. The action log has them as {@code 1-40}. */
-  private record Range(int first, int last) {
-    Range {
-      SiteJson.requireRange("first", first, 1, CardCode.CREW_NUMBER_MAX);
-      SiteJson.requireRange("last", last, first, CardCode.CREW_NUMBER_MAX);
-    }
-
-    static Range of(SiteAction action) {
-      String[] ends = action.details().split("-", -1);
-      return new Range(Integer.parseInt(ends[0]), Integer.parseInt(ends[1]));
-    }
-
-    String details() {
-      return first + "-" + last;
-    }
-  }
-
   /** Serves the operations, after it has identified the credits that a restore has recovered. */
   public void register(SiteOperations operations) throws LedgerException {
     recover();
@@ -86,7 +68,7 @@ public record CrewCards(
 
   private CrewChange fund(String caller, FundCrew request)
       throws SiteRefusal, LedgerException, IOException {
-    Range range = new Range(request.first(), request.last());
+    CrewRange range = new CrewRange(request.first(), request.last());
     String key = FUND + ":" + request.key();
     Requests.Preparation<CrewChange> preparation =
         _ -> {
@@ -97,7 +79,7 @@ public record CrewCards(
             requireFundable(range, request.units());
           }
           return () -> {
-            site.actions().record(key, caller, FUND, "", request.units(), range.details());
+            site.actions().record(key, caller, FUND, "", request.units(), range.text());
             SiteAction funding = Objects.requireNonNull(site.actions().find(key));
             int cards = ledger().book(credits(funding), Channel.AID, Posting.CREW).size();
             return new CrewChange(cards, cards * funding.units());
@@ -108,7 +90,7 @@ public record CrewCards(
     return change;
   }
 
-  private void requireFundable(Range range, long units)
+  private void requireFundable(CrewRange range, long units)
       throws SiteRefusal, LedgerException, IOException {
     site.requireFinalized();
     site.state().requireRestoreConfirmed();
@@ -133,7 +115,7 @@ public record CrewCards(
 
   /** A credit to a replaced card reaches its successor when that is next used. */
   private List<Credit> credits(SiteAction funding) throws LedgerException {
-    return holders(Range.of(funding)).stream()
+    return holders(CrewRange.parse(funding.details())).stream()
         .map(
             serial ->
                 new Credit(
@@ -162,14 +144,14 @@ public record CrewCards(
 
   private CrewChange empty(String caller, EmptyCrew request)
       throws SiteRefusal, LedgerException, IOException {
-    Range range = new Range(request.first(), request.last());
+    CrewRange range = new CrewRange(request.first(), request.last());
     String key = EMPTY + ":" + request.key();
     Requests.Preparation<CrewChange> preparation =
         _ -> {
           site.requireFinalized();
           site.state().requireRestoreConfirmed();
           // The entry comes first, because the gateway finishes an interrupted order by itself.
-          site.actions().record(key, caller, EMPTY, "", 0, range.details());
+          site.actions().record(key, caller, EMPTY, "", 0, range.text());
           List<Long> amounts = new ArrayList<>();
           for (String holder : holders(range)) {
             long units = 0;
@@ -208,7 +190,7 @@ public record CrewCards(
   /** Returns whether a quorum shows money on any crew card up to the last funded one. */
   public boolean haveMoney() throws LedgerException, IOException {
     for (int number = lastFunded(); number > 0; number--) {
-      if (heldUnits(serial(number)) > 0) {
+      if (heldUnits(CardCode.crew(site.keys(), number).serial()) > 0) {
         return true;
       }
     }
@@ -224,9 +206,8 @@ public record CrewCards(
   }
 
   /** Returns one serial for each person, by leaving out the cards that replace one of the range. */
-  private Set<String> holders(Range range) throws LedgerException {
-    Set<String> serials = new TreeSet<>();
-    IntStream.rangeClosed(range.first(), range.last()).mapToObj(this::serial).forEach(serials::add);
+  private Set<String> holders(CrewRange range) throws LedgerException {
+    Set<String> serials = new TreeSet<>(range.cards(site.keys()).map(CardCode::serial).toList());
     for (String serial : List.copyOf(serials)) {
       if (site.cards().predecessors(site.cards().card(serial)).stream()
           .anyMatch(each -> serials.contains(each.serial()))) {
@@ -260,15 +241,14 @@ public record CrewCards(
   }
 
   private int lastFunded() throws LedgerException {
-    return fundings().stream().map(Range::of).mapToInt(Range::last).max().orElse(0);
+    return fundings().stream()
+        .mapToInt(each -> CrewRange.parse(each.details()).last())
+        .max()
+        .orElse(0);
   }
 
   private List<SiteAction> fundings() throws LedgerException {
     return site.actions().of("", FUND, Long.MIN_VALUE, Long.MAX_VALUE);
-  }
-
-  private String serial(int number) {
-    return CardCode.crew(site.keys(), number).serial();
   }
 
   private String address(String serial) {

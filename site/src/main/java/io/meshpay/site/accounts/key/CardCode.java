@@ -28,7 +28,6 @@ import java.util.stream.Collectors;
  */
 public final class CardCode {
   public static final int SERIAL_DIGITS = 12;
-  public static final int CREW_NUMBER_MAX = 9_999;
 
   /** As in {@code crew-card.ts}. Version 1.0.0 drew such a serial for one card in 80 million. */
   private static final String CREW_PREFIX = "80000000";
@@ -63,7 +62,7 @@ public final class CardCode {
     return new CardCode(keys, "0" + randomDigits(SERIAL_DIGITS - 1), randomDigits(NONCE_DIGITS));
   }
 
-  /** Returns the crew card with a number from 1 to {@link #CREW_NUMBER_MAX}. */
+  /** Returns the crew card with a number that a {@link CrewRange} allows. */
   public static CardCode crew(CustodialKeys keys, int number) {
     return of(keys, String.format(Locale.ROOT, "%s%04d", CREW_PREFIX, number));
   }

@@ -8,6 +8,7 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.testing.Seed;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,16 @@ final class CardCodeTest {
   private static final String CODE = "12345678901253172523627826264446662714831434";
 
   /** Printed cards stop working if this changes. The values are from Python's hmac module. */
+  @Test
+  void crewCardsHaveConsecutiveSerials() {
+    assertEquals(
+        List.of("800000009998", "800000009999"),
+        CrewRange.parse("9998-9999").cards(KEYS).map(CardCode::serial).toList());
+    for (String each : List.of("", "5", "0-1", "2-1", "1-10000", "1-99999999999")) {
+      assertThrows(IllegalArgumentException.class, () -> CrewRange.parse(each), each);
+    }
+  }
+
   @Test
   void derivationIsStable() throws SiteRefusal {
     CardCode card = CardCode.of(KEYS, "1234 5678 9012");
