@@ -100,47 +100,49 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
   });
 
   await test.step('a crew card gets money that only the organiser can take off it', async () => {
-const { link } = await site.crewCard(2);
-await office.goto(`${site.url}/console#login=${site.login()}`);
-await office.getByRole('navigation').getByText('Payouts').click();
-await press(office, 'Crew cards', 'Add money');
-await office.getByLabel('To card').fill('2');
-await office.getByLabel('Amount for each card').fill('15');
-await inspect(office, 'crew-fund');
-await press(office, 'Continue', 'Confirm', 'Done');
-await expect.poll(() => site.gatewayApi('/till/card-history', { card: link.replace(/.*=/, '') })).toMatchObject({ balanceUnits: '1500' });
-await openLink(phone, link);
-await expect(phone.getByText('This crew card pays only at stalls')).toBeVisible();
-await expect(button(phone, /Move|Donate/)).toHaveCount(0);
-await inspect(phone, 'crew-card');
-await press(phone, 'Close');
-await press(office, 'Take back what is left', 'Confirm', 'Done');
-await expect(office.getByRole('main')).toContainText(/Taken back\s*30\.00/);
-await inspect(office, 'crew');
-await press(office, 'Back');
-});
+    const { link } = await site.crewCard(2);
+    await office.goto(`${site.url}/console#login=${site.login()}`);
+    await office.getByRole('navigation').getByText('Payouts').click();
+    await press(office, 'Crew cards', 'Add money');
+    await office.getByLabel('To card').fill('2');
+    await office.getByLabel('Amount for each card').fill('15');
+    await inspect(office, 'crew-fund');
+    await press(office, 'Continue', 'Confirm', 'Done');
+    await expect
+      .poll(() => site.gatewayApi('/till/card-history', { card: link.replace(/.*=/, '') }))
+      .toMatchObject({ balanceUnits: '1500' });
+    await openLink(phone, link);
+    await expect(phone.getByText('This crew card pays only at stalls')).toBeVisible();
+    await expect(button(phone, /Move|Donate/)).toHaveCount(0);
+    await inspect(phone, 'crew-card');
+    await press(phone, 'Close');
+    await press(office, 'Take back what is left', 'Confirm', 'Done');
+    await expect(office.getByRole('main')).toContainText(/Taken back\s*30\.00/);
+    await inspect(office, 'crew');
+    await press(office, 'Back');
+  });
 
-await test.step('a card and a wallet donate what is left', async () => {
-const leftover = await site.fundedCard('0.70');
-await openLink(phone, leftover.link);
-await press(phone, 'Donate what is left');
-await phone.getByLabel('Code on the stub').fill(leftover.stubCode);
-await inspect(phone, 'donate-card');
-await press(phone, 'Donate', 'Back to the card');
-await expect(phone.getByRole('listitem').first()).toContainText('Donation');
-await press(phone, 'Close');
+  await test.step('a card and a wallet donate what is left', async () => {
+    const leftover = await site.fundedCard('0.70');
+    await openLink(phone, leftover.link);
+    await press(phone, 'Donate what is left');
+    await phone.getByLabel('Code on the stub').fill(leftover.stubCode);
+    await inspect(phone, 'donate-card');
+    await press(phone, 'Donate', 'Back to the card');
+    await expect(phone.getByRole('listitem').first()).toContainText('Donation');
+    await press(phone, 'Close');
 
-await site.fund(account.address, '0.50');
-await expectBalance(phone, '0.50');
-await press(phone, 'Withdraw', /^Donate/, 'Continue');
-await inspect(phone, 'donate');
-await press(phone, /^Donate 0\.50/);
-await expectScreen(phone, 'Thank you!');
-await inspect(phone, 'donated');
-await goHome(phone);
-});
+    await site.fund(account.address, '0.50');
+    await expectBalance(phone, '0.50');
+    await press(phone, 'Withdraw', /^Donate/, 'Continue');
+    await inspect(phone, 'donate');
+    await press(phone, /^Donate 0\.50/);
+    await expectScreen(phone, 'Thank you!');
+    await inspect(phone, 'donated');
+    await goHome(phone);
+  });
 
-await test.step('a stall without sales takes a cup back after the end of sales', async () => {
+  await test.step('a stall without sales takes a cup back after the end of sales', async () => {
     await logIn(cups, till('cups'), 'Cups');
     await inspect(cups, 'keypad');
     await press(cups, 'Cups');
@@ -167,15 +169,15 @@ await test.step('a stall without sales takes a cup back after the end of sales',
     await press(office, 'Settle all stalls', 'Settle now', 'Done', 'Final report');
     await expect(line(office, 'Cup deposits kept')).toContainText('2.00');
     await expect(line(office, 'Donations')).toContainText('1.20');
-await expect(office.getByText('Everything adds up')).toBeVisible();
+    await expect(office.getByText('Everything adds up')).toBeVisible();
     await office.screenshot({ path: test.info().outputPath('report.png'), fullPage: true });
     expect(await site.gatewayApi('/console/products', {})).toMatchObject({
       products: [{ name: 'Beer', quantity: 2 }],
       total: { otherUnits: '-250' },
     });
-await press(office, 'Back', 'Unclaimed money');
-await expect(office.getByText('The refund deadline has not passed')).toBeVisible();
-await inspect(office, 'unclaimed');
+    await press(office, 'Back', 'Unclaimed money');
+    await expect(office.getByText('The refund deadline has not passed')).toBeVisible();
+    await inspect(office, 'unclaimed');
   });
 
   const home = await newPhone(small);

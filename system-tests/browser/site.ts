@@ -318,11 +318,11 @@ export class Site {
   }
 
   async crewCard(number: number): Promise<PrintedCard> {
-const words = ['site', 'cards', '--dir', this.directory, '--crew', `${number}-${number}`];
-return (await meshpay<{ cards: [PrintedCard] }>(...words)).cards[0];
-}
+    const words = ['site', 'cards', '--dir', this.directory, '--crew', `${number}-${number}`];
+    return (await meshpay<{ cards: [PrintedCard] }>(...words)).cards[0];
+  }
 
-async fundedCard(amount: string): Promise<TestCard> {
+  async fundedCard(amount: string): Promise<TestCard> {
     const card = await this.newCard();
     await this.fund(card.address, amount);
     return card;

@@ -251,6 +251,17 @@ test(
       await expect(line(page, 'According to the bank')).toContainText('19.00');
     });
 
+    await test.step('unclaimed money is booked as income, and that is undone', async () => {
+      await openTab('Payouts');
+      await press(page, 'Unclaimed money', 'Book as income', 'Confirm', 'Done');
+      await expect(page.getByRole('main')).toContainText(
+        /on cards\s*([1-9][\d.]+).*as income\s*\1/,
+      );
+      await inspect(page, 'unclaimed');
+      await press(page, 'Undo the booking', 'Confirm', 'Done');
+      await expect(page.getByRole('main')).toContainText(/Booked as income\s*0\.00/);
+    });
+
     await test.step('old information is not green', async () => {
       await openTab('Health');
       await expect(page.getByText('Gateway: running')).toBeVisible();

@@ -99,8 +99,6 @@ const REFUSALS = [
   'CARD_BLOCKED',
   'CARD_REPLACED',
   'CARD_IN_USE',
-  'CARD_KIND',
-  'CREW_CARD',
   'CARD_EMPTY',
   'WRONG_PIN',
   'PIN_LOCKED',

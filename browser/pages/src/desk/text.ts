@@ -392,8 +392,6 @@ export const useRefusalReason = defineText(
     CARD_BLOCKED: 'This card is blocked.',
     CARD_REPLACED: 'This card has already been replaced.',
     CARD_IN_USE: 'The new card has been used before. Take a blank one.',
-    CARD_KIND: 'A crew card needs a spare crew card, and any other card a blank one.',
-    CREW_CARD: 'A crew card pays only at stalls.',
     CARD_EMPTY: 'There is no money on this card.',
     WRONG_PIN: 'The PIN is wrong.',
     PIN_LOCKED: 'Too many wrong PINs. Use the code on the stub, or try again later.',
@@ -430,9 +428,6 @@ export const useRefusalReason = defineText(
     CARD_BLOCKED: 'Diese Karte ist gesperrt.',
     CARD_REPLACED: 'Diese Karte wurde schon ersetzt.',
     CARD_IN_USE: 'Die neue Karte wurde schon benutzt. Nehmen Sie eine unbenutzte.',
-    CARD_KIND:
-      'Eine Crew-Karte braucht eine freie Crew-Karte, jede andere eine normale neue Karte.',
-    CREW_CARD: 'Eine Crew-Karte zahlt nur an den Ständen.',
     CARD_EMPTY: 'Auf dieser Karte ist kein Geld.',
     WRONG_PIN: 'Die PIN ist falsch.',
     PIN_LOCKED:

@@ -403,9 +403,10 @@ final class TwoDayEventIT {
 
     CardCode card = CardCode.crew(keys, 1);
     people.buy(card, stalls.get(2), MEAL_CENTS);
+    for (String each : List.of("top-up", "cash-out")) {
+      assertEquals("CARD_REFUSED", people.askAtDesk(CASHIERS.getFirst(), each, card).code());
+    }
     Stream.of(
-            people.askAtDesk(CASHIERS.getFirst(), "top-up", card),
-            people.askAtDesk(CASHIERS.getFirst(), "cash-out", card),
             people.askAsHolder(card, "move", Map.of("address", visitors.getFirst().address)),
             people.askAsHolder(card, "payout", Map.of("recipient", "Crew " + EventBank.iban(7))))
         .forEach(each -> assertEquals("CREW_CARD", each.code()));

@@ -10,6 +10,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.access.CardRegistry;
 import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.card.DeskCards;
+import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.contract.CashierRequest;
 import io.meshpay.site.contract.CashierRequest.DeskEntry;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
@@ -69,7 +70,11 @@ record CardCounter(SiteLedger site, @Nullable DeskCards cards) {
   void admitTopUp(DeskEntry topUp, @Nullable String digits) throws SiteRefusal, LedgerException {
     CardRegistry registry = required().registry();
     DeskCard card =
-        required().desk().describe(registry.cashable(Objects.requireNonNull(topUp.serial())));
+        required().desk().describe(registry.usable(Objects.requireNonNull(topUp.serial())));
+    if (CardCode.isCrew(card.serial())) {
+      // Released desk pages would take CREW_CARD for an unknown outcome.
+      throw new SiteRefusal("CARD_REFUSED", "a crew card takes no top-up; use an ordinary card");
+    }
     requireToken(card, topUp.token());
     requireSame(card.address(), topUp.address());
     if (digits != null && !digits.isEmpty()) {
