@@ -78,7 +78,8 @@ public sealed interface CashierRequest {
    * withdrawal first.
    *
    * @param onTerminal true to refund it on the card terminal instead, which is possible up to what
-   *     the account has topped up there The {@code secret} may be empty in a repeat.
+   *     the account has topped up there; more is refused with {@code NOT_REFUNDABLE} The {@code
+   *     secret} may be empty in a repeat.
    */
   record CashOut(
       @HexKey String key,

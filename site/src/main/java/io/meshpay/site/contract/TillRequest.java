@@ -34,8 +34,8 @@ public sealed interface TillRequest {
    * from 1 to 255.
    *
    * <p>Refusals: {@code WRONG_PIN}, {@code PIN_LOCKED}, {@code UNKNOWN_PAYMENT}, {@code
-   * MORE_THAN_PAID}, {@code OTHER_REFUND}, {@code REFUND_LIMIT}, {@code INSUFFICIENT_BALANCE},
-   * {@code RESTORE_UNCONFIRMED}.
+   * MORE_THAN_PAID}, {@code OTHER_REFUND}, {@code NOT_IN_SALE}, {@code NOT_FINALIZED}, {@code
+   * REFUND_LIMIT}, {@code INSUFFICIENT_BALANCE}, {@code RESTORE_UNCONFIRMED}.
    *
    * @param orderId of the payment, because an unfreeze pays several orders with one sequence number
    * @param lines the products that come back with their deposits, which must add up to {@code
