@@ -104,7 +104,7 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     await office.goto(`${site.url}/console#login=${site.login()}`);
     await office.getByRole('navigation').getByText('Payouts').click();
     await press(office, 'Crew cards', 'Add money');
-    await office.getByLabel('To card').fill('2');
+    await office.getByLabel('Last card').fill('2');
     await office.getByLabel('Amount for each card').fill('15');
     await inspect(office, 'crew-fund');
     await press(office, 'Continue', 'Confirm', 'Done');
