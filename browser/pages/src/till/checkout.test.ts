@@ -10,6 +10,7 @@ import {
 import { afterEach, expect, it, vi } from 'vitest';
 import { USD, World } from '../../../client/test/wallet/world.js';
 import { isSaleOf, saleId } from '../common/sale-id.js';
+import { EMPTY_BASKET } from './basket.js';
 import { Checkout } from './checkout.js';
 import { type SaleState, restOf } from './ledger.js';
 import { TillModel } from './till-model.js';
@@ -230,6 +231,22 @@ it('takes what is left on a card or in an offline wallet, and knows the rest', a
   const byCode = await till.open();
   expect(await till.present(byCode, part(byCode))).toEqual(['wrongAmount']);
   expect([byCard, byCode].map((id) => restOf(till.state(id)))).toEqual([3n, 3n]);
+});
+
+it('takes no tip from a crew card', async () => {
+  const till = await new Counter().reload();
+  const crewCard = `800000000001${SECRET}`;
+  const basket = { ...EMPTY_BASKET, keypad: 1n, tip: 9n };
+  const tipped = await till.model.openSale(USD, 10n, '', basket, saleId('till', 10n));
+  till.checkout.show(tipped);
+  expect(await till.present(tipped, crewCard)).toEqual(['waiting', 'crewTip']);
+  expect(till.calls).toEqual([]);
+  till.answers = { 'card-pay': till.paid(till.order(tipped)) };
+  expect(await till.present(tipped, CARD)).toEqual(['paid']);
+
+  const plain = await till.open();
+  till.answers = { 'card-pay': till.paid(till.order(plain)) };
+  expect(await till.present(plain, crewCard)).toEqual(['paid']);
 });
 
 it('says that a card was not charged if the gateway has ended the attempt', async () => {

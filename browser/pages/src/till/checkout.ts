@@ -33,6 +33,7 @@ import {
   randomOrderId,
   toHex,
 } from '@meshpay/client';
+import { isCrewCard } from '../common/crew-card.js';
 import { isSaleOf } from '../common/sale-id.js';
 import {
   type CardPaid,
@@ -54,7 +55,7 @@ export type Step = Readonly<
   | { kind: 'otherPaid'; key: string; payment: HistoryEntry }
   | { kind: 'otherUnknown' | 'otherCancelled'; key: string }
   | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
-  | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
+  | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' | 'crewTip' }
   | { kind: 'sameCard'; card: CardLink; isStillPresented: boolean }
   | { kind: 'cardBesideOrder'; card: CardLink }
   | { kind: 'pin'; card: CardLink; isWrong: boolean; part?: bigint }
@@ -348,6 +349,8 @@ export class Checkout {
     if (session.isGatewayDown) await session.check();
     if (session.isGatewayDown) return { kind: 'cardsPaused' };
     if (!this.isPayable(id)) return undefined;
+    // Staff get their tips in cash. The gateway may learn of the basket only after the payment.
+    if (isCrewCard(card.serial) && model.saleOf(id).basket?.tip) return { kind: 'crewTip' };
 
     const attempt = randomOrderId().replaceAll('-', '');
     await model.updateSale(id, { attempt: { kind: 'card', id: attempt }, cardSerial: card.serial });

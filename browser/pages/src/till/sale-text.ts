@@ -96,6 +96,7 @@ export const useSaleText = defineText(
     cardSalesEnded: 'Sales have ended, so the card was not charged.',
     cardsAwaitRestore:
       'Cards are paused. Phones still pay. Tell the organiser, who must confirm a restored backup.',
+    crewTip: 'A crew card pays no tip. Cancel the sale, and enter it without the tip.',
     cardsPaused: 'Cards are paused. Phones still pay.',
     cardNotCharged: 'The card was not charged. Show it again, or take another payment.',
     cardRefused: (reason: string) => `The card was not charged: ${reason}`,
@@ -229,6 +230,8 @@ export const useSaleText = defineText(
     cardSalesEnded: 'Der Verkauf ist beendet, daher wurde die Karte nicht belastet.',
     cardsAwaitRestore:
       'Karten ruhen. Handys zahlen weiter. Der Veranstalter muss eine wiederhergestellte Sicherung bestätigen; sagen Sie ihm Bescheid.',
+    crewTip:
+      'Eine Crew-Karte zahlt kein Trinkgeld. Brechen Sie ab und kassieren Sie ohne Trinkgeld.',
     cardsPaused: 'Karten ruhen. Handys zahlen weiter.',
     cardNotCharged:
       'Die Karte wurde nicht belastet. Zeigen Sie sie erneut oder kassieren Sie anders.',
