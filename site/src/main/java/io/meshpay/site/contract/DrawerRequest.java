@@ -96,7 +96,7 @@ public sealed interface DrawerRequest {
     }
   }
 
-  /** Books the top-ups and cash-outs that a restored ledger lacks. */
+  /** Books the top-ups, cash-outs and crew fundings that a restored ledger lacks. */
   @Request.Slow
   record ReplayDesk() implements Request<DeskReplay>, DrawerRequest {}
 

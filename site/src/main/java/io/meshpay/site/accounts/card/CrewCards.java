@@ -142,6 +142,16 @@ public record CrewCards(
     }
   }
 
+  /**
+   * Books the confirmed fundings that a restore has lost before they reached their cards. Call it
+   * only for a verified ledger, which has every credit that was paid.
+   */
+  public void replay() throws LedgerException {
+    for (SiteAction each : fundings()) {
+      var _ = ledger().book(credits(each), Channel.AID, Posting.CREW);
+    }
+  }
+
   private CrewChange empty(String caller, EmptyCrew request)
       throws SiteRefusal, LedgerException, IOException {
     CrewRange range = new CrewRange(request.first(), request.last());

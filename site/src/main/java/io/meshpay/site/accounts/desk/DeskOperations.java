@@ -9,6 +9,7 @@ import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.action.LogCopy;
+import io.meshpay.site.accounts.card.CrewCards;
 import io.meshpay.site.accounts.card.DeskCards;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.contract.CashierRequest;
@@ -119,6 +120,10 @@ public final class DeskOperations {
       throws LedgerException, IOException {
     host.ledgerCheck().requireVerified();
     DeskReplay replay = imports.replay(caller);
+    Custody site = host.site();
+    if (site != null) {
+      new CrewCards(site, host.ledgerCheck()::requireVerified, host.onCreditBooked()).replay();
+    }
     host.onCreditBooked().run();
     return replay;
   }

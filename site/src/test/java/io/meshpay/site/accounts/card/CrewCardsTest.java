@@ -1,7 +1,10 @@
 package io.meshpay.site.accounts.card;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.protocol.sbe.Outcome;
@@ -11,6 +14,7 @@ import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.CardReplace;
 import io.meshpay.site.contract.DeskCardRequest.Holder;
+import io.meshpay.site.contract.DrawerRequest;
 import io.meshpay.site.contract.LeftoverRequest.Crew;
 import io.meshpay.site.contract.LeftoverRequest.CrewChange;
 import io.meshpay.site.contract.LeftoverRequest.CrewTotals;
@@ -19,6 +23,7 @@ import io.meshpay.site.contract.LeftoverRequest.FundCrew;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +108,26 @@ final class CrewCardsTest extends SiteFixture {
 
     assertRefused("CAP_EXCEEDED", ORGANISER, new FundCrew(key(), 1, 3, 1));
     assertFails(IOException.class, () -> call(ORGANISER, new EmptyCrew(key(), 2, 2)));
+  }
+
+  @Test
+  void theReplayAfterARestoreBooksAFundingThatHadNotArrived() throws Exception {
+    onCreditBooked = () -> {};
+    call(ORGANISER, new FundCrew(key(), 3, 3, 5_00));
+    List<Credit> arrived = new ArrayList<>();
+    for (int number = 1; number <= 2; number++) {
+      String id = "fund-crew:" + funding.key() + ":" + CardCode.crew(KEYS, number).serial();
+      arrived.add(requireNonNull(ledger().find(id)).credit());
+    }
+    loseLedger();
+    ledger().book(arrived, Channel.AID, Posting.CREW); // The backup has only the first funding.
+
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
+    payCredits();
+
+    assertEquals(5_00, mesh.balance(SPARE.account()));
+    assertEquals(new CrewTotals(3, 25_00, 0), call(ORGANISER, new Crew()));
   }
 
   @Test
