@@ -19,7 +19,7 @@ export const useText = defineText(
       'First look for this recipient and amount in your bank statement, and in every bank file that you have uploaded or may still upload. A transfer that the bank is still going to make counts as paid.',
     checkSafe: 'First count the safe, and ask the stall and the person who pays out cash.',
     checkDesk:
-      'First see under Health that none of the desk’s entries are missing. Then count the drawers, and ask the cashiers.',
+      'First see under Health that none of the desk’s entries are missing. Then count the drawers, check the refunds on any card terminal, and ask the cashiers.',
     releaseWarning: 'If it was paid and you release it, it is paid twice.',
     paidWarning: 'If it was not paid, the recipient never gets this money. You cannot undo this.',
   },
@@ -42,7 +42,7 @@ export const useText = defineText(
     checkSafe:
       'Zählen Sie zuerst den Tresor, und fragen Sie den Stand und die Person, die das Geld herausgibt.',
     checkDesk:
-      'Prüfen Sie zuerst unter Zustand, dass keine Schalterbuchungen fehlen. Zählen Sie dann die Kassenladen, und fragen Sie die Kassenkräfte.',
+      'Prüfen Sie zuerst unter Zustand, dass keine Schalterbuchungen fehlen. Zählen Sie dann die Kassenladen, prüfen Sie etwaige Erstattungen am Kartenterminal, und fragen Sie die Kassenkräfte.',
     releaseWarning: 'Wenn schon gezahlt wurde und Sie freigeben, wird doppelt gezahlt.',
     paidWarning:
       'Wenn nicht gezahlt wurde, erhält der Empfänger dieses Geld nie. Das lässt sich nicht rückgängig machen.',
