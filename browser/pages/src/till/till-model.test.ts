@@ -1,5 +1,6 @@
 import { SigningKey, randomOrderId } from '@meshpay/client';
 import { expect, it, vi } from 'vitest';
+import { requestOrderId } from '../../../client/src/protocol/order-id.js';
 import { USD, World } from '../../../client/test/wallet/world.js';
 import { saleId } from '../common/sale-id.js';
 import { TillModel } from './till-model.js';
@@ -31,7 +32,7 @@ it('shows a payment that was stored between loading and watching', async () => {
   stop();
 });
 
-it('announces a payment to the sticker, but not another till’s sale', async () => {
+it('announces a payment to the sticker, but none for another till’s sale', async () => {
   const world = new World();
   const { wallet } = world.device(SigningKey.generate());
   const model = new TillModel(wallet, () => undefined);
@@ -41,13 +42,15 @@ it('announces a payment to the sticker, but not another till’s sale', async ()
   await world.elapse(15_000);
   now.mockRestore();
   const sticker = randomOrderId();
-  for (const id of [saleId('other till', 10n), sticker]) {
+  const [whole, part] = [saleId('other till', 10n), saleId('other till', 25n)];
+  const withoutLogin = requestOrderId();
+  for (const id of [whole, part, withoutLogin, sticker]) {
     const order = world.order(world.fundedKey(), wallet.publicKey, 10n, 0n, { id });
     const certificate = world.certify(order);
     for (const authority of world.authorities) authority.execute(certificate);
   }
   await world.elapse(15_000);
-  expect(model.ledger.payments).toHaveLength(2);
+  expect(model.ledger.payments).toHaveLength(4);
   expect(model.arrivals.map(({ entry }) => entry.id)).toEqual([sticker]);
   stop();
 });

@@ -7,8 +7,8 @@ import {
   PaymentRequest,
   type Token,
   Wallet,
+  hasRequestTime,
 } from '@meshpay/client';
-import { isSaleOf } from '../common/sale-id.js';
 import type { Basket } from './basket.js';
 import { type DayOf, type WatchedDay, dayOf } from './booking.js';
 import { type Ledger, type Payment, type Sale, type SaleState, buildLedger } from './ledger.js';
@@ -82,11 +82,11 @@ export class TillModel {
     ));
   }
 
-  /** The new payments that are not known to pay any till's sale, oldest first. */
+  /** The new payments to the sticker, oldest first. Only a request's id contains a time. */
   get arrivals(): Payment[] {
     return (this.cachedArrivals ??= this.ledger.payments.filter(
       ({ entry, sale, seenMillis }) =>
-        !sale && seenMillis > this.inSyncMillis && !isSaleOf(entry.id, entry.amount),
+        !sale && seenMillis > this.inSyncMillis && !hasRequestTime(entry.id),
     ));
   }
 
