@@ -115,6 +115,10 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await page.getByLabel('Amount to refund').fill('6');
     await expect(main).toContainText('not off the deposit');
     await button(page, 'One more Beer').click();
+    await page.getByLabel('PIN').fill(`${terminal.pin}0`);
+    await button(page, /^Refund 6\.50/).click();
+    // Only this bar stays in view below a long basket.
+    await expect(page.locator('.screen-actions')).toContainText('The PIN is wrong');
     await page.getByLabel('PIN').fill(terminal.pin);
     await expectAccessible(page);
     await button(page, /^Refund 6\.50/).click();

@@ -274,7 +274,9 @@ test('two quick taps get what was under the finger, in each state of the till @h
   });
 
   await test.step('on "Paid", also in a list that has scrolled', async () => {
-    await pay();
+    await pay('Water');
+    await expect(water).toHaveAttribute('data-count', '3');
+    await expect(cup).toHaveAttribute('data-count', '2');
     await page.setViewportSize({ width: 320, height: 480 });
     await doubleTap(water);
     await expect(basket).toHaveText('2× Water · Deposit 4.00');

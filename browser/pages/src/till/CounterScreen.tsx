@@ -229,9 +229,12 @@ export function CounterScreen(props: {
       {basket.tip > 0n ? `${t.tip} ${words.number(basket.tip)}` : t.tip}
     </button>
   );
+  // The seller pours after "Paid", and a phone has no room to list a large round.
+  const counted = paid ? (paid.sale.basket ?? EMPTY_BASKET) : basket;
   const cups = (
     <CupButtons
-      {...{ deposits, basket, token }}
+      {...{ deposits, token }}
+      basket={counted}
       isLarge={hasOnlyCups}
       disabled={isMarking}
       onCup={(deposit) => add((old) => addReturn(old, deposit))}
@@ -335,7 +338,8 @@ export function CounterScreen(props: {
       )}
       {!hasKeypad && hasProducts && (
         <ProductGrid
-          {...{ products, basket, token, isMarking }}
+          {...{ products, token, isMarking }}
+          basket={counted}
           isSoldOut={(name) => session?.isSoldOut(name) === true}
           onProduct={(product) => {
             if (isMarking) void session?.toggleSoldOut(product.name);

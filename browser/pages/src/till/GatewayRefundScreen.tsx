@@ -130,6 +130,11 @@ export function GatewayRefundScreen(props: {
   const [result, setResult] = useState<RefundResult>();
   const remaining = BigInt(session.login.refundRemainingUnits);
 
+  function choose(next: RefundChoice): void {
+    setChoice(next);
+    setResult(undefined);
+  }
+
   async function refund(): Promise<void> {
     if (amount === undefined) return;
     // A long basket pushes the field out of view.
@@ -195,9 +200,17 @@ export function GatewayRefundScreen(props: {
   // An earlier attempt may itself have used up the limit.
   const isAllowed =
     unconfirmed !== undefined || (amount !== undefined && !isTooLarge && !isOverLimit);
+  const atMost = t.refundAtMost(f.money(payment.refundable, token));
+  /** It stays beside the button, because a long basket pushes any other place out of view. */
+  function obstacle(): VNode | undefined {
+    if (result?.kind === 'refused')
+      return <Notice kind="error">{explain(result.code, result.message)}</Notice>;
+    if (result?.kind === 'notSent')
+      return <Notice kind="error">{unconfirmed ? t.gatewayDown : t.notSent}</Notice>;
+    if (isAllowed || amount === undefined) return undefined;
+    return <Notice kind="warning">{isTooLarge ? atMost : limitText}</Notice>;
+  }
   function advice(): ['info' | 'warning', string] {
-    const atMost = t.refundAtMost(f.money(payment.refundable, token));
-    if (isTooLarge || isOverLimit) return ['warning', isTooLarge ? atMost : limitText];
     if (lines || amount === undefined) return ['info', hasDeposit(lines) ? t.takeCups : atMost];
     if (amount === payment.refundable)
       return counts.length > 0 ? ['warning', t.cupsSetOff] : ['info', t.wholeSale];
@@ -212,17 +225,14 @@ export function GatewayRefundScreen(props: {
       title={unconfirmed ? t.unconfirmed : t.refundNoun}
       onBack={onBack}
       actions={
-        <Button disabled={!isAllowed} onClick={refund}>
-          {unconfirmed ? t.retry : label}
-        </Button>
+        <>
+          {obstacle()}
+          <Button disabled={!isAllowed} onClick={refund}>
+            {unconfirmed ? t.retry : label}
+          </Button>
+        </>
       }
     >
-      {result?.kind === 'refused' && (
-        <Notice kind="error">{explain(result.code, result.message)}</Notice>
-      )}
-      {result?.kind === 'notSent' && (
-        <Notice kind="error">{unconfirmed ? t.gatewayDown : t.notSent}</Notice>
-      )}
       {unconfirmed ? (
         <Outcome kind="unknown">
           <Money amount={unconfirmed.amount} token={token} size="large" />
@@ -234,7 +244,7 @@ export function GatewayRefundScreen(props: {
             <ItemPicker
               {...{ sold, counts, token }}
               onChange={(next) => {
-                setChoice(chooseItems(sold, next, payment.refundable));
+                choose(chooseItems(sold, next, payment.refundable));
                 setFieldKey(fieldKey + 1);
               }}
             />
@@ -244,11 +254,11 @@ export function GatewayRefundScreen(props: {
             label={t.amountToRefund}
             token={token}
             initial={amount}
-            onChange={(typed) =>
-              setChoice((old) => (typed === old.amount ? old : { amount: typed, counts: [] }))
-            }
+            onChange={(typed) => {
+              if (typed !== amount) choose({ amount: typed, counts: [] });
+            }}
           />
-          <Notice kind={adviceKind}>{adviceText}</Notice>
+          {!isTooLarge && !isOverLimit && <Notice kind={adviceKind}>{adviceText}</Notice>}
         </>
       )}
       <div ref={pinField}>
