@@ -4,7 +4,7 @@ export const useText = defineText(
   {
     crewCards: 'Crew cards',
     crewHelp:
-      'Crew cards pay at stalls with your money, and cannot be cashed. Leave a few empty to replace lost ones.',
+      'Crew cards pay at stalls with your money, and cannot be cashed. They are printed separately: an ordinary card cannot become one. Leave a few empty to replace lost ones.',
     funded: 'Added so far',
     takenBack: 'Taken back',
     outstanding: 'Spent, or still on the cards',
@@ -13,7 +13,7 @@ export const useText = defineText(
     emptyHelp: 'This empties the cards and their replacements. You can add money again later.',
     first: 'First card',
     last: 'Last card',
-    numberHint: 'The last four digits of its number',
+    numberHint: 'The last four digits on the crew card',
     each: 'Amount for each card',
     cards: 'Cards',
     total: 'Total',
@@ -35,7 +35,7 @@ export const useText = defineText(
   {
     crewCards: 'Crew-Karten',
     crewHelp:
-      'Crew-Karten zahlen an den Ständen mit Ihrem Geld und werden nicht ausgezahlt. Lassen Sie einige als Ersatz leer.',
+      'Crew-Karten zahlen an den Ständen mit Ihrem Geld und werden nicht ausgezahlt. Sie werden eigens gedruckt: Aus einer normalen Karte wird keine Crew-Karte. Lassen Sie einige als Ersatz leer.',
     funded: 'Bisher aufgeladen',
     takenBack: 'Zurückgeholt',
     outstanding: 'Ausgegeben oder noch auf den Karten',
@@ -44,7 +44,7 @@ export const useText = defineText(
     emptyHelp: 'Das leert die Karten und ihre Ersatzkarten. Sie können sie später wieder aufladen.',
     first: 'Erste Karte',
     last: 'Letzte Karte',
-    numberHint: 'Die letzten vier Ziffern der Nummer',
+    numberHint: 'Die letzten vier Ziffern auf der Crew-Karte',
     each: 'Betrag je Karte',
     cards: 'Karten',
     total: 'Summe',
