@@ -69,6 +69,15 @@ test('the words and the saved card each restore the money after storage is clear
   await button(page, 'Continue').click();
   await button(page, 'Move its money to my wallet').click();
   await expect(page.getByText('12.34 USD').first()).toBeVisible();
+  await button(page, 'Add to my wallet').click();
+  await expect(page.getByText('Your old recovery card no longer')).toBeVisible();
+
+  // Removal asks for words that this visitor has never seen.
+  await page.reload();
+  await button(page, 'Remove from this device').click();
+  await expect(heading(page, 'Remove from this device?')).toBeVisible();
+  await button(page, 'Save recovery card').click();
+  expect(await recoveryWords(page)).not.toEqual(words);
 });
 
 test('in a web view, no wallet exists until the backup is confirmed, and wrong words restore nothing @https', async ({

@@ -139,6 +139,7 @@ function RoutedScreen(props: ScreenProps & { route: Route; visit: number }): VNo
           role="wallet"
           signingKey={signingKey}
           wallet={view.wallet}
+          onBackup={view.backup.isMissing ? () => navigate({ screen: 'backup' }) : undefined}
           onBack={() => navigate(HOME)}
         />
       );

@@ -27,7 +27,9 @@ export function useBackupState(key: SigningKey): BackupState {
   return { isMissing, confirm };
 }
 
-export function BackupReminder({ view, navigate }: ScreenProps): VNode | null {
+/** `hasOldCard`: the money came from another recovery card, which the user may still rely on. */
+export function BackupReminder(props: ScreenProps & { hasOldCard?: boolean }): VNode | null {
+  const { view, navigate } = props;
   const t = useOnboardingText();
   // Collecting or redirecting a withdrawal needs the key too.
   const isOwed =
@@ -36,7 +38,7 @@ export function BackupReminder({ view, navigate }: ScreenProps): VNode | null {
   if (!view.backup.isMissing || (holdings(view).length === 0 && !isOwed)) return null;
   return (
     <div class="stack">
-      <Notice kind="warning">{t.unsaved}</Notice>
+      <Notice kind="warning">{props.hasOldCard ? t.outdated : t.unsaved}</Notice>
       <Button icon="download" onClick={() => navigate({ screen: 'backup', savesAtOnce: true })}>
         {t.saveCard}
       </Button>

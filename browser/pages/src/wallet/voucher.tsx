@@ -143,7 +143,7 @@ export function VoucherScreen(
       >
         {isNew ? <Outcome kind="success">{amounts}</Outcome> : amounts}
         {!isNew && <Notice kind="info">{t.repeatedHint}</Notice>}
-        <BackupReminder view={view} navigate={navigate} />
+        <BackupReminder view={view} navigate={navigate} hasOldCard={props.isBackup} />
       </Screen>
     );
   }

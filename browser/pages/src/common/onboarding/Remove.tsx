@@ -16,6 +16,8 @@ export function RemoveKeyScreen(props: {
   role: Role;
   signingKey: SigningKey;
   wallet: Wallet;
+  /** Given if the key has no confirmed backup. */
+  onBackup?: () => void;
   onBack: () => void;
 }): VNode {
   const { role, signingKey, onBack } = props;
@@ -56,9 +58,12 @@ export function RemoveKeyScreen(props: {
       title={t.removeTitle}
       onBack={onBack}
       actions={
-        <Button kind="danger" onClick={check}>
-          {t.removeContinue}
-        </Button>
+        <>
+          {props.onBackup && <Button onClick={props.onBackup}>{t.saveCard}</Button>}
+          <Button kind="danger" onClick={check}>
+            {t.removeContinue}
+          </Button>
+        </>
       }
     >
       {step === 'busy' && <Notice kind="error">{t.removeBusy}</Notice>}

@@ -20,6 +20,7 @@ export const useOnboardingText = defineText(
     copyPage: 'Copy the page’s address',
     create: 'Create wallet',
     unsaved: 'If this phone loses your wallet, only a recovery card gets your money back.',
+    outdated: 'Your old recovery card no longer gets this money back. Save the new one.',
     saveCard: 'Save recovery card',
     checkDownload:
       'Check that your browser has saved the card with your downloads. If not, choose “Save”, or show the card and write down its words.',
@@ -97,6 +98,8 @@ export const useOnboardingText = defineText(
     copyPage: 'Adresse der Seite kopieren',
     create: 'Wallet erstellen',
     unsaved: 'Geht Ihr Wallet verloren, bringt nur eine Sicherungskarte Ihr Geld zurück.',
+    outdated:
+      'Ihre alte Sicherungskarte bringt dieses Geld nicht mehr zurück. Speichern Sie die neue.',
     saveCard: 'Sicherungskarte speichern',
     checkDownload:
       'Prüfen Sie, ob Ihr Browser die Karte bei den Downloads gespeichert hat. Wenn nicht, wählen Sie „Speichern“ oder zeigen Sie die Karte an und notieren Sie die Wörter.',
