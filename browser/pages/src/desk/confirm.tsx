@@ -49,7 +49,7 @@ export function ConfirmScreen(props: {
   const terminalUnits = payable?.terminalUnits ?? 0n;
   const canRefund = draft.units <= terminalUnits;
   // The outbox keeps one operation for each key, so a tap on the other button must not replace it.
-  const chosen = useRef<Transaction>();
+  const chosen = useRef<Transaction | undefined>(undefined);
   const confirm = (choice: Transaction) => (): Promise<void> =>
     props.start((chosen.current ??= choice), true);
   const actions = (

@@ -1,10 +1,8 @@
 // The client of the till API, which the web node forwards to the gateway.
+import { COMMAND } from '../common/commands.js';
 import type { TillOperations, TillRequest } from '../common/contract.js';
 import { post, type ApiReply } from '../common/http.js';
 import type { Basket } from './basket.js';
-
-/** A refusal that names a command or a flag is written for the operator, not for a seller. */
-const COMMAND = /\bmeshpay [a-z]|\s--[a-z]/;
 
 type LaterFields = 'soldOut' | 'deposits' | 'returnRemainingUnits' | 'restores' | 'accounting';
 
