@@ -1,31 +1,9 @@
 // A new wallet has no backup, and asks for one whenever it has money to lose.
-import type { SigningKey } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
-import { BackupScreen, Button, Notice, useResume } from '../common/index.js';
+import { BackupScreen, Button, Notice } from '../common/index.js';
 import { useOnboardingText } from '../common/onboarding/text.js';
-import { database } from '../common/storage/index.js';
-import { KeyStore } from '../common/storage/key-store.js';
 import { holdings } from './account-view.js';
 import { HOME, type ScreenProps } from './navigation.js';
-
-const keys = new KeyStore(database, 'wallet');
-
-export interface BackupState {
-  readonly isMissing: boolean;
-  readonly confirm: () => Promise<void>;
-}
-
-export function useBackupState(key: SigningKey): BackupState {
-  const [isMissing, setMissing] = useState(false);
-  // If the storage fails, the wallet asks once too often rather than not at all.
-  useResume(async () => setMissing(await keys.isUnsaved(key).catch(() => true)));
-  const confirm = async (): Promise<void> => {
-    await keys.markSaved(key).catch(console.warn);
-    setMissing(false);
-  };
-  return { isMissing, confirm };
-}
 
 /** `hasOldCard`: the money came from another recovery card, which the user may still rely on. */
 export function BackupReminder(props: ScreenProps & { hasOldCard?: boolean }): VNode | null {

@@ -138,7 +138,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       <Balance view={view} />
       {canPayOffline && <p class="center explains-offline">{t.payOffline}</p>}
       {needsTopUp && (
-        <div class="stack">
+        <div class="stack first-top-up">
           <TopUpCode view={view} />
         </div>
       )}

@@ -13,7 +13,7 @@ import {
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { useAccount, useResume, useVisible, walletStore } from '../common/index.js';
 import { type AccountView, useAccountView } from './account-view.js';
-import { type BackupState, useBackupState } from './backup.js';
+import { type BackupState, useBackupState } from './backup-state.js';
 import { type Payouts, usePayouts } from './payout-progress.js';
 
 /** The pause between attempts to finish a payment or withdrawal. */
