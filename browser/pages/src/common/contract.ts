@@ -640,6 +640,7 @@ export declare namespace PayoutRequest {
     key: string;
     account: string;
     number: number;
+    onTerminal?: boolean;
   }
   interface HoldRelease {
     key: string;

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
-import { Facts, Notice } from '../common/index.js';
+import { useState } from 'preact/hooks';
+import { Checkbox, Facts, Notice } from '../common/index.js';
 import { CommandForm } from './command.js';
 import type { HeldWithdrawal } from './responses.js';
 import { useFigures } from './session.js';
@@ -48,20 +49,29 @@ function Resolve(props: {
   const t = useText();
   const { money } = useFigures();
   const isRelease = operation === 'hold-release';
+  const [onTerminal, setOnTerminal] = useState(false);
   return (
     <CommandForm
       title={isRelease ? t.releaseQuestion : t.paidQuestion}
       label={t[operation]}
       isDangerous={isRelease}
-      command={{ operation, body: { account, number }, subject: name, units }}
+      command={{
+        operation,
+        body: { account, number, ...(onTerminal && { onTerminal }) },
+        subject: name,
+        units,
+      }}
     >
       <Facts
         rows={[
           [name, money(units)],
-          [t.method, method === 'bank' ? to : t.cash],
+          [t.method, method === 'bank' ? to : onTerminal ? t.terminal : t.cash],
         ]}
       />
       <p>{method === 'bank' ? t.checkBank : stallName ? t.checkSafe : t.checkDesk}</p>
+      {!isRelease && method === 'cash' && !stallName && (
+        <Checkbox label={t.onTerminal} checked={onTerminal} onChange={setOnTerminal} />
+      )}
       <Notice kind="warning">{isRelease ? t.releaseWarning : t.paidWarning}</Notice>
     </CommandForm>
   );

@@ -377,7 +377,7 @@ export const useRefusalReason = defineText(
     LIMIT_EXCEEDED: 'This would exceed your limit for 24 hours.',
     CAP_EXCEEDED: 'The visitor would have more than this event allows.',
     SALES_ENDED: 'Sales have ended.',
-    NOT_CORRECTABLE: 'This top-up is not yours, or has already been corrected.',
+    NOT_CORRECTABLE: 'This top-up is not yours, or has already been corrected or refunded.',
     CREDIT_REJECTED: 'The gateway refused this address or amount.',
     NOT_PAYABLE:
       'This withdrawal has already been paid, is on hold, or is out of date. Scan again.',
@@ -410,7 +410,8 @@ export const useRefusalReason = defineText(
     LIMIT_EXCEEDED: 'Das würde Ihr Limit für 24 Stunden überschreiten.',
     CAP_EXCEEDED: 'Der Gast hätte dann mehr Guthaben, als hier erlaubt ist.',
     SALES_ENDED: 'Der Verkauf ist beendet.',
-    NOT_CORRECTABLE: 'Diese Aufladung ist nicht von Ihnen oder wurde schon korrigiert.',
+    NOT_CORRECTABLE:
+      'Diese Aufladung ist nicht von Ihnen oder wurde schon korrigiert oder erstattet.',
     CREDIT_REJECTED: 'Das Gateway hat diese Adresse oder diesen Betrag abgelehnt.',
     NOT_PAYABLE:
       'Diese Auszahlung ist bereits erfolgt, gesperrt oder überholt. Scannen Sie noch einmal.',

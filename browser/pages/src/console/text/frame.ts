@@ -349,6 +349,7 @@ export const useRefusalReason = defineText(
     SALES_OPEN: 'Visitors can still spend their money. End sales first.',
     BEFORE_DEADLINE: 'The refund deadline has not passed. If it has, check the clock under Health.',
     NOT_BALANCED: 'The figures are not confirmed. See Money.',
+    NOT_REFUNDABLE: 'This event has no card terminal. Check how the money was paid.',
     CREW_NOT_EMPTY: 'First take back what is left on the crew cards.',
     AMOUNT_CHANGED: 'The amount has just changed. Look at it again.',
     NOT_FINALIZED: 'Your technician must finalize the upgrade first.',
@@ -394,6 +395,7 @@ export const useRefusalReason = defineText(
     BEFORE_DEADLINE:
       'Die Frist ist noch nicht abgelaufen. Falls doch, prüfen Sie die Uhr der Anlage.',
     NOT_BALANCED: 'Die Zahlen sind nicht bestätigt. Siehe Geld.',
+    NOT_REFUNDABLE: 'Diese Veranstaltung hat kein Kartenterminal. Prüfen Sie, wie gezahlt wurde.',
     CREW_NOT_EMPTY: 'Holen Sie zuerst den Rest von den Crew-Karten zurück.',
     AMOUNT_CHANGED: 'Der Betrag hat sich gerade geändert. Prüfen Sie ihn erneut.',
     NOT_FINALIZED: 'Ihre Technik muss zuerst das Upgrade abschließen.',

@@ -27,6 +27,8 @@ final class Party {
   /** What it has topped up by bank card, less the refunds on the terminal. */
   long terminalUnits;
 
+  private long terminalCorrectionUnits;
+
   /** What it has got in cash or by bank, less what its bank has returned. */
   private long receivedUnits;
 
@@ -50,6 +52,8 @@ final class Party {
   void receiveOnBankCard(long units) {
     receive(units);
     world.count.report("in/terminal", -units);
+    terminalCorrectionUnits += units;
+    checkBankCard();
   }
 
   /** Takes a withdrawal as a refund on the card terminal. */
@@ -57,7 +61,11 @@ final class Party {
     receive(units);
     world.count.report("out/visitorsTerminal", units);
     terminalUnits -= units;
-    if (terminalUnits < 0) {
+    checkBankCard();
+  }
+
+  private void checkBankCard() {
+    if (terminalUnits < terminalCorrectionUnits) {
       throw Invariant.NO_OVERPAYMENT.violation(
           name + " gets more on a bank card than it has paid with one");
     }

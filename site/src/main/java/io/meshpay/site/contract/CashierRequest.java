@@ -404,6 +404,7 @@ public sealed interface CashierRequest {
   /**
    * An earlier top-up of a visitor, by any cashier.
    *
+   * @param correctedUnits what has gone back, by corrections or by refunds on the card terminal
    * @param confirmed the withdrawal with which the visitor has confirmed a correction that is not
    *     recorded yet
    */

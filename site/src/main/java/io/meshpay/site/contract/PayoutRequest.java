@@ -127,9 +127,13 @@ public sealed interface PayoutRequest {
   record HoldRelease(@HexKey String key, String account, long number)
       implements Request<HeldWithdrawal>, PayoutRequest {}
 
-  /** Records a held withdrawal as paid. A repeat is treated as for {@code hold-release}. */
+  /**
+   * Records a held withdrawal as paid. A repeat is treated as for {@code hold-release}.
+   *
+   * @param onTerminal true if the desk has refunded it on the card terminal instead of paying cash
+   */
   @Request.Slow
-  record HoldPaid(@HexKey String key, String account, long number)
+  record HoldPaid(@HexKey String key, String account, long number, @Nullable Boolean onTerminal)
       implements Request<HeldWithdrawal>, PayoutRequest {}
 
   @Request.Query

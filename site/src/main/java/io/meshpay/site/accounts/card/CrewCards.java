@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -199,7 +200,7 @@ public record CrewCards(
 
   /** Returns whether a quorum shows money on any crew card up to the last funded one. */
   public boolean haveMoney() throws LedgerException, IOException {
-    for (int number = lastFunded(); number > 0; number--) {
+    for (int number = Math.max(lastFunded(), lastRecovered()); number > 0; number--) {
       if (heldUnits(CardCode.crew(site.keys(), number).serial()) > 0) {
         return true;
       }
@@ -255,6 +256,21 @@ public record CrewCards(
         .mapToInt(each -> CrewRange.parse(each.details()).last())
         .max()
         .orElse(0);
+  }
+
+  /**
+   * Returns the last card with a funding that only the mesh remembers, or 0. An address does not
+   * reveal its serial, so this may derive the key of every crew card.
+   */
+  private int lastRecovered() throws LedgerException {
+    Set<String> credited =
+        new RecoveryRepository(ledger())
+            .unmatched().stream().map(each -> each.credit().account()).collect(Collectors.toSet());
+    int number = credited.isEmpty() ? 0 : CrewRange.NUMBER_MAX;
+    while (number > 0 && !credited.contains(address(CardCode.crew(site.keys(), number).serial()))) {
+      number--;
+    }
+    return number;
   }
 
   private List<SiteAction> fundings() throws LedgerException {

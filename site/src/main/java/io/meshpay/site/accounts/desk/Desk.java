@@ -200,7 +200,7 @@ final class Desk {
         || topUp.kind() != EntryKind.TOP_UP
         || !topUp.cashier().equals(draft.cashier())
         || !cards.accounts(draft.address(), draft.serial()).contains(topUp.address())
-        || draft.units() > topUp.units() - desk.tables().correctedUnits(key)) {
+        || draft.units() > queries.correctableUnits(topUp, draft.address(), draft.serial())) {
       throw new SiteRefusal(
           "NOT_CORRECTABLE",
           "you can correct only your own completed top-ups, by at most what is left of them");

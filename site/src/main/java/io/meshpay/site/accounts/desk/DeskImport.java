@@ -267,7 +267,8 @@ record DeskImport(DeskLedger desk) {
     Payout live = ledger().payouts().live(found.id());
     // An organiser who has recorded a held cash-out as paid could not know by whom.
     if (live != null
-        && live.payer().source().equals(Channel.DESK.account())
+        && Set.of(Channel.DESK.account(), Channel.TERMINAL.account())
+            .contains(live.payer().source())
         && Set.of("", record.payer().reference()).contains(live.payer().reference())) {
       ledger().payouts().reassign(found.id(), record.payer());
       return null;

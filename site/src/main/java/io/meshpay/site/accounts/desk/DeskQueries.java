@@ -114,21 +114,18 @@ record DeskQueries(
         if (topUp.kind() == EntryKind.TOP_UP
             && topUp.token().equals(cashier.token())
             && found.size() < LISTED_MAX) {
-          long correctedUnits = desk.tables().correctedUnits(topUp.key());
+          long correctableUnits = correctableUnits(topUp, address, DeskRecord.present(serial));
           String recipient = CashRecipients.correctionRecipient(topUp.key());
           CashWithdrawal confirmed =
               withdrawals(cashier, address, recipient)
-                  .filter(
-                      due ->
-                          due.status().equals("payable")
-                              && due.units() <= topUp.units() - correctedUnits)
+                  .filter(due -> due.status().equals("payable") && due.units() <= correctableUnits)
                   .findFirst()
                   .orElse(null);
           found.add(
               new PastTopUp(
                   topUp,
                   Math.max(0, desk.site().clock().steadyMillis() - each.steadyMillis()),
-                  correctedUnits,
+                  topUp.units() - correctableUnits,
                   recipient,
                   confirmed));
         }
@@ -156,14 +153,30 @@ record DeskQueries(
         desk.drawers().openUnits(cashier), terminalUnits(address, serial, cashier.token()));
   }
 
-  /** Returns what an account has topped up by bank card, less what has gone back that way. */
+  /** Returns how much of a cash-out the card terminal may refund. */
   long terminalUnits(String address, @Nullable String serial, String token) throws LedgerException {
     // Release 1.1.0 would report a refund on the terminal as a bank transfer.
     if (!host.hasTerminal() || !level.allows(FormatLevel.V1_2)) {
       return 0;
     }
+    return netChargedUnits(address, serial, token);
+  }
+
+  /** Returns what is left to correct of a top-up to this account, or to a card that it replaces. */
+  long correctableUnits(DeskEntry topUp, String address, @Nullable String serial)
+      throws LedgerException {
+    long units = topUp.units() - desk.tables().correctedUnits(topUp.key());
+    return topUp.onTerminal() == null
+        ? units
+        : Math.min(units, netChargedUnits(address, serial, topUp.token()));
+  }
+
+  /** Returns what an account has topped up by bank card, less what has gone back that way. */
+  private long netChargedUnits(String address, @Nullable String serial, String token)
+      throws LedgerException {
     long units = 0;
     for (String account : cards.accounts(address, serial)) {
+      units -= desk.tables().terminalRefundsWithoutEntryUnits(account, token);
       for (DeskRecord each : desk.tables().ofAddress(account)) {
         if (each.channel() == Channel.TERMINAL && each.entry().token().equals(token)) {
           units += each.isPayout() ? -each.entry().units() : each.entry().units();

@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.desk;
 
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteJson;
@@ -123,6 +124,19 @@ record DeskTables(TransactionRunner transactions) {
     return select("cashier = ? AND kind = 'CASH_OUT' AND shift = ?", cashier, shift).stream()
         .filter(each -> each.entry().onTerminal() != null)
         .count();
+  }
+
+  /**
+   * Sums an account's held withdrawals that a treasurer has recorded as refunded on the terminal.
+   */
+  long terminalRefundsWithoutEntryUnits(String account, String token) throws LedgerException {
+    return transactions.number(
+        """
+        SELECT SUM(journal.amount) FROM withdrawal JOIN journal ON withdrawal_id = withdrawal.id
+        WHERE withdrawal.account = ? AND journal.token = ? AND journal.credit = ?""",
+        account,
+        token,
+        Channel.TERMINAL.account());
   }
 
   long countTopUps() throws LedgerException {

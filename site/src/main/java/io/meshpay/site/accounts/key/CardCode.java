@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is printed on a card: a serial of 12 digits, a secret of 30 digits, and two check digits
@@ -22,7 +23,9 @@ import java.util.stream.Collectors;
  * </ul>
  *
  * <p>The serials from 8000 0000 0001 to 8000 0000 9999 are those of crew cards, so no restore can
- * turn one into an ordinary card.
+ * turn one into an ordinary card. Their secrets and stub codes have MAC labels of their own, so
+ * that 1.1.0, which would accept a visitor's money for them, refuses them. Releases have drawn from
+ * all serials, so the codes that 1.0.0 has printed in this range stay valid too.
  *
  * <p>The account's key follows from the serial and the site secret, and is never printed.
  */
@@ -31,6 +34,9 @@ public final class CardCode {
 
   /** As in {@code crew-card.ts}. Version 1.0.0 drew such a serial for one card in 80 million. */
   private static final String CREW_PREFIX = "80000000";
+
+  private static final String ORDINARY_LABEL = "card";
+  private static final String CREW_LABEL = "crew card";
 
   private static final int SECRET_DIGITS = 30;
   private static final int NONCE_DIGITS = 8;
@@ -51,10 +57,18 @@ public final class CardCode {
   /** Empty if the card has none, or if it is unknown. */
   private final String nonce;
 
+  /** What the labels of its MACs start with. */
+  private final String label;
+
   private CardCode(CustodialKeys keys, String serial, String nonce) {
+    this(keys, serial, nonce, isCrew(serial) ? CREW_LABEL : ORDINARY_LABEL);
+  }
+
+  private CardCode(CustodialKeys keys, String serial, String nonce, String label) {
     this.keys = keys;
     this.serial = serial;
     this.nonce = nonce;
+    this.label = label;
   }
 
   /** Returns a blank card. */
@@ -111,10 +125,17 @@ public final class CardCode {
     CardCode card =
         of(keys, digits.substring(0, SERIAL_DIGITS))
             .withNonce(digits.substring(SERIAL_DIGITS, SERIAL_DIGITS + NONCE_DIGITS));
-    if (!isSame(card.digits(), digits)) {
-      throw new SiteRefusal("UNKNOWN_CARD", "this site has not issued this card");
-    }
-    return card;
+    return card.editions()
+        .filter(each -> isSame(each.digits(), digits))
+        .findFirst()
+        .orElseThrow(() -> new SiteRefusal("UNKNOWN_CARD", "this site has not issued this card"));
+  }
+
+  /** Returns this card and, for a crew card, the blank card of 1.0.0 with its serial. */
+  private Stream<CardCode> editions() {
+    return isCrew(serial)
+        ? Stream.of(this, new CardCode(keys, serial, nonce, ORDINARY_LABEL))
+        : Stream.of(this);
   }
 
   public String serial() {
@@ -127,7 +148,9 @@ public final class CardCode {
       throw new IllegalStateException("the nonce of " + this + " is unknown");
     }
     String body =
-        serial + nonce + keys.digits("card secret", serial + nonce, SECRET_DIGITS - nonce.length());
+        serial
+            + nonce
+            + keys.digits(label + " secret", serial + nonce, SECRET_DIGITS - nonce.length());
     int check = 98 - remainder(body + "00");
     return body + (check < 10 ? "0" : "") + check;
   }
@@ -139,8 +162,8 @@ public final class CardCode {
 
   /** Returns the code on the tear-off stub, which no till sees. */
   public String stubCode() {
-    return keys.digits("card stub", serial, STUB_DIGITS).substring(0, STUB_SERIAL_DIGITS)
-        + keys.digits("card stub", serial + nonce, STUB_DIGITS).substring(STUB_SERIAL_DIGITS);
+    return keys.digits(label + " stub", serial, STUB_DIGITS).substring(0, STUB_SERIAL_DIGITS)
+        + keys.digits(label + " stub", serial + nonce, STUB_DIGITS).substring(STUB_SERIAL_DIGITS);
   }
 
   /**
@@ -150,7 +173,9 @@ public final class CardCode {
   public boolean isStubCode(String given) {
     int known = hasNonce() && nonce.isEmpty() ? STUB_SERIAL_DIGITS : STUB_DIGITS;
     return given.length() == STUB_DIGITS
-        && isSame(stubCode().substring(0, known), given.substring(0, known));
+        && editions()
+            .anyMatch(
+                each -> isSame(each.stubCode().substring(0, known), given.substring(0, known)));
   }
 
   public PublicKey account() {

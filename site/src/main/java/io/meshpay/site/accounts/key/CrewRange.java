@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** The numbers of consecutive crew cards. Its text has the form {@code 1-40}. */
 public record CrewRange(int first, int last) {
-  private static final int NUMBER_MAX = 9_999;
+  public static final int NUMBER_MAX = 9_999;
   private static final Pattern TEXT = Pattern.compile("([0-9]{1,9})-([0-9]{1,9})");
 
   public CrewRange {

@@ -18,6 +18,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.payout.WithdrawalHolds.Finding;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.ProductSales;
@@ -112,11 +113,18 @@ public final class PayoutOperations {
         .serve(
             PayoutRequest.HoldRelease.class,
             (caller, request) ->
-                endHold(request.key(), caller, request.account(), request.number(), false))
+                endHold(request.key(), caller, request.account(), request.number(), Finding.UNPAID))
         .serve(
             PayoutRequest.HoldPaid.class,
             (caller, request) ->
-                endHold(request.key(), caller, request.account(), request.number(), true))
+                endHold(
+                    request.key(),
+                    caller,
+                    request.account(),
+                    request.number(),
+                    Boolean.TRUE.equals(request.onTerminal())
+                        ? Finding.PAID_ON_TERMINAL
+                        : Finding.PAID))
         .serve(PayoutRequest.FinalReport.class, (_, _) -> finalReport());
   }
 
@@ -264,11 +272,14 @@ public final class PayoutOperations {
   }
 
   private HeldWithdrawal endHold(
-      String key, String caller, String account, long number, boolean isPaid)
+      String key, String caller, String account, long number, Finding finding)
       throws SiteRefusal, LedgerException, IOException {
-    Requests.Key once = Requests.Key.of(key, caller, "end-hold", account, number, isPaid);
+    // The requests that 1.1.0 has stored must keep their fingerprints.
+    String name = finding == Finding.PAID_ON_TERMINAL ? "end-hold-on-terminal" : "end-hold";
+    Requests.Key once =
+        Requests.Key.of(key, caller, name, account, number, finding != Finding.UNPAID);
     HeldWithdrawal ended =
-        decide(once, HeldWithdrawal.class, () -> holds.end(key, caller, account, number, isPaid))
+        decide(once, HeldWithdrawal.class, () -> holds.end(key, caller, account, number, finding))
             .reply();
     holds.requireEnded(account, number);
     return ended;

@@ -21,6 +21,13 @@ import java.util.List;
 
 /** Lets an organiser end the hold of a withdrawal that may have been paid. */
 record WithdrawalHolds(Custody site, BankOrders orders) {
+  /** What the organiser has found out about a held withdrawal. */
+  enum Finding {
+    UNPAID,
+    PAID,
+    PAID_ON_TERMINAL
+  }
+
   /** Describes the oldest withdrawals that are on hold. */
   List<HeldWithdrawal> list(List<Due> due) {
     return due.stream()
@@ -31,9 +38,9 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
   }
 
   /** Records a held withdrawal as paid, or releases it. Call it in a transaction. */
-  HeldWithdrawal end(String key, String caller, String account, long number, boolean isPaid)
+  HeldWithdrawal end(String key, String caller, String account, long number, Finding finding)
       throws SiteRefusal, LedgerException {
-    String action = isPaid ? "hold-paid" : "hold-release";
+    String action = finding == Finding.UNPAID ? "hold-release" : "hold-paid";
     String actionKey = action + ":" + key;
     Due held = find(account, number);
     BookedWithdrawal booked = held.withdrawal();
@@ -46,6 +53,9 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
       throw new SiteRefusal(
           "NOT_HELD", "this withdrawal is not on hold: it is " + booked.state().text());
     }
+    if (finding == Finding.PAID_ON_TERMINAL) {
+      requireRefundable(held);
+    }
     site.actions()
         .record(
             actionKey,
@@ -55,8 +65,27 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
             booked.withdrawal().amount(),
             "#" + booked.id());
     var _ =
-        isPaid ? recordPaid(held, key, caller) : orders.ledger().withdrawals().release(booked.id());
+        switch (finding) {
+          case UNPAID -> orders.ledger().withdrawals().release(booked.id());
+          case PAID -> recordPaid(held, key, caller);
+          case PAID_ON_TERMINAL ->
+              orders
+                  .ledger()
+                  .payouts()
+                  .record(booked.id(), new Payer(Channel.TERMINAL, caller, ""));
+        };
     return describe(find(account, number));
+  }
+
+  /** The amount is not checked, because the top-up's entry may be lost too. */
+  private void requireRefundable(Due held) throws SiteRefusal, LedgerException {
+    // Release 1.1.0 would report a refund on the terminal as a bank transfer.
+    site.requireFinalized();
+    if (!site.plan().cardTerminal() || !held.isCash() || held.payee() != null) {
+      throw new SiteRefusal(
+          "NOT_REFUNDABLE",
+          "no card terminal of this site can have refunded this withdrawal; check how it was paid");
+    }
   }
 
   private boolean recordPaid(Due held, String key, String caller) throws LedgerException {

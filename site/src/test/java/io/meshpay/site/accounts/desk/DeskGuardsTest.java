@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -28,6 +29,7 @@ import io.meshpay.site.contract.CashierRequest.TopUp;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.DrawerRequest;
+import io.meshpay.site.contract.PayoutRequest.HoldPaid;
 import io.meshpay.site.contract.StallRequest;
 import java.io.IOException;
 import java.util.List;
@@ -366,6 +368,76 @@ final class DeskGuardsTest extends SiteFixture {
 
     assertEquals(0, accountBalance(DRAWER));
     assertEquals(6_00, accountBalance(Posting.terminal("anna", 1)));
+  }
+
+  @Test
+  void aCorrectionReturnsOnlyWhatTheTerminalHasNotRefunded() throws Exception {
+    hasTerminal = true;
+    start();
+    String inCash = call(ANNA, topUp(20_00)).entry().key();
+    String byCard = call(ANNA, terminalTopUp(10_00)).entry().key();
+    bookWithdrawal(WALLET, 0, "USD", 7_00, PICKUP);
+    call(BEN, new CashOut(key(), WALLET, 7_00, 0, SECRET, null, null, null, null, null, true));
+
+    assertRefused("NOT_CORRECTABLE", ANNA, correction(byCard, WALLET, 3_01));
+    assertEquals(
+        List.of(0L, 7_00L),
+        call(ANNA, new CashierRequest.TopUps(WALLET, null)).topUps().stream()
+            .map(CashierRequest.PastTopUp::correctedUnits)
+            .sorted()
+            .toList());
+    call(ANNA, correction(byCard, WALLET, 3_00));
+    call(ANNA, correction(inCash, WALLET, 5_00));
+    assertEquals(7_00, accountBalance(Posting.terminal("anna", 1)));
+  }
+
+  @Test
+  void aLostTerminalRefundIsReportedAsOneAndIsNotReturnedAgain() throws Exception {
+    hasTerminal = true;
+    start();
+    String topUp = call(ANNA, terminalTopUp(10_00)).entry().key();
+    call(ORGANISER, heldTerminalRefund(0, PICKUP));
+
+    CashFlow flow = CashFlow.read(ledger(), "USD");
+    assertEquals(7_00, flow.terminalRefundUnits());
+    assertEquals(0, flow.units(CashFlow.Item.VISITORS_CASH_OUT));
+    assertRefused("NOT_CORRECTABLE", ANNA, correction(topUp, WALLET, 3_01));
+    call(ANNA, correction(topUp, WALLET, 3_00));
+  }
+
+  @Test
+  void theReplayGivesATerminalRefundThatWasRecordedByHandToItsShift() throws Exception {
+    hasTerminal = true;
+    start();
+    call(ANNA, terminalTopUp(10_00));
+    bookWithdrawal(WALLET, 0, "USD", 7_00, PICKUP);
+    call(BEN, new CashOut(key(), WALLET, 7_00, 0, SECRET, null, null, null, null, null, true));
+    loseLedger();
+    call(ORGANISER, heldTerminalRefund(0, PICKUP));
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
+
+    assertEquals(-7_00, accountBalance(Posting.terminal("ben", 1)));
+    assertEquals(
+        3_00,
+        requireNonNull(call(ANNA, new CashierRequest.Visitor(WALLET, SECRET, null, null)).payable())
+            .terminalUnits());
+  }
+
+  @Test
+  void aHoldEndsOnTheTerminalOnlyIfThatCanHavePaidIt() throws Exception {
+    assertRefused("NOT_REFUNDABLE", ORGANISER, heldTerminalRefund(0, PICKUP));
+    hasTerminal = true;
+    start();
+    assertRefused(
+        "NOT_REFUNDABLE", ORGANISER, heldTerminalRefund(1, "Visitor DE02120300000000202051"));
+    startUnfinalized();
+    assertRefused("NOT_FINALIZED", ORGANISER, heldTerminalRefund(2, PICKUP));
+  }
+
+  private HoldPaid heldTerminalRefund(long number, String recipient) throws LedgerException {
+    bookWithdrawal(WALLET, number, "USD", 7_00, recipient);
+    ledger().withdrawals().holdUnpaid();
+    return new HoldPaid(key(), Address.format(WALLET), number, true);
   }
 
   @Test

@@ -3,10 +3,12 @@ package io.meshpay.site.accounts.key;
 import static io.meshpay.site.accounts.key.CustodialKeysTest.KEYS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.testing.Seed;
+import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -15,7 +17,6 @@ import org.junit.jupiter.api.Test;
 final class CardCodeTest {
   private static final String CODE = "12345678901253172523627826264446662714831434";
 
-  /** Printed cards stop working if this changes. The values are from Python's hmac module. */
   @Test
   void crewCardsHaveConsecutiveSerials() {
     assertEquals(
@@ -26,6 +27,29 @@ final class CardCodeTest {
     }
   }
 
+  @Test
+  void aCrewCardHasCodesThatNoReleaseVerifies() throws SiteRefusal {
+    String serial = "800000000001";
+    CardCode card = CardCode.parse(KEYS, CardCode.crew(KEYS, 1).digits());
+
+    assertEquals(
+        serial + KEYS.digits("crew card secret", serial, 30), card.digits().substring(0, 42));
+    assertEquals(KEYS.digits("crew card stub", serial, 10), card.stubCode());
+    assertTrue(CardCode.of(KEYS, serial).isStubCode(card.stubCode()));
+  }
+
+  @Test
+  void aReleasedCardWithACrewSerialStaysValid() throws SiteRefusal {
+    String serial = "800000000001";
+    BigInteger body = new BigInteger(serial + KEYS.digits("card secret", serial, 30) + "00");
+    String code =
+        body.add(BigInteger.valueOf(98)).subtract(body.mod(BigInteger.valueOf(97))).toString();
+
+    assertEquals(code, CardCode.parse(KEYS, code).digits());
+    assertTrue(CardCode.of(KEYS, serial).isStubCode(KEYS.digits("card stub", serial, 10)));
+  }
+
+  /** Printed cards stop working if this changes. The values are from Python's hmac module. */
   @Test
   void derivationIsStable() throws SiteRefusal {
     CardCode card = CardCode.of(KEYS, "1234 5678 9012");

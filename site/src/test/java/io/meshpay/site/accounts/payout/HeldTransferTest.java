@@ -27,7 +27,8 @@ final class HeldTransferTest extends SiteFixture {
     var _ =
         ledger()
             .transactions()
-            .atomically(() -> holds.end(key(), ORGANISER, account, 0, /* isPaid= */ true));
+            .atomically(
+                () -> holds.end(key(), ORGANISER, account, 0, WithdrawalHolds.Finding.PAID));
 
     List<String> references = List.of(PayoutEndToEndId.of(booked));
     for (boolean isReturn : List.of(false, true)) {

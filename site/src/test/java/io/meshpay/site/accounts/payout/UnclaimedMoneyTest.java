@@ -3,11 +3,13 @@ package io.meshpay.site.accounts.payout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.accounts.desk.CashRecipients;
+import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.LeftoverRequest;
 import io.meshpay.site.contract.LeftoverRequest.BookUnclaimed;
@@ -18,6 +20,7 @@ import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +95,28 @@ final class UnclaimedMoneyTest extends SiteFixture {
     assertRefused("CREW_NOT_EMPTY", ORGANISER, booking(8_00));
 
     call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, 1));
+    call(ORGANISER, booking(7_00));
+    assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
+  }
+
+  @Test
+  void aCrewCardMustBeEmptyEvenIfOnlyTheMeshRemembersItsFunding() throws Exception {
+    String account = Address.format(CardCode.crew(KEYS, 40).account());
+    ledger()
+        .book(
+            List.of(new Credit("lost", account, "USD", 1_00, "")),
+            Channel.RECOVERED,
+            Channel.RECOVERED.account());
+    payCredits();
+    ledger()
+        .transactions()
+        .update(
+            "INSERT INTO recovered_credit (credit_id, order_id) SELECT id, ? FROM credit WHERE account = ?",
+            new UUID(1, 1).toString(),
+            account);
+    assertRefused("CREW_NOT_EMPTY", ORGANISER, booking(8_00));
+
+    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, 40));
     call(ORGANISER, booking(7_00));
     assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
   }
