@@ -45,9 +45,12 @@ function textsOf(node: ComponentChildren): string {
 }
 
 it.each([
-  ['a sale', requestOrderId(), true],
-  ['a sticker', randomOrderId(), false],
-])('warns of a code, and offers it, only if a till waits: %s', (_, id, hasSale) => {
+  { hasSale: true, freshness: 'stale', warns: true },
+  { hasSale: true, freshness: 'fresh', warns: false },
+  { hasSale: false, freshness: 'stale', warns: false },
+])('offers a code only if a till waits, and warns only if one is likely: %o', (example) => {
+  const { hasSale, freshness, warns } = example;
+  const id = hasSale ? requestOrderId() : randomOrderId();
   const order = {
     key: 'key',
     id,
@@ -61,12 +64,13 @@ it.each([
     pending: { order, sweeps: [] },
     offline: { shown: [] },
     uncollected: [],
+    freshness,
     payouts: new Map(),
   };
   const props = { view: view as unknown as WalletView, navigate: vi.fn() };
   const payment = { payee, token, amount: 10n, orderId: id, reference: '', isLocalId: !hasSale };
   const confirmation = textsOf(h(ConfirmScreen, { ...props, payment }));
-  expect(confirmation.includes('Even if no till scans it')).toBe(hasSale);
+  expect(confirmation.includes('Even if no till scans it')).toBe(warns);
   const pending = textsOf(h(OrderScreen, { ...props, orderKey: 'key', origin: 'placed' }));
   expect(pending.includes('Show the code at the till')).toBe(hasSale);
 });
