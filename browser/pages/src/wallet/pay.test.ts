@@ -46,7 +46,7 @@ function textsOf(node: ComponentChildren): string {
 
 it.each([
   { hasSale: true, freshness: 'stale', warns: true },
-  { hasSale: true, freshness: 'fresh', warns: false },
+  { hasSale: true, freshness: 'current', warns: false },
   { hasSale: false, freshness: 'stale', warns: false },
 ])('offers a code only if a till waits, and warns only if one is likely: %o', (example) => {
   const { hasSale, freshness, warns } = example;
