@@ -215,7 +215,10 @@ final class BatchedExecutionTest {
   void damageToSharedBytesNeverYieldsAnotherCertificate() throws IOException {
     long offset;
     try (Journal journal = open()) {
-      append(journal, batch(5, 3), 1);
+      List<Certificate> batch = batch(5, 3);
+      append(journal, batch.subList(0, 4), 1);
+      // Separately, because an order that another has evicted from the cache is not shared.
+      append(journal, batch.subList(4, 5), 1);
       offset = journal.offset();
     }
 
