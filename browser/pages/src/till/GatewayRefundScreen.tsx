@@ -1,6 +1,7 @@
 import { type Token, refundNumber } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { toAsciiDigits } from '../common/amounts.js';
 import {
   Address,
   AmountField,
@@ -137,12 +138,15 @@ export function GatewayRefundScreen(props: {
 
   async function refund(): Promise<void> {
     if (amount === undefined) return;
+    // A busy browser can deliver the tap before the last digits have reached the state.
+    const input = pinField.current?.querySelector('input');
+    const typedPin = toAsciiDigits(input?.value ?? '');
     // A long basket pushes the field out of view.
-    if (pin.length < PIN_DIGITS_MIN) return pinField.current?.querySelector('input')?.focus();
+    if (typedPin.length < PIN_DIGITS_MIN) return input?.focus();
     setResult(undefined);
     setSending(true);
     try {
-      const next = await session.refund(payment.entry, { number, amount, lines }, pin);
+      const next = await session.refund(payment.entry, { number, amount, lines }, typedPin);
       if (next.kind === 'unknown' || (next.kind === 'ok' && !next.value.repeated)) setOwn(true);
       setResult(next);
       void model.refresh();
