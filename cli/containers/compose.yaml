@@ -3,7 +3,7 @@
 name: meshpay
 
 x-service: &service
-  image: meshpay:1.1.0
+  image: meshpay:1.2.0
   pull_policy: never # Load it with "docker load".
   user: "10000:10000"
   read_only: true

@@ -43,7 +43,7 @@ spec:
                 matchLabels: {app.kubernetes.io/component: authority}
       containers:
         - name: authority
-          image: meshpay:1.1.0
+          image: meshpay:1.2.0
           command: [java, "@/opt/meshpay/image-small.jvmargs"]
           args: [authority, run, --config, authority/authority.toml, --passphrase-file, /run/secrets/authority-passphrase]
           env:

@@ -36,7 +36,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: gateway
-          image: meshpay:1.1.0
+          image: meshpay:1.2.0
           command: [java, "@/opt/meshpay/image-gateway.jvmargs"]
           args: [gateway, run, --config, gateway/gateway.toml]
           env:

@@ -36,7 +36,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: web
-          image: meshpay:1.1.0
+          image: meshpay:1.2.0
           command: [java, "@/opt/meshpay/image-web.jvmargs"]
           args: [web, run, --config, web/web.toml]
           env:
