@@ -5,16 +5,21 @@ committee=/run/committee/committee.json
 
 # start_committee AUTHORITIES WALLETS [GATEWAYS]: creates a committee and starts its authorities on the first nodes.
 start_committee() {
-  local authorities=$1 accounts=$2 node
+  local authorities=$1 accounts=$2 node pids=()
   [ ! -e "$committee" ] || return 0 # The tour's scenarios share one committee.
   log "starting $authorities authorities, which takes a few minutes in the lab"
   meshpay 1 committee create --dir /run/committee --mesh mesh0 --authorities "$authorities" --accounts "$accounts" --balance 1000 \
     --gateways "${3:-0}" >/run/lab/committee.log
   for ((node = 1; node <= authorities; node++)); do
     start_authority "$node" /run/committee
+    pids[node]=$!
   done
   for ((node = 1; node <= authorities; node++)); do
-    await 900 "authority $node is ready" is_ready "$node"
+    if ! await 900 "authority $node is ready" is_ready_or_gone "$node" "${pids[node]}" || [ ! -e "/proc/${pids[node]}" ]; then
+      log "authority $node has not started. Its log ends with:"
+      tail -n 12 "/run/lab/authority-$node.log"
+      return 1
+    fi
   done
   log "the committee is ready"
 }
@@ -40,6 +45,9 @@ http_get() {
 
 # Polls slowly, because each request takes CPU time from the starting authorities.
 is_ready() { [[ $(http_get "$1" /ready) == HTTP/1.?\ 200* ]] || ! sleep 3; }
+
+# is_ready_or_gone NODE PID
+is_ready_or_gone() { [ ! -e "/proc/$2" ] || is_ready "$1"; }
 
 wallet() { printf '/run/committee/wallets/%04d.wallet' "$1"; }
 

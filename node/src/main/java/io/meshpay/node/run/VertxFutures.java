@@ -11,7 +11,8 @@ import java.util.concurrent.TimeoutException;
  * event loop.
  */
 public final class VertxFutures {
-  private static final long BIND_MILLIS = 10_000;
+  /** The first bind loads the server's classes, which is slow while a small machine is booting. */
+  private static final long BIND_MILLIS = 120_000;
 
   private VertxFutures() {}
 
