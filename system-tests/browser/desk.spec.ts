@@ -425,6 +425,20 @@ test('a card is topped up, corrected, replaced, and cashed out once @https', asy
   await expectScreen(page, 'Hand out the new card');
   await tap(page, 'Done');
 
+  // A crew card's number is shorter than the serial in its code.
+  const [lost, spare] = [await site.crewCard(1), await site.crewCard(2)];
+  await site.fund(lost.address, '1.00');
+  await tap(page, 'Lost card or PIN');
+  await page.getByLabel('Card number').fill('8000 0001');
+  await tap(page, 'Find the card', 'Replace the card');
+  await enterProof(page, 'Code on the stub', lost.stubCode);
+  await paste(page, spare.link);
+  await expect(page.getByText('go to the card 8000 0002.')).toBeVisible();
+  await tap(page, 'Replace the card');
+  await expectScreen(page, 'Hand out the new card');
+  await expect(page.getByText('8000 0002', { exact: true })).toBeVisible();
+  await tap(page, 'Done');
+
   const desks = [page, second];
   for (const desk of desks) {
     await scan(desk, replacement.link);

@@ -1161,6 +1161,7 @@ export declare namespace TillRequest {
     card: string;
     orderId: string;
     units: Decimal;
+    tipUnits?: Decimal;
     pin?: string;
     attempt?: string;
   }

@@ -7,7 +7,7 @@ import { type CardChange, newKey } from './api.js';
 import { digitsOf, PIN } from './card-holder.js';
 import { useCardText } from './card-text.js';
 import { cardOf, CodeScanner, walletOf } from './code-scanner.js';
-import { CardName, formatSerial } from './confirm.js';
+import { CardName, formatSerial, successorSerial } from './confirm.js';
 import { useText } from './text.js';
 
 type Details = Pick<CardChange, 'newPin' | 'newCard' | 'address'>;
@@ -54,7 +54,7 @@ export function CardChangeScreen(props: {
     case 'CARD_REPLACE': {
       const pick = (text: string): typeof newCard => {
         const scanned = cardOf(text, committee);
-        return scanned?.serial === serial ? undefined : scanned;
+        return scanned?.serial.endsWith(serial) ? undefined : scanned;
       };
       if (!newCard) {
         const scanner = { pick, onPick: setNewCard, wrongCode: t.notANewCard };
@@ -62,7 +62,9 @@ export function CardChangeScreen(props: {
       }
       return screen(
         t.replace,
-        <Notice kind="warning">{t.replaceWarning(formatSerial(newCard.serial))}</Notice>,
+        <Notice kind="warning">
+          {t.replaceWarning(formatSerial(successorSerial(newCard.digits, serial)))}
+        </Notice>,
         <Button onClick={confirm({ newCard: newCard.digits })}>{t.replace}</Button>,
       );
     }

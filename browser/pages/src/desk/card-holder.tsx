@@ -1,6 +1,7 @@
 // The screens on which a visitor names a card without scanning it, and proves that it is theirs.
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { isCrewCard } from '../common/crew-card.js';
 import { toAsciiDigits } from '../common/amounts.js';
 import { Button, Notice, Screen, TextField } from '../common/index.js';
 import type { CardFacts, Holder } from './api.js';
@@ -31,7 +32,7 @@ export function FindCardScreen(props: {
   const { serial = '', recipient = '' } = holder;
   const actions = (
     <Button
-      disabled={!SERIAL.test(serial) && !recipient.trim()}
+      disabled={!SERIAL.test(serial) && !isCrewCard(serial) && !recipient.trim()}
       onClick={() => props.onFind(holder)}
     >
       {t.search}

@@ -15,7 +15,7 @@ import {
 } from '../common/index.js';
 import { type Completed, isCardChange, type Operation, type Transaction } from './api.js';
 import { useChangedTitle } from './card-text.js';
-import { AccountName, CardName } from './confirm.js';
+import { AccountName, CardName, successorSerial } from './confirm.js';
 import type { Result } from './outbox.js';
 import type { Session } from './session.js';
 import { ShiftTotals } from './shift.js';
@@ -176,7 +176,11 @@ export function OperationScreen(props: {
         {earlier}
         <Outcome kind="success">
           <CardName
-            serial={operation.newCard?.slice(0, operation.serial.length) ?? operation.serial}
+            serial={
+              operation.newCard
+                ? successorSerial(operation.newCard, operation.serial)
+                : operation.serial
+            }
           />
         </Outcome>
       </Screen>

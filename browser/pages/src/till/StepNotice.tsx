@@ -36,6 +36,8 @@ export function StepNotice(props: {
         return withAmount(t.saleLimit, t.limitIs);
       case 'DAY_LIMIT':
         return t.dayLimit;
+      case 'CREW_TIP':
+        return t.crewTip;
       case 'PIN_LOCKED':
         return t.cardPinLocked;
       case 'SALES_ENDED':

@@ -233,14 +233,16 @@ it('takes what is left on a card or in an offline wallet, and knows the rest', a
   expect([byCard, byCode].map((id) => restOf(till.state(id)))).toEqual([3n, 3n]);
 });
 
-it('takes no tip from a crew card', async () => {
+it('names the tip, which the gateway refuses for a crew card', async () => {
   const till = await new Counter().reload();
-  const crewCard = `800000000001${SECRET}`;
+  const crewCard = `000080000001${SECRET}`;
   const basket = { ...EMPTY_BASKET, keypad: 1n, tip: 9n };
   const tipped = await till.model.openSale(USD, 10n, '', basket, saleId('till', 10n));
   till.checkout.show(tipped);
-  expect(await till.present(tipped, crewCard)).toEqual(['waiting', 'crewTip']);
-  expect(till.calls).toEqual([]);
+  till.answers = { 'card-pay': { code: 'CREW_TIP' } };
+  const sent = vi.spyOn(globalThis, 'fetch');
+  expect(await till.present(tipped, crewCard)).toEqual(['waiting', 'cardRefused']);
+  expect(sent.mock.lastCall?.[1]?.body).toContain('"tipUnits":"9"');
   till.answers = { 'card-pay': till.paid(till.order(tipped)) };
   expect(await till.present(tipped, CARD)).toEqual(['paid']);
 

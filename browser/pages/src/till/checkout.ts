@@ -33,7 +33,6 @@ import {
   randomOrderId,
   toHex,
 } from '@meshpay/client';
-import { isCrewCard } from '../common/crew-card.js';
 import { isSaleOf } from '../common/sale-id.js';
 import {
   type CardPaid,
@@ -55,7 +54,7 @@ export type Step = Readonly<
   | { kind: 'otherPaid'; key: string; payment: HistoryEntry }
   | { kind: 'otherUnknown' | 'otherCancelled'; key: string }
   | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
-  | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' | 'crewTip' }
+  | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
   | { kind: 'sameCard'; card: CardLink; isStillPresented: boolean }
   | { kind: 'cardBesideOrder'; card: CardLink }
   | { kind: 'pin'; card: CardLink; isWrong: boolean; part?: bigint }
@@ -349,13 +348,12 @@ export class Checkout {
     if (session.isGatewayDown) await session.check();
     if (session.isGatewayDown) return { kind: 'cardsPaused' };
     if (!this.isPayable(id)) return undefined;
-    // Staff get their tips in cash. The gateway may learn of the basket only after the payment.
-    if (isCrewCard(card.serial) && model.saleOf(id).basket?.tip) return { kind: 'crewTip' };
 
     const attempt = randomOrderId().replaceAll('-', '');
     await model.updateSale(id, { attempt: { kind: 'card', id: attempt }, cardSerial: card.serial });
     const units = String(part ?? model.saleOf(id).request.amount);
-    const payment = { card: card.digits, orderId: id, units, pin, attempt };
+    const tipUnits = model.saleOf(id).basket?.tip.toString();
+    const payment = { card: card.digits, orderId: id, units, tipUnits, pin, attempt };
     const reply = await requestCardPayment(session.login.code, payment);
     if (reply.kind === 'ok') return this.accept(id, reply.value);
     if (reply.kind !== 'refused') void session.check();

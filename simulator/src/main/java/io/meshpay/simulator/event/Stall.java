@@ -282,6 +282,9 @@ final class Stall {
     if (!reply.isDone()) {
       return null;
     }
+    if (CardCode.isCrew(card.serial()) && baskets.getOrDefault(sale, Basket.NONE).tipUnits() > 0) {
+      throw Invariant.NO_OVERPAYMENT.violation(id + " gets a tip from the crew's " + card);
+    }
     Order order =
         SimulatorMessages.certificate(
                 HexFormat.of().parseHex(reply.body().required("certificate").asString()))

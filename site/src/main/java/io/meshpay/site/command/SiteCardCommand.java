@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SiteCardCommand extends JsonCommand {
   @Mixin GatewayConsole gateway;
 
-  @Parameters(arity = "0..1", paramLabel = "SERIAL", description = "The card's 12-digit number.")
+  @Parameters(arity = "0..1", paramLabel = "SERIAL", description = "The card's number.")
   private @Nullable String serial;
 
   @Option(

@@ -221,8 +221,9 @@ public sealed interface CashierRequest {
   }
 
   private static void requireSerial(String serial) {
-    if (!serial.matches("[0-9]{12}")) {
-      throw new IllegalArgumentException("invalid serial: expected 12 digits");
+    if (!serial.matches("[0-9]{12}|8000[0-9]{4}")) {
+      throw new IllegalArgumentException(
+          "invalid serial: expected 12 digits, or 8 for a crew card");
     }
   }
 

@@ -128,12 +128,16 @@ public sealed interface TillRequest {
    * has been blocked since, and another card gets {@code SALE_PAID}.
    *
    * <p>Refusals: {@code SALE_LIMIT}, {@code DAY_LIMIT}, {@code INSUFFICIENT_BALANCE}, {@code
-   * SALES_ENDED}, {@code SALE_PAID}, {@code SALE_REUSED}, {@code ATTEMPT_ENDED}.
+   * SALES_ENDED}, {@code SALE_PAID}, {@code SALE_REUSED}, {@code ATTEMPT_ENDED}, {@code CREW_TIP}.
+   *
+   * @param tipUnits the sale's tip, because its basket may arrive later. A crew card pays no sale
+   *     with a tip.
    */
   record CardPay(
       String card,
       UUID orderId,
       @Decimal long units,
+      @Decimal @Nullable Long tipUnits,
       @Nullable String pin,
       @HexKey @Nullable String attempt)
       implements Request<CardOutcome>, TillRequest {

@@ -204,7 +204,7 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
     if (!PIN.matcher(pin).matches()) {
       throw new IllegalArgumentException("invalid PIN: expected 4 to 8 digits");
     }
-    String hash = pin.isEmpty() ? "" : pinHash(CardCode.of(keys, serial).serial(), pin);
+    String hash = pin.isEmpty() ? "" : pinHash(CardCode.of(keys, serial).paddedSerial(), pin);
     return change(
         key,
         caller,

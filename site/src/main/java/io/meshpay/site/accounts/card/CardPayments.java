@@ -13,6 +13,7 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.accounts.plan.CardLimits;
+import io.meshpay.site.accounts.sales.index.BasketIndex;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.contract.TillRequest.CardOutcome;
 import java.io.IOException;
@@ -85,6 +86,11 @@ record CardPayments(Custody site, CardFunds funds) {
           }
           // The till may have been revoked while the request waited.
           Till till = site.till(login);
+          if (CardCode.isCrew(serial) && hasTip(till, request)) {
+            throw new SiteRefusal(
+                "CREW_TIP",
+                "a crew card pays no tip; cancel the sale, and enter it without the tip");
+          }
           CustodialCard card = requireAllowed(serial, account, request.units());
           // Last, so that nobody types a PIN for a payment that is then refused.
           String pin = Objects.requireNonNullElse(request.pin(), "");
@@ -101,6 +107,13 @@ record CardPayments(Custody site, CardFunds funds) {
               account.transfer(sale, till.caller(), stall, request.units()),
               false);
         });
+  }
+
+  /** Released tills name a tip only in the basket. */
+  private boolean hasTip(Till till, TillRequest.CardPay request) throws LedgerException {
+    return Objects.requireNonNullElse(request.tipUnits(), 0L) > 0
+        || new BasketIndex(site.ledger().transactions())
+            .hasTip(till.stall().id(), request.orderId());
   }
 
   private static void requireSame(Order earlier, PublicKey stall, long units) throws SiteRefusal {
@@ -140,7 +153,9 @@ record CardPayments(Custody site, CardFunds funds) {
     Requests.Key attempt = till.attempt(request.attempt(), "card-pay", sale);
     Set<String> serials = new LinkedHashSet<>();
     if (request.serial() != null) {
-      serials.add(CardCode.of(site.keys(), request.serial()).serial());
+      // A till takes the serial from the card's code.
+      serials.addAll(
+          CardCode.candidateSerials(CardCode.of(site.keys(), request.serial()).serial()));
     }
     return site.accounts()
         .withSale(

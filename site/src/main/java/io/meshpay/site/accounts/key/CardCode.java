@@ -6,10 +6,10 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What is printed on a card: a serial of 12 digits, a secret of 30 digits, and two check digits
@@ -22,21 +22,19 @@ import java.util.stream.Stream;
  *   <li>1 to 8, a blank card of version 1.0.0, and 9, an aid card: a MAC of the serial (100 bits).
  * </ul>
  *
- * <p>The serials from 8000 0000 0001 to 8000 0000 9999 are those of crew cards, so no restore can
- * turn one into an ordinary card. Their secrets and stub codes have MAC labels of their own, so
- * that 1.1.0, which would accept a visitor's money for them, refuses them. Releases have drawn from
- * all serials, so the codes that 1.0.0 has printed in this range stay valid too.
+ * <p>Releases up to 1.1.0 can print every serial of 12 digits, and accept no other. A crew card's
+ * therefore has 8 digits, from 8000 0001 to 8000 9999, and no nonce. Its code pads the serial with
+ * zeros, because released scanners need 44 digits, so only the secret tells it from a blank card's.
  *
  * <p>The account's key follows from the serial and the site secret, and is never printed.
  */
 public final class CardCode {
   public static final int SERIAL_DIGITS = 12;
 
-  /** As in {@code crew-card.ts}. Version 1.0.0 drew such a serial for one card in 80 million. */
-  private static final String CREW_PREFIX = "80000000";
+  /** As in {@code crew-card.ts}. */
+  private static final Pattern CREW_SERIAL = Pattern.compile("8000[0-9]{4}");
 
-  private static final String ORDINARY_LABEL = "card";
-  private static final String CREW_LABEL = "crew card";
+  private static final String CREW_PADDING = "0000";
 
   private static final int SECRET_DIGITS = 30;
   private static final int NONCE_DIGITS = 8;
@@ -45,8 +43,8 @@ public final class CardCode {
   /** This many digits of a stub code do not depend on the nonce. */
   private static final int STUB_SERIAL_DIGITS = 6;
 
-  private static final Pattern SERIAL = Pattern.compile("[0-9]{12}");
-  private static final Pattern CODE = Pattern.compile(SERIAL + "[0-9]{32}");
+  private static final Pattern SERIAL = Pattern.compile("[0-9]{12}|" + CREW_SERIAL);
+  private static final Pattern CODE = Pattern.compile("[0-9]{44}");
   private static final BigInteger CHECK_MODULUS = BigInteger.valueOf(97);
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -57,18 +55,10 @@ public final class CardCode {
   /** Empty if the card has none, or if it is unknown. */
   private final String nonce;
 
-  /** What the labels of its MACs start with. */
-  private final String label;
-
   private CardCode(CustodialKeys keys, String serial, String nonce) {
-    this(keys, serial, nonce, isCrew(serial) ? CREW_LABEL : ORDINARY_LABEL);
-  }
-
-  private CardCode(CustodialKeys keys, String serial, String nonce, String label) {
     this.keys = keys;
     this.serial = serial;
     this.nonce = nonce;
-    this.label = label;
   }
 
   /** Returns a blank card. */
@@ -78,11 +68,19 @@ public final class CardCode {
 
   /** Returns the crew card with a number that a {@link CrewRange} allows. */
   public static CardCode crew(CustodialKeys keys, int number) {
-    return of(keys, String.format(Locale.ROOT, "%s%04d", CREW_PREFIX, number));
+    return of(keys, String.format(Locale.ROOT, "8000%04d", number));
   }
 
   public static boolean isCrew(String serial) {
-    return serial.startsWith(CREW_PREFIX);
+    return CREW_SERIAL.matcher(serial).matches();
+  }
+
+  /** Returns the serials that the first 12 digits of a code can stand for. */
+  public static List<String> candidateSerials(String padded) {
+    String rest = padded.substring(CREW_PADDING.length());
+    return padded.startsWith(CREW_PADDING) && isCrew(rest)
+        ? List.of(padded, rest)
+        : List.of(padded);
   }
 
   private static String randomDigits(int count) {
@@ -98,7 +96,8 @@ public final class CardCode {
   public static CardCode of(CustodialKeys keys, String serial) {
     String digits = serial.replace(" ", "");
     if (!SERIAL.matcher(digits).matches()) {
-      throw new IllegalArgumentException("invalid card number: expected 12 digits");
+      throw new IllegalArgumentException(
+          "invalid card number: expected 12 digits, or 8 for a crew card");
     }
     return new CardCode(keys, digits, "");
   }
@@ -122,24 +121,21 @@ public final class CardCode {
       throw new SiteRefusal(
           "CARD_MISREAD", "the card's code was not read correctly; scan it again");
     }
-    CardCode card =
-        of(keys, digits.substring(0, SERIAL_DIGITS))
-            .withNonce(digits.substring(SERIAL_DIGITS, SERIAL_DIGITS + NONCE_DIGITS));
-    return card.editions()
-        .filter(each -> isSame(each.digits(), digits))
+    String nonce = digits.substring(SERIAL_DIGITS, SERIAL_DIGITS + NONCE_DIGITS);
+    return candidateSerials(digits.substring(0, SERIAL_DIGITS)).stream()
+        .map(serial -> of(keys, serial).withNonce(nonce))
+        .filter(card -> isSame(card.digits(), digits))
         .findFirst()
         .orElseThrow(() -> new SiteRefusal("UNKNOWN_CARD", "this site has not issued this card"));
   }
 
-  /** Returns this card and, for a crew card, the blank card of 1.0.0 with its serial. */
-  private Stream<CardCode> editions() {
-    return isCrew(serial)
-        ? Stream.of(this, new CardCode(keys, serial, nonce, ORDINARY_LABEL))
-        : Stream.of(this);
-  }
-
   public String serial() {
     return serial;
+  }
+
+  /** Returns the first 12 digits of the code. */
+  public String paddedSerial() {
+    return isCrew(serial) ? CREW_PADDING + serial : serial;
   }
 
   /** Returns the whole code, with which anyone can pay at a stall. */
@@ -148,9 +144,9 @@ public final class CardCode {
       throw new IllegalStateException("the nonce of " + this + " is unknown");
     }
     String body =
-        serial
+        paddedSerial()
             + nonce
-            + keys.digits(label + " secret", serial + nonce, SECRET_DIGITS - nonce.length());
+            + keys.digits("card secret", serial + nonce, SECRET_DIGITS - nonce.length());
     int check = 98 - remainder(body + "00");
     return body + (check < 10 ? "0" : "") + check;
   }
@@ -162,8 +158,8 @@ public final class CardCode {
 
   /** Returns the code on the tear-off stub, which no till sees. */
   public String stubCode() {
-    return keys.digits(label + " stub", serial, STUB_DIGITS).substring(0, STUB_SERIAL_DIGITS)
-        + keys.digits(label + " stub", serial + nonce, STUB_DIGITS).substring(STUB_SERIAL_DIGITS);
+    return keys.digits("card stub", serial, STUB_DIGITS).substring(0, STUB_SERIAL_DIGITS)
+        + keys.digits("card stub", serial + nonce, STUB_DIGITS).substring(STUB_SERIAL_DIGITS);
   }
 
   /**
@@ -173,9 +169,7 @@ public final class CardCode {
   public boolean isStubCode(String given) {
     int known = hasNonce() && nonce.isEmpty() ? STUB_SERIAL_DIGITS : STUB_DIGITS;
     return given.length() == STUB_DIGITS
-        && editions()
-            .anyMatch(
-                each -> isSame(each.stubCode().substring(0, known), given.substring(0, known)));
+        && isSame(stubCode().substring(0, known), given.substring(0, known));
   }
 
   public PublicKey account() {

@@ -34,7 +34,7 @@ final class CardPaymentsTest extends SiteFixture {
   }
 
   private CardPay pay(CardCode card, UUID sale, long units) {
-    return new CardPay(card.digits(), sale, units, null, key());
+    return new CardPay(card.digits(), sale, units, null, null, key());
   }
 
   private static CardOutcome repeatOf(CardOutcome first) {
@@ -137,10 +137,10 @@ final class CardPaymentsTest extends SiteFixture {
     call(ORGANISER, new DeskCardRequest.CardPin(key(), CARD.serial(), PIN));
     String attempt = key();
 
-    assertRefused("PIN_REQUIRED", BAR, new CardPay(CARD.digits(), SALE, 1, null, attempt));
-    assertRefused("WRONG_PIN", BAR, new CardPay(CARD.digits(), SALE, 1, "4321", attempt));
+    assertRefused("PIN_REQUIRED", BAR, new CardPay(CARD.digits(), SALE, 1, null, null, attempt));
+    assertRefused("WRONG_PIN", BAR, new CardPay(CARD.digits(), SALE, 1, null, "4321", attempt));
     assertEquals(
-        99_99, call(BAR, new CardPay(CARD.digits(), SALE, 1, PIN, attempt)).balanceUnits());
+        99_99, call(BAR, new CardPay(CARD.digits(), SALE, 1, null, PIN, attempt)).balanceUnits());
   }
 
   @Test

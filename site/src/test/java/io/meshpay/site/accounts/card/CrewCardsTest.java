@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 final class CrewCardsTest extends SiteFixture {
   private static final CardCode CREW = CardCode.crew(KEYS, 1);
   private static final CardCode SPARE = CardCode.crew(KEYS, 3);
+  private static final UUID SALE = new UUID(1, 1);
 
   private final FundCrew funding = new FundCrew(key(), 1, 2, 10_00);
 
@@ -44,7 +45,7 @@ final class CrewCardsTest extends SiteFixture {
   @Test
   void whatIsNotSpentReturnsOnce() throws Exception {
     call(ORGANISER, funding);
-    call(BAR, new TillRequest.CardPay(CREW.digits(), new UUID(1, 1), 4_00, null, null));
+    call(BAR, payment(CREW, 0));
     call(ORGANISER, new DeskCardRequest.CardBlock(key(), CREW.serial()));
     EmptyCrew request = new EmptyCrew(key(), 1, 3);
 
@@ -89,6 +90,65 @@ final class CrewCardsTest extends SiteFixture {
 
     assertEquals(new CrewChange(2, 2_00), call(ORGANISER, new FundCrew(key(), 1, 3, 1_00)));
     assertEquals(new CrewChange(1, 11_00), call(ORGANISER, new EmptyCrew(key(), 1, 1)));
+  }
+
+  @Test
+  void aReleasedCardWithSimilarDigitsIsAnOrdinaryCard() throws Exception {
+    for (String serial : List.of("800000000001", "800000010000", "000080000001")) {
+      CardCode card = CardCode.of(KEYS, serial).withNonce(CREW.digits().substring(12, 20));
+      mesh.add(card.account(), 3_00);
+
+      assertEquals(
+          3_00,
+          call(
+                  ORGANISER,
+                  new Holder.CardMove(key(), card.digits(), card.stubCode(), null, WALLET, key()))
+              .units());
+    }
+    assertEquals(6_00, call(BAR, payment(CREW, 0)).balanceUnits());
+  }
+
+  @Test
+  void aTillFindsItsPaymentByThePaddedSerialAfterARestore() throws Exception {
+    call(BAR, payment(CREW, 0));
+    loseLedger();
+
+    assertEquals(
+        TillRequest.SaleStatus.PAID,
+        call(BAR, new TillRequest.CardSale(SALE, "000080000001", key())).status());
+  }
+
+  @Test
+  void aPinProtectsACrewCard() throws Exception {
+    call(ORGANISER, new DeskCardRequest.CardPin(key(), CREW.serial(), PIN));
+
+    assertRefused("PIN_REQUIRED", BAR, payment(CREW, 0));
+    assertEquals(
+        6_00,
+        call(BAR, new TillRequest.CardPay(CREW.digits(), SALE, 4_00, null, PIN, key()))
+            .balanceUnits());
+  }
+
+  @Test
+  void aTipInTheRequestOrInTheBasketIsRefused() throws Exception {
+    assertRefused("CREW_TIP", BAR, payment(CREW, 1));
+    call(BAR, new TillRequest.Basket(SALE, List.of(), List.of(), 3_99, 1, null));
+    assertRefused("CREW_TIP", BAR, payment(CREW, 0));
+
+    mesh.add(CARD.account(), 5_00);
+    assertEquals(1_00, call(BAR, payment(CARD, 1)).balanceUnits());
+  }
+
+  @Test
+  void aLateTipDoesNotDenyAPayment() throws Exception {
+    call(BAR, new TillRequest.Basket(SALE, List.of(), List.of(), 4_00, 0, null));
+    call(BAR, payment(CREW, 0));
+
+    assertEquals(6_00, call(BAR, payment(CREW, 1)).balanceUnits());
+  }
+
+  private TillRequest.CardPay payment(CardCode card, long tipUnits) {
+    return new TillRequest.CardPay(card.digits(), SALE, 4_00, tipUnits, null, key());
   }
 
   @Test

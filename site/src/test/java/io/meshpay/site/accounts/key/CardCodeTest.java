@@ -3,12 +3,10 @@ package io.meshpay.site.accounts.key;
 import static io.meshpay.site.accounts.key.CustodialKeysTest.KEYS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.testing.Seed;
-import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -20,7 +18,7 @@ final class CardCodeTest {
   @Test
   void crewCardsHaveConsecutiveSerials() {
     assertEquals(
-        List.of("800000009998", "800000009999"),
+        List.of("80009998", "80009999"),
         CrewRange.parse("9998-9999").cards(KEYS).map(CardCode::serial).toList());
     for (String each : List.of("", "5", "0-1", "2-1", "1-10000", "1-99999999999")) {
       assertThrows(IllegalArgumentException.class, () -> CrewRange.parse(each), each);
@@ -28,25 +26,16 @@ final class CardCodeTest {
   }
 
   @Test
-  void aCrewCardHasCodesThatNoReleaseVerifies() throws SiteRefusal {
-    String serial = "800000000001";
-    CardCode card = CardCode.parse(KEYS, CardCode.crew(KEYS, 1).digits());
+  void aCrewCardsCodePadsItsSerial() throws SiteRefusal {
+    String serial = "80000001";
+    CardCode card = CardCode.parse(KEYS, CardCode.of(KEYS, "8000 0001").digits());
 
+    assertEquals(serial, card.serial());
     assertEquals(
-        serial + KEYS.digits("crew card secret", serial, 30), card.digits().substring(0, 42));
-    assertEquals(KEYS.digits("crew card stub", serial, 10), card.stubCode());
-    assertTrue(CardCode.of(KEYS, serial).isStubCode(card.stubCode()));
-  }
-
-  @Test
-  void aReleasedCardWithACrewSerialStaysValid() throws SiteRefusal {
-    String serial = "800000000001";
-    BigInteger body = new BigInteger(serial + KEYS.digits("card secret", serial, 30) + "00");
-    String code =
-        body.add(BigInteger.valueOf(98)).subtract(body.mod(BigInteger.valueOf(97))).toString();
-
-    assertEquals(code, CardCode.parse(KEYS, code).digits());
-    assertTrue(CardCode.of(KEYS, serial).isStubCode(KEYS.digits("card stub", serial, 10)));
+        "0000" + serial + KEYS.digits("card secret", serial, 30), card.digits().substring(0, 42));
+    assertEquals(KEYS.digits("card stub", serial, 10), card.stubCode());
+    assertEquals(KEYS.key("card-" + serial).publicKey(), card.account());
+    assertThrows(IllegalArgumentException.class, () -> CardCode.of(KEYS, "8001 0001"));
   }
 
   /** Printed cards stop working if this changes. The values are from Python's hmac module. */

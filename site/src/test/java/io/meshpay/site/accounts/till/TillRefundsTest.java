@@ -31,7 +31,7 @@ final class TillRefundsTest extends SiteFixture {
 
   private void sell(long units) throws Exception {
     mesh.add(CARD.account(), units);
-    call(BAR, new TillRequest.CardPay(CARD.digits(), sale(units), units, null, null));
+    call(BAR, new TillRequest.CardPay(CARD.digits(), sale(units), units, null, null, null));
   }
 
   private Refund refund(int number, long units) {

@@ -81,6 +81,17 @@ public record BasketIndex(TransactionRunner transactions) {
         });
   }
 
+  /** Returns whether a basket with a tip was reported for a sale, whether paid or not. */
+  public boolean hasTip(String stall, UUID orderId) throws LedgerException {
+    return transactions
+        .query(
+            "SELECT items FROM basket WHERE order_id = ? AND stall = ?",
+            row -> SaleItem.unitsOf(decode(row.getString(1)), Kind.TIP) > 0,
+            orderId.toString(),
+            stall)
+        .contains(true);
+  }
+
   /** Counts a payment that the index has just recorded, if it concerns a basket. */
   void onPayment(StallPayment payment, TransferOrder order) throws LedgerException {
     String day = payment.dated().day().toString();
