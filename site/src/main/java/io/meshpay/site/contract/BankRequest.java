@@ -6,7 +6,15 @@ import io.meshpay.gateway.site.SiteJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The console's operations that reconcile the ledger with the bank's statements. */
+/**
+ * The console's operations that reconcile the ledger with the bank's statements.
+ *
+ * <p>Refusals of these and of the payout operations: {@code UNKNOWN_STALL}, {@code UNKNOWN_PAYOUT},
+ * {@code UNKNOWN_ORDER}, {@code NOT_PAYABLE}, {@code NOT_HELD}, {@code STILL_HELD}, {@code
+ * ORDER_CLOSED}, {@code NO_BANK_ACCOUNT}, {@code NOT_A_STATEMENT}, {@code ENTRY_CHANGED}, {@code
+ * TRANSFER_CHANGED}, {@code BOOKING_MISMATCH}, {@code NEEDS_CONFIRMATION}, {@code NOT_FINALIZED},
+ * {@code WRONG_PROOF} and {@code RESTORE_UNCONFIRMED}.
+ */
 @Request.Api("console")
 public sealed interface BankRequest {
   /** The length of each list. So many ids also fit into a request. */

@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operations of the cash desk. The caller is a cashier's login code, and amounts are in that
  * cashier's currency.
+ *
+ * <p>Refusals: {@code LIMIT_EXCEEDED}, {@code CAP_EXCEEDED}, {@code SALES_ENDED}, {@code
+ * NOT_CORRECTABLE}, {@code CREDIT_REJECTED}, {@code NOT_PAYABLE} and {@code KEY_REUSED}. Cards add
+ * {@code HOLDER_UNPROVEN}, {@code OTHER_CURRENCY}, {@code CARD_REFUSED} and those of {@code
+ * docs/reference/site-api.md#card-operations}.
  */
 @Request.Api("cashier")
 public sealed interface CashierRequest {
@@ -77,9 +82,9 @@ public sealed interface CashierRequest {
    * Grants the payment of a withdrawal from the drawer. With a {@code serial}, that card makes the
    * withdrawal first.
    *
+   * @param secret may be empty in a repeat
    * @param onTerminal true to refund it on the card terminal instead, which is possible up to what
-   *     the account has topped up there; more is refused with {@code NOT_REFUNDABLE} The {@code
-   *     secret} may be empty in a repeat.
+   *     the account has topped up there; more is refused with {@code NOT_REFUNDABLE}
    */
   record CashOut(
       @HexKey String key,

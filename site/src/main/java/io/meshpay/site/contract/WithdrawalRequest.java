@@ -12,8 +12,8 @@ import tools.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
 import tools.jackson.databind.annotation.EnumNaming;
 
 /**
- * What a wallet may do with its own withdrawals. Its signature takes the place of a login; see
- * "Payouts at a site" in {@code docs/spec/withdrawals.md}.
+ * What a wallet may do with its own withdrawals. Its hexadecimal signature takes the place of a
+ * login; see "Payouts at a site" in {@code docs/spec/withdrawals.md}.
  */
 @Request.Api("till")
 public sealed interface WithdrawalRequest {
@@ -71,7 +71,21 @@ public sealed interface WithdrawalRequest {
   }
 
   /**
-   * What has become of a withdrawal. It has no bank details, because web nodes forward it.
+   * What has become of a withdrawal. It has no bank details, because web nodes forward it. Its
+   * stage is one of these:
+   *
+   * <p>{@code waiting}: It is not recorded as paid. It may be in a bank file.
+   *
+   * <p>{@code paid}: The cash is handed out, or the transfer is recorded as executed.
+   *
+   * <p>{@code returned}: Its latest transfer, which {@code failedAttempt} names, came back or is
+   * marked as failed. No bank file has it until the visitor redirects it, possibly to the same
+   * account. It can be paid by hand.
+   *
+   * <p>{@code voided}: The money is back in the account.
+   *
+   * <p>{@code unknown}: It is on hold, contradicted or not in the ledger, or the ledger is
+   * unverified after a start or a restore.
    *
    * @param failedAttempt names the transfer, if it is returned
    */
