@@ -3,6 +3,7 @@ package io.meshpay.site.accounts;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.meshpay.client.session.ClientCalls;
@@ -93,7 +94,7 @@ public abstract class SiteFixture {
 
   protected Executable onCreditBooked = () -> {};
 
-  private final LogCopy logCopy = new MemoryLogCopy(new EnumMap<>(LogCopy.Kind.class));
+  private final MemoryLogCopy logCopy = new MemoryLogCopy(new EnumMap<>(LogCopy.Kind.class));
   @AutoClose private InMemoryLedger database = new InMemoryLedger(() -> nowMillis);
   private SiteAccounts.Assembly site;
   private long nanos;
@@ -149,7 +150,10 @@ public abstract class SiteFixture {
             new SiteFiles(plan(), KEYS, Path.of("site.secret"), null, logCopy),
             new SiteAccounts.Environment(
                 SiteLedger.of(
-                    database.open().behind(faults), () -> nowMillis, () -> nanos, waiting),
+                    database.open(this::assertConnectionFree, () -> {}).behind(faults),
+                    () -> nowMillis,
+                    () -> nanos,
+                    waiting),
                 settings ->
                     new ClientCalls(
                         mesh, settings, () -> 0, waiting, ClientCalls.ProgressDisplay.NONE),
@@ -159,6 +163,11 @@ public abstract class SiteFixture {
                 InMemoryLedger.marker(() -> new UUID(0, ++keys)),
                 faults,
                 () -> assertDoesNotThrow(onCreditBooked)));
+  }
+
+  /** A ledger file has one connection, so a transaction that asks for another waits for itself. */
+  private void assertConnectionFree() {
+    assertFalse(site != null && ledger().transactions().isInTransaction(), "a second connection");
   }
 
   private SitePlan plan() {
@@ -192,6 +201,11 @@ public abstract class SiteFixture {
     database.close();
     database = new InMemoryLedger(() -> nowMillis);
     start();
+  }
+
+  /** Drops the lines that contain a text from the copy of the log, as a failed checksum does. */
+  protected final void damageLogCopy(String text) {
+    logCopy.lines().values().forEach(lines -> lines.removeIf(each -> each.contains(text)));
   }
 
   /** Starts the gateway at the format level of version 1.1.0. */
