@@ -81,6 +81,9 @@ final class RestoreReport {
       lines.add(
           "Recovered %s from the mesh, on hold. They have new numbers, so identify them by recipient and amount. Check each against the bank before you release it%s."
               .formatted(count(result.adopted(), "withdrawal"), isSite ? " " + IN_CONSOLE : ""));
+      if (isSite) {
+        lines.add("Donations and crew cards' leftovers among them are booked, and have no hold.");
+      }
     }
     ArrayNode missing = json.putArray("missingWithdrawals");
     for (Map.Entry<Token, BigInteger> each : result.missing().entrySet()) {
