@@ -80,7 +80,7 @@ public record CrewCards(
             requireFundable(range, request.units());
           }
           return () -> {
-            site.actions().record(key, caller, FUND, "", request.units(), range.text());
+            site.actions().record(key, caller, FUND, "", request.units(), fundingDetails(range));
             SiteAction funding = Objects.requireNonNull(site.actions().find(key));
             int cards = ledger().book(credits(funding), Channel.AID, Posting.CREW).size();
             return new CrewChange(cards, cards * funding.units());
@@ -114,9 +114,28 @@ public record CrewCards(
     }
   }
 
+  /**
+   * Names exactly the cards to fund, such as {@code 1-40, 43-50}. A replay must not work them out
+   * again, because the restore may have lost a replacement.
+   */
+  private String fundingDetails(CrewRange range) throws LedgerException {
+    Set<String> holders = holders(range);
+    return range
+        .filter(number -> holders.contains(CardCode.crew(site.keys(), number).serial()))
+        .stream()
+        .map(CrewRange::text)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static Stream<CrewRange> fundedRanges(SiteAction funding) {
+    return Stream.of(funding.details().split(", ", -1)).map(CrewRange::parse);
+  }
+
   /** A credit to a replaced card reaches its successor when that is next used. */
-  private List<Credit> credits(SiteAction funding) throws LedgerException {
-    return holders(CrewRange.parse(funding.details())).stream()
+  private List<Credit> credits(SiteAction funding) {
+    return fundedRanges(funding)
+        .flatMap(range -> range.cards(site.keys()))
+        .map(CardCode::serial)
         .map(
             serial ->
                 new Credit(
@@ -253,7 +272,8 @@ public record CrewCards(
 
   private int lastFunded() throws LedgerException {
     return fundings().stream()
-        .mapToInt(each -> CrewRange.parse(each.details()).last())
+        .flatMap(CrewCards::fundedRanges)
+        .mapToInt(CrewRange::last)
         .max()
         .orElse(0);
   }

@@ -1,6 +1,9 @@
 package io.meshpay.site.accounts.key;
 
 import io.meshpay.gateway.site.SiteJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -26,6 +29,16 @@ public record CrewRange(int first, int last) {
 
   public Stream<CardCode> cards(CustodialKeys keys) {
     return IntStream.rangeClosed(first, last).mapToObj(number -> CardCode.crew(keys, number));
+  }
+
+  /** Returns the longest ranges within this one whose numbers all pass a test. */
+  public List<CrewRange> filter(IntPredicate isKept) {
+    List<CrewRange> runs = new ArrayList<>();
+    for (int number : IntStream.rangeClosed(first, last).filter(isKept).toArray()) {
+      boolean isAdjacent = !runs.isEmpty() && runs.getLast().last == number - 1;
+      runs.add(new CrewRange(isAdjacent ? runs.removeLast().first : number, number));
+    }
+    return runs;
   }
 
   public String text() {

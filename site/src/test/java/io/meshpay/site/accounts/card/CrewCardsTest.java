@@ -191,6 +191,20 @@ final class CrewCardsTest extends SiteFixture {
   }
 
   @Test
+  void theReplayFundsTheSameCardsEvenIfAReplacementIsLost() throws Exception {
+    call(ORGANISER, new CardReplace(CREW.serial(), SPARE.digits()));
+    assertEquals(new CrewChange(4, 4_00), call(ORGANISER, new FundCrew(key(), 1, 5, 1_00)));
+    onCreditBooked = () -> {};
+    damageLogCopy(SPARE.serial());
+    loseLedger();
+
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
+
+    assertEquals(List.of(), custody().cards().predecessors(custody().cards().card(SPARE.serial())));
+    assertEquals(new CrewTotals(5, 24_00, 0), call(ORGANISER, new Crew()));
+  }
+
+  @Test
   void fundingNeedsValidNumbersAndAnOpenSite() throws Exception {
     for (FundCrew each :
         List.of(
