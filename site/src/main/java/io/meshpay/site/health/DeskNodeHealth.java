@@ -18,7 +18,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +47,7 @@ public final class DeskNodeHealth implements AutoCloseable {
 
   private final WebConfig.Desk settings;
   private final Callable<Integer> topUpsMissing;
+  private final InstantSource clock;
   private final StatusClient gatewayPages;
   private CompletableFuture<ObjectNode> deskCheck =
       CompletableFuture.completedFuture(Output.object());
@@ -54,10 +55,12 @@ public final class DeskNodeHealth implements AutoCloseable {
   /**
    * @param topUpsMissing counts the desk's top-ups that the ledger lacks; it may block
    */
-  public DeskNodeHealth(WebConfig.Desk settings, Callable<Integer> topUpsMissing) {
+  public DeskNodeHealth(
+      WebConfig.Desk settings, Callable<Integer> topUpsMissing, InstantSource clock) {
     this.settings = settings;
     gatewayPages = new StatusClient(settings.gateway().toString());
     this.topUpsMissing = topUpsMissing;
+    this.clock = clock;
   }
 
   /** Collects the gateway's status page, the state of the backups and that of the desk's ledger. */
@@ -138,7 +141,7 @@ public final class DeskNodeHealth implements AutoCloseable {
               Page.NONE.json()));
     }
     Map<Service, Page> pages = SiteServices.statusPages(services(), ownPage);
-    return new SiteHealth(pages, committee, authorities, Instant.now()).toJson();
+    return new SiteHealth(pages, committee, authorities, clock.instant()).toJson();
   }
 
   /** Returns the clock sockets of the machines other than this one, by their names. */

@@ -73,13 +73,15 @@ final class SiteApis {
     if (config.hasOpenDesk()) {
       apis.add(new Api("/api/desk/", Outcome.DESK, opened::serve));
     }
+    InstantSource clock = InstantSource.system();
     DeskNodeHealth watch =
         new DeskNodeHealth(
             settings,
             () -> {
               files.handOver();
               return gateway.call(new DeskNodeRequest.Missing()).topUps();
-            });
+            },
+            clock);
     health = watch;
     shutdown.add("site health", _ -> watch.close());
 
@@ -90,8 +92,7 @@ final class SiteApis {
             settings.tokenFile(),
             files,
             () -> watch.assess(host.relay().get(), statusWithReport(watch)),
-            new ClockSetter(
-                Path.of(ClockSetter.LOCAL_SOCKET), watch::otherClocks, InstantSource.system()),
+            new ClockSetter(Path.of(ClockSetter.LOCAL_SOCKET), watch::otherClocks, clock),
             host.registry());
     shutdown.add("console", _ -> console.close());
     apis.add(new Api("/api/console/", Outcome.CONSOLE, console::serve));
