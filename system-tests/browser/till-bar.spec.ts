@@ -110,6 +110,9 @@ test('a bar sells two products in three taps, and takes cups back @https', async
   });
 
   await test.step('one of two beers is refunded with its deposit', async () => {
+    await button(page, 'Back').click();
+    await button(page, 'Refunds').click();
+    await expectScreen(page, 'Find a sale to refund');
     await row(page, '2× Beer').click();
     await button(page, 'Refund').click();
     await page.getByLabel('Amount to refund').fill('6');
@@ -128,7 +131,7 @@ test('a bar sells two products in three taps, and takes cups back @https', async
       .poll(() => site.gatewayApi('/console/products', { stall: stallId }))
       .toMatchObject({ total: { depositUnits: '200', refundUnits: '0' } });
     await button(page, 'Back').click();
-    await expectScreen(page, 'Today’s takings');
+    await expectScreen(page, 'Find a sale to refund');
     await button(page, 'Back').click();
   });
 

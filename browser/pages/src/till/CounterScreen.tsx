@@ -113,7 +113,7 @@ export function CounterScreen(props: {
   onDraft: (edit: (draft: Draft) => Draft) => void;
   onSale: (orderId: string) => void;
   onReturn: (orderId: string) => void;
-  onShow: (name: 'counter' | 'sales' | 'takings' | 'stall') => void;
+  onShow: (name: 'counter' | 'sales' | 'refunds' | 'takings' | 'stall') => void;
 }): VNode {
   const { model, session, products, open, paid, draft, onDraft, onShow } = props;
   const { basket } = draft;
@@ -294,7 +294,9 @@ export function CounterScreen(props: {
       <CardBalance checkout={props.checkout} sale={paid.sale} />
     </div>
   ) : (
-    !isMarking && <Menu open={open} onShow={onShow} />
+    !isMarking && (
+      <Menu open={open} canRefund={session !== undefined || model.canRefund} onShow={onShow} />
+    )
   );
   return (
     <Screen
@@ -407,7 +409,8 @@ function Tool(props: {
 
 function Menu(props: {
   open: readonly SaleState[];
-  onShow: (name: 'sales' | 'takings' | 'stall') => void;
+  canRefund: boolean;
+  onShow: (name: 'sales' | 'refunds' | 'takings' | 'stall') => void;
 }): VNode {
   const { open, onShow } = props;
   const t = useText();
@@ -420,6 +423,9 @@ function Menu(props: {
         isActive={withPayment > 0}
         onClick={() => onShow('sales')}
       />
+      {props.canRefund && (
+        <Tool icon="refund" label={t.refundTool} onClick={() => onShow('refunds')} />
+      )}
       <Tool icon="history" label={t.takings} onClick={() => onShow('takings')} />
       <Tool icon="settings" label={t.stall} onClick={() => onShow('stall')} />
     </nav>

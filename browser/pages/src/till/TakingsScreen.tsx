@@ -45,12 +45,15 @@ export function TakingsScreen(props: {
   /** Today if absent. */
   day: string | undefined;
   search: Search | undefined;
+  isForRefund: boolean;
   onDay: (day: string) => void;
   onSearch: (search: Search | undefined) => void;
   onPayment: (key: string) => void;
   onBack: () => void;
 }): VNode {
-  const { completeness, search } = props;
+  const { completeness, isForRefund } = props;
+  // An empty search lists the newest payments without the totals above them.
+  const search = props.search ?? (isForRefund ? { text: '' } : undefined);
   const { payments, others } = props.model.ledger;
   const dayOf = props.model.days;
   const accounting = props.session?.login.accounting;
@@ -98,18 +101,8 @@ export function TakingsScreen(props: {
   );
   return (
     <Screen
-      title={day === today ? t.takingsToday : t.takingsOn(date)}
+      title={isForRefund ? t.refundSale : day === today ? t.takingsToday : t.takingsOn(date)}
       onBack={props.onBack}
-      actions={
-        !search &&
-        payments.length > 0 &&
-        (props.session !== undefined || props.model.canRefund) && (
-          // An empty search lists the newest payments without the totals above them.
-          <Button kind="secondary" icon="refund" onClick={() => props.onSearch({ text: '' })}>
-            {t.refundSale}
-          </Button>
-        )
-      }
     >
       {completeness === 'checking' && <Spinner label={t.checking} />}
       {completeness === 'unknown' && (

@@ -49,7 +49,7 @@ const RESUME_INTERVAL_MILLIS = 2000;
 
 type View =
   | {
-      readonly name: 'counter' | 'sales' | 'takings' | 'stall' | 'sticker';
+      readonly name: 'counter' | 'sales' | 'refunds' | 'takings' | 'stall' | 'sticker';
       readonly day?: string;
       readonly search?: Search;
     }
@@ -215,6 +215,7 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
           )
         );
       }
+      case 'refunds':
       case 'takings':
         return (
           <TakingsScreen
@@ -223,6 +224,7 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
             completeness={completeness}
             day={view.day}
             search={view.search}
+            isForRefund={view.name === 'refunds'}
             onDay={(day) => show({ name: 'takings', day })}
             onSearch={(search) => show({ ...view, search })}
             onPayment={showPayment}

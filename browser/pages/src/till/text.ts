@@ -46,8 +46,7 @@ export const useText = defineText(
     arrivedMore: (count: number) => `${count} more`,
     backlog: (count: number) => `Loading earlier payments: ${count}`,
     saleAt: (time: string) => `Sale started at ${time}`,
-    paidLate:
-      'This sale was paid after you cancelled it. Hand over the goods, or refund it under Takings.',
+    paidLate: 'This sale was paid after you cancelled it. Hand over the goods, or choose Refunds.',
     paidRepeatedly: 'Paid more than once',
     paidRepeatedlyHelp: 'This code was paid more than once. Refund the extra payments below.',
     wrongAmount: 'Wrong amount',
@@ -57,6 +56,7 @@ export const useText = defineText(
     saleRefunded:
       'All that was paid for this sale has been refunded. To sell the goods, start a new sale.',
 
+    refundTool: 'Refunds',
     takings: 'Takings',
     undated: (amount: string) =>
       `${amount} of this total came while this terminal was not watching, and may be from an earlier day.`,
@@ -177,7 +177,7 @@ export const useText = defineText(
     backlog: (count) => `Frühere Zahlungen laden: ${count}`,
     saleAt: (time) => `Verkauf begonnen um ${time}`,
     paidLate:
-      'Dieser Verkauf wurde nach dem Abbruch bezahlt. Geben Sie die Ware aus oder erstatten Sie ihn unter Einnahmen.',
+      'Dieser Verkauf wurde nach dem Abbruch bezahlt. Geben Sie die Ware aus oder wählen Sie „Erstatten“.',
     paidRepeatedly: 'Mehrfach bezahlt',
     paidRepeatedlyHelp:
       'Dieser Code wurde mehrfach bezahlt. Erstatten Sie die folgenden überzähligen Zahlungen.',
@@ -188,6 +188,7 @@ export const useText = defineText(
     saleRefunded:
       'Alles, was für diesen Verkauf gezahlt wurde, ist erstattet. Um die Ware zu verkaufen, beginnen Sie einen neuen Verkauf.',
 
+    refundTool: 'Erstatten',
     takings: 'Einnahmen',
     undated: (amount) =>
       `${amount} dieser Summe kamen, während dieses Terminal nicht in Betrieb war, und stammen womöglich von einem früheren Tag.`,

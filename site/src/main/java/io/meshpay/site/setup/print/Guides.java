@@ -37,7 +37,7 @@ final class Guides {
       </ol>
       <h2>Deposits and refunds</h2>
       <p>Tap “Deposit back” for each returned cup. If you owe money, tap “Pay out”, and scan the card or the wallet’s code under “Top up or receive”. You take back the cups of every stall, at the organiser’s cost.</p>
-      <p>To refund, open “Takings”, tap the payment, “Refund” and + per item, and enter your PIN. The money returns to the wallet or card that paid. Above your daily limit, ask the organiser.</p>
+      <p>To refund, open “Refunds”, tap the payment, “Refund” and + per item, and enter your PIN. The money returns to the wallet or card that paid. Above your daily limit, ask the organiser.</p>
       <h2>If something goes wrong</h2>
       <ul>
       <li><b>“Status unknown” or “not confirmed yet”:</b> do not charge again. Choose the Wi-Fi again in the phone’s settings; the till keeps trying. “Keep open” lets you serve the next customer.</li>
@@ -69,7 +69,7 @@ final class Guides {
       </ol>
       <h2>Pfand und Erstattungen</h2>
       <p>Tippen Sie für jeden Becher auf „Pfand zurück“. Bekommt der Gast Geld, tippen Sie auf „auszahlen“ und scannen die Karte oder im Wallet den Code unter „Aufladen, empfangen“. Sie nehmen die Becher aller Stände zurück; das Pfand trägt der Veranstalter.</p>
-      <p>Zum Erstatten öffnen Sie „Einnahmen“, tippen auf die Zahlung, „Erstatten“ und + je Artikel und geben Ihre PIN ein. Das Geld geht dorthin zurück, woher es kam. Über Ihrem Tageslimit hilft der Veranstalter.</p>
+      <p>Tippen Sie oben auf „Erstatten“, dann auf die Zahlung, „Erstatten“ und + je Artikel, und geben Sie Ihre PIN ein. Das Geld geht dorthin zurück, woher es kam. Über Ihrem Tageslimit hilft der Veranstalter.</p>
       <h2>Wenn etwas schiefgeht</h2>
       <ul>
       <li><b>„Status unbekannt“ oder „noch nicht bestätigt“:</b> Kassieren Sie nicht erneut. Wählen Sie das WLAN neu aus; die Kasse versucht es weiter. Mit „Offen lassen“ bedienen Sie den nächsten Gast.</li>
