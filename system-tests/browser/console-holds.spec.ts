@@ -58,13 +58,10 @@ test(
     await press(/^Not paid, release it: #\d+ Bakery/);
     await expect(page.getByText('it is paid twice')).toBeVisible();
     await inspect();
-    await press(
-      'Not paid, release it',
-      'Done',
-      /^Already paid: #\d+ Visitor/,
-      'Already paid',
-      'Done',
-    );
+    await press('Not paid, release it', 'Done', /^Already paid: #\d+ Visitor/);
+    await expect(button(page, 'Already paid')).toBeVisible();
+    await expect(page.getByLabel('card terminal')).toHaveCount(0);
+    await press('Already paid', 'Done');
     await expect(page.getByText(/wait for a file: 1, for 10\.00/)).toBeVisible();
     await expect(page.getByText('On hold after a restore')).toHaveCount(0);
     await openTab('Log');

@@ -60,6 +60,18 @@ function UnsettledDeposits({ statement }: { statement: Statement }): VNode | nul
   );
 }
 
+/** The report lists accounts as they are, whereas the overview anticipates the settlement. */
+function DepositsDue({ units }: { units: bigint }): VNode | null {
+  const t = useText();
+  const { money } = useFigures();
+  if (units === 0n) return null;
+  return (
+    <Notice kind="warning">
+      {units > 0n ? t.depositsAtStalls(money(units)) : t.depositsDueToStalls(money(-units))}
+    </Notice>
+  );
+}
+
 function Document(props: {
   title: string;
   issuer: string;
@@ -208,6 +220,7 @@ export function FinalReportScreen(): VNode {
               <Problems messages={report.problems.filter((each) => each !== report.bank.text)} />
               <BankComparison balance={report.bank} />
               {report.sections.map(section)}
+              <DepositsDue units={report.stallDepositsUnits} />
               <LateClaims
                 units={unclaimed(report, 'visitors')}
                 bookedUnits={-unclaimed(report, 'booked')}

@@ -8,7 +8,11 @@ import { useText } from './text/holds.js';
 import { OpensForm, Panel, Table } from './ui.js';
 
 /** The withdrawals that a restore has put on hold, because they may have been paid. */
-export function HoldsPanel({ held }: { held: readonly HeldWithdrawal[] }): VNode {
+export function HoldsPanel(props: {
+  held: readonly HeldWithdrawal[];
+  hasTerminal: boolean;
+}): VNode {
+  const { held, hasTerminal } = props;
   const t = useText();
   const { money } = useFigures();
   const nameOf = ({ withdrawal, stallName, method, to }: HeldWithdrawal): string =>
@@ -29,7 +33,7 @@ export function HoldsPanel({ held }: { held: readonly HeldWithdrawal[] }): VNode
                 key={operation}
                 label={t[operation]}
                 subject={nameOf(each)}
-                screen={<Resolve held={each} name={nameOf(each)} operation={operation} />}
+                screen={<Resolve held={each} name={nameOf(each)} {...{ operation, hasTerminal }} />}
               />
             ))}
           </span>,
@@ -43,6 +47,7 @@ function Resolve(props: {
   held: HeldWithdrawal;
   name: string;
   operation: 'hold-paid' | 'hold-release';
+  hasTerminal: boolean;
 }): VNode {
   const { held, name, operation } = props;
   const { account, number, units, method, stallName, to } = held;
@@ -69,7 +74,7 @@ function Resolve(props: {
         ]}
       />
       <p>{method === 'bank' ? t.checkBank : stallName ? t.checkSafe : t.checkDesk}</p>
-      {!isRelease && method === 'cash' && !stallName && (
+      {props.hasTerminal && !isRelease && method === 'cash' && !stallName && (
         <Checkbox label={t.onTerminal} checked={onTerminal} onChange={setOnTerminal} />
       )}
       <Notice kind="warning">{isRelease ? t.releaseWarning : t.paidWarning}</Notice>

@@ -71,7 +71,9 @@ export function PayoutsTab(): VNode {
         {(payouts) => (
           <>
             <StallProblems stalls={payouts.unreadable} />
-            {payouts.held.length > 0 && <HoldsPanel held={payouts.held} />}
+            {payouts.held.length > 0 && (
+              <HoldsPanel held={payouts.held} hasTerminal={payouts.hasTerminal === true} />
+            )}
             <Preview stalls={payouts.stalls} />
             <Unpaid stalls={payouts.stalls} />
             <BankPanel payouts={payouts} />

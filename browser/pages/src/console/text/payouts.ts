@@ -18,6 +18,10 @@ export const useText = defineText(
       `${name} owes you ${amount} in deposits that its tills reported after the payout. They come out of its next sales, or you collect them in cash.`,
     overReturnLimit: (name: string, amount: string) =>
       `${name} has taken back ${amount} in deposits beyond its return limit. If they are real, raise the limit and settle again.`,
+    depositsAtStalls: (amount: string) =>
+      `“Stalls” includes ${amount} of your cup deposits. Settling moves them to your income, where the Overview already counts them.`,
+    depositsDueToStalls: (amount: string) =>
+      `You owe the stalls another ${amount} for returned cups. Settling deducts that from your income, as the Overview already does.`,
     depositsSettled: 'Deposits settled with the organiser',
     returnsNeedNoSettling:
       'A stall that has only paid cups back has nothing to settle, because you have advanced that money.',
@@ -103,6 +107,10 @@ export const useText = defineText(
       `${name} schuldet Ihnen ${amount} Pfand, das seine Kassen erst nach der Auszahlung gemeldet haben. Es geht von den nächsten Verkäufen ab, oder Sie kassieren es bar.`,
     overReturnLimit: (name, amount) =>
       `${name} hat ${amount} Pfand über sein Pfandlimit hinaus zurückgegeben. Stimmt das, erhöhen Sie das Limit und rechnen Sie erneut ab.`,
+    depositsAtStalls: (amount) =>
+      `„Stände“ enthält ${amount} Pfand, das Ihnen gehört. Das Abrechnen bucht es zu Ihren Einnahmen; die Übersicht zählt es schon dazu.`,
+    depositsDueToStalls: (amount) =>
+      `Sie schulden den Ständen weitere ${amount} für zurückgenommene Becher. Das Abrechnen zieht das von Ihren Einnahmen ab; die Übersicht tut es schon jetzt.`,
     depositsSettled: 'Mit dem Veranstalter abgerechnetes Pfand',
     returnsNeedNoSettling:
       'Ein Stand, der nur Pfand ausgezahlt hat, muss nichts abrechnen, weil Sie dieses Geld vorgestreckt haben.',

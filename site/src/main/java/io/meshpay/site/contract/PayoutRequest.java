@@ -228,6 +228,7 @@ public sealed interface PayoutRequest {
    *
    * @param forBank what the next bank order would contain
    * @param manual what no bank order can pay
+   * @param hasTerminal true if the desk takes bank cards, and otherwise absent
    */
   record PayoutOverview(
       @JsonUnwrapped Heading heading,
@@ -237,7 +238,8 @@ public sealed interface PayoutRequest {
       List<BankOrderSummary> bankOrders,
       BankTotal forBank,
       List<ManualPayment> manual,
-      BankAccount account) {}
+      BankAccount account,
+      @Nullable Boolean hasTerminal) {}
 
   /** The organiser's account. What is not known is empty. */
   record BankAccount(
@@ -333,6 +335,7 @@ public sealed interface PayoutRequest {
   /**
    * The final report. Its figures add up unless there are {@code problems}.
    *
+   * @param stallDepositsUnits the cup deposits that settling will move from the stalls to the fees
    * @param closing the counted differences, and what the organiser should hold after them
    */
   record EventReport(
@@ -340,6 +343,7 @@ public sealed interface PayoutRequest {
       SalesRequest.MoneyStatus moneyStatus,
       List<ReportSection> sections,
       List<StallFigures> stalls,
+      @Decimal long stallDepositsUnits,
       List<ReportSection> closing,
       BankRequest.Balance bank,
       List<String> problems,

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * equals the other two, unless there are {@link #problems}.
  *
  * @param balances those of the journal's accounts
+ * @param stallDepositsUnits the cup deposits that settling will move from the stalls to the fees
  * @param unreadable why some stalls have no statement
  */
 record FinalReport(
@@ -34,6 +35,7 @@ record FinalReport(
     Map<String, Long> balances,
     BankBalance bank,
     List<StallFigures> stalls,
+    long stallDepositsUnits,
     List<String> unreadable) {
 
   List<ReportSection> sections() {
@@ -147,6 +149,13 @@ record FinalReport(
           "%s %s was claimed after you booked it as income; book the unclaimed money again"
               .formatted(token.format(lateUnits), token.symbol()));
     }
+    if (stallDepositsUnits != 0) {
+      String note =
+          stallDepositsUnits > 0
+              ? "the stalls' accounts include %s %s of your cup deposits; settle the stalls to count them as kept"
+              : "you owe the stalls another %s %s for returned cups; settle the stalls to deduct that from the deposits kept";
+      notes.add(note.formatted(token.format(Math.abs(stallDepositsUnits)), token.symbol()));
+    }
     for (StallFigures each : stalls) {
       long units = each.unsettledDepositsUnits();
       if (units != 0) {
@@ -200,6 +209,7 @@ record FinalReport(
         status(),
         sections(),
         stalls,
+        stallDepositsUnits,
         closing(),
         BankOperations.describe(bank, token),
         problems(),

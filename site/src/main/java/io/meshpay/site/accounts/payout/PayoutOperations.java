@@ -141,7 +141,8 @@ public final class PayoutOperations {
         bank.newest(),
         new PayoutRequest.BankTotal(next.size(), BankOrders.units(next)),
         bank.manual(due),
-        bank.account());
+        bank.account(),
+        site.plan().cardTerminal() ? true : null);
   }
 
   /** Adds the figures of every stall, and returns the stalls that could not be read. */
@@ -295,6 +296,7 @@ public final class PayoutOperations {
             ledger.journal().balances(site.token().symbol()),
             BankBalance.of(BankOperations.bookings(site).list(), ledger.journal(), site.token()),
             stalls,
+            settler.deposits().dueFromAllUnits(),
             unreadable)
         .describe(heading());
   }

@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.desk;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +30,7 @@ import io.meshpay.site.contract.CashierRequest.TopUp;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskNodeRequest;
 import io.meshpay.site.contract.DrawerRequest;
+import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.HoldPaid;
 import io.meshpay.site.contract.StallRequest;
 import java.io.IOException;
@@ -432,6 +434,14 @@ final class DeskGuardsTest extends SiteFixture {
         "NOT_REFUNDABLE", ORGANISER, heldTerminalRefund(1, "Visitor DE02120300000000202051"));
     startUnfinalized();
     assertRefused("NOT_FINALIZED", ORGANISER, heldTerminalRefund(2, PICKUP));
+  }
+
+  @Test
+  void thePayoutsSayWhetherThereIsATerminal() throws Exception {
+    assertNull(call(ORGANISER, new PayoutRequest.Payouts()).hasTerminal());
+    hasTerminal = true;
+    start();
+    assertEquals(true, call(ORGANISER, new PayoutRequest.Payouts()).hasTerminal());
   }
 
   private HoldPaid heldTerminalRefund(long number, String recipient) throws LedgerException {

@@ -26,16 +26,26 @@ final class FinalReportTest {
 
   @Test
   void aWarningIsANoteAndADifferenceIsAProblem() throws Exception {
-    JsonNode warned = report(Status.BALANCED, Code.RECOVERED_TOP_UPS);
+    JsonNode warned = report(Status.BALANCED, Code.RECOVERED_TOP_UPS, 0);
     assertEquals(0, warned.path("problems").size());
     assertTrue(warned.at("/notes/0").asString().startsWith("top-ups of 5.00 EUR"));
 
-    JsonNode differing = report(Status.UNBALANCED, Code.LEDGER_LACKS_TOP_UPS);
+    JsonNode differing = report(Status.UNBALANCED, Code.LEDGER_LACKS_TOP_UPS, 0);
     assertEquals(0, differing.path("notes").size());
     assertTrue(differing.at("/problems/0").asString().startsWith("5.00 EUR more"));
   }
 
-  private JsonNode report(Status status, Code code) throws Exception {
+  @Test
+  void depositsThatAreNotSettledAreANoteAndChangeNoRow() throws Exception {
+    JsonNode held = report(Status.BALANCED, Code.RECOVERED_TOP_UPS, 18_00);
+    JsonNode owed = report(Status.BALANCED, Code.RECOVERED_TOP_UPS, -4_00);
+
+    assertTrue(held.at("/file/text").asString().contains("include 18.00 EUR of your cup deposits"));
+    assertTrue(owed.at("/notes/1").asString().startsWith("you owe the stalls another 4.00 EUR"));
+    assertEquals(held.required("sections"), owed.required("sections"));
+  }
+
+  private JsonNode report(Status status, Code code, long stallDepositsUnits) throws Exception {
     try (PrimaryLedger ledger = LedgerDatabase.openFile(directory.resolve("books"), () -> 0)) {
       List<Reason> reasons = List.of(new Reason(code, 500, null));
       MoneySummary money =
@@ -47,6 +57,7 @@ final class FinalReportTest {
                   Map.of(),
                   new BankBalance(BankBalance.Status.UNKNOWN, 0, 0, null),
                   List.of(),
+                  stallDepositsUnits,
                   List.of())
               .describe(
                   new PayoutRequest.Heading(
