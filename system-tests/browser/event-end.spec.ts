@@ -166,7 +166,10 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
   await test.step('the bar pays no fee on deposits, and the organiser keeps one', async () => {
     await expect(line(office, 'Bar')).toContainText(/9\.50\s*0\.00\s*4\.00\s*0\.55\s*4\.95/);
     await inspect(office, 'payouts');
-    await press(office, 'Settle all stalls', 'Settle now', 'Done', 'Final report');
+    await press(office, 'Final report');
+    await expect(office.getByText(/“Stalls” includes 4\.00.* of your cup deposits/)).toBeVisible();
+    await office.screenshot({ path: test.info().outputPath('unsettled.png'), fullPage: true });
+    await press(office, 'Back', 'Settle all stalls', 'Settle now', 'Done', 'Final report');
     await expect(line(office, 'Cup deposits kept')).toContainText('2.00');
     await expect(line(office, 'Donations')).toContainText('1.20');
     await expect(office.getByText('Everything adds up')).toBeVisible();

@@ -84,7 +84,7 @@ test(
       await expect(line(desk, 'Difference of the card terminal')).toContainText('0.00');
     });
 
-    await test.step('a top-up by bank card goes back on the terminal', async () => {
+    await test.step('a top-up by bank card goes back on the terminal, which declines twice', async () => {
       const card = await site.newCard();
       const scanCard = async (): Promise<void> => {
         await press(desk, 'Done', 'Scan a visitor’s code');
@@ -96,13 +96,23 @@ test(
       await scanCard();
       await press(desk, 'Pay out cash', /^Everything/);
       await expect(desk.getByText('Your drawer may not hold this much')).toBeVisible();
-      await press(
-        desk,
-        'Refund to the bank card',
-        'Refunded on the terminal',
-        /^Your shift/,
-        'Close shift',
-      );
+      await press(desk, 'Refund to the bank card');
+      await expectScreen(desk, 'Refund on the terminal');
+      await inspect(desk, 'refund');
+      await press(desk, 'The terminal declined');
+      await inspect(desk, 'declined');
+      await press(desk, 'Put the money back');
+      await expectScreen(desk, 'Money put back');
+      await desk.reload();
+      await expectScreen(desk, 'Money put back');
+      await inspect(desk, 'put-back');
+
+      const refund = ['Pay out cash', /^Everything.*\b9\.00/, 'Refund to the bank card'];
+      await scanCard();
+      await press(desk, ...refund, 'Refunded on the terminal');
+      await press(desk, /Tap if declined/, 'Put the money back');
+      await scanCard();
+      await press(desk, ...refund, 'Refunded on the terminal', /^Your shift/, 'Close shift');
       await desk.getByLabel('The drawer is empty').check();
       await desk.getByLabel('The card terminal’s payments').fill('9');
       await desk.getByLabel('The card terminal’s refunds').fill('9');

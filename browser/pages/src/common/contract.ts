@@ -11,6 +11,7 @@ export interface CashierOperations {
   'close-shift': { request: CashierRequest.CloseShift; reply: CashierRequest.Completed; isQuery: false };
   'correct': { request: CashierRequest.Correct; reply: CashierRequest.Completed; isQuery: false };
   'login': { request: CashierRequest.Login; reply: CashierRequest.CashierSession; isQuery: true };
+  'reverse-refund': { request: CashierRequest.ReverseRefund; reply: CashierRequest.Completed; isQuery: false };
   'shift': { request: CashierRequest.Shift; reply: CashierRequest.Standing; isQuery: true };
   'top-up': { request: CashierRequest.TopUp; reply: CashierRequest.Completed; isQuery: false };
   'top-ups': { request: CashierRequest.TopUps; reply: CashierRequest.PastTopUps; isQuery: true };
@@ -291,6 +292,13 @@ export declare namespace CashierRequest {
   interface Payable {
     drawerUnits: Decimal;
     terminalUnits: Decimal;
+  }
+  interface ReverseRefund {
+    key: string;
+    refund: string;
+    address: string;
+    units: Decimal;
+    serial?: string;
   }
   interface Shift {}
   interface ShiftTotals {
@@ -613,6 +621,7 @@ export declare namespace PayoutRequest {
     moneyStatus: SalesRequest.MoneyStatus;
     sections: PayoutRequest.ReportSection[];
     stalls: PayoutRequest.StallFigures[];
+    stallDepositsUnits: Decimal;
     closing: PayoutRequest.ReportSection[];
     bank: BankRequest.Balance;
     problems: string[];
@@ -713,6 +722,7 @@ export declare namespace PayoutRequest {
     forBank: PayoutRequest.BankTotal;
     manual: PayoutRequest.ManualPayment[];
     account: PayoutRequest.BankAccount;
+    hasTerminal?: boolean;
   }
   type PayoutStatus = 'open' | 'pending' | 'payable' | 'ordered' | 'paid' | 'held' | 'contradicted' | 'voided';
   interface Payouts {}

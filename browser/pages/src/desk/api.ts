@@ -28,7 +28,7 @@ export interface Transaction extends Account {
   /** Whether the money moves on the card terminal instead of in cash. */
   readonly onTerminal?: boolean;
 
-  /** The key of the top-up that a correction reduces. */
+  /** The key of the top-up that a correction reduces, or of the refund that a top-up reverses. */
   readonly topUp?: string;
   /** For money that leaves a card. Like the secret, only the first request needs it. */
   readonly holder?: Holder;
@@ -89,6 +89,7 @@ const REFUSALS = [
   'CREDIT_REJECTED',
   'NOT_PAYABLE',
   'NOT_REFUNDABLE',
+  'NOT_REVERSIBLE',
   'KEY_REUSED',
   'INVALID_REQUEST',
   'HOLDER_UNPROVEN',
@@ -121,6 +122,25 @@ type Failure = Readonly<
 export type Reply<T> = ApiReply<T, Failure>;
 
 export const newKey = (): string => toHex(randomBytes(KEY_BYTES));
+
+/** Whether the card terminal must pay this back, which it may decline. */
+export const isTerminalRefund = ({ kind, onTerminal }: Transaction): boolean =>
+  kind !== 'TOP_UP' && onTerminal === true;
+
+/** The top-up that puts a declined refund back on its account. */
+export const reversalOf = ({ key, address, serial, units }: Transaction): Transaction => ({
+  kind: 'TOP_UP',
+  key: newKey(),
+  address,
+  serial,
+  units,
+  sequenceNumber: 0n,
+  onTerminal: true,
+  topUp: key,
+});
+
+export const reversedKey = (operation: Operation): string | undefined =>
+  operation.kind === 'TOP_UP' ? operation.topUp : undefined;
 
 const PATHS = {
   TOP_UP: 'top-up',
@@ -157,8 +177,9 @@ export class DeskApi {
   async perform(operation: Operation): Promise<Reply<Completed>> {
     const path = isCardChange(operation) ? 'change-card' : PATHS[operation.kind];
     const holder = 'holder' in operation ? operation.holder : undefined;
-    const body = { secret: '', ...holder, ...operation, holder: undefined };
-    const reply = await this.call<Completed>(path, body);
+    const refund = reversedKey(operation);
+    const body = { secret: '', ...holder, ...operation, refund, holder: undefined };
+    const reply = await this.call<Completed>(refund ? 'reverse-refund' : path, body);
     return reply.kind === 'ok' && reply.value.key !== operation.key ? { kind: 'unknown' } : reply;
   }
 

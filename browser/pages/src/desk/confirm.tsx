@@ -2,7 +2,7 @@ import { parseAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Address, Button, Card, Money, Notice, Party, Screen, useFormat } from '../common/index.js';
-import type { Account, Payable, Transaction } from './api.js';
+import { type Account, type Payable, reversedKey, type Transaction } from './api.js';
 import { useCardText } from './card-text.js';
 import type { Start } from './session.js';
 import { useTextFor } from './text.js';
@@ -41,7 +41,7 @@ export function ConfirmScreen(props: {
   onBack: () => void;
 }): VNode {
   const { draft } = props;
-  const t = useTextFor(undefined, draft.onTerminal);
+  const t = useTextFor(undefined, draft.onTerminal, reversedKey(draft) !== undefined);
   const [title, hint, button] = {
     TOP_UP: [t.confirmTopUp, t.confirmTopUpHint, t.confirmTopUpButton] as const,
     CASH_OUT: [t.confirmCashOut, t.confirmCashOutHint, t.confirmCashOutButton] as const,

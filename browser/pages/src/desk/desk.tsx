@@ -16,11 +16,12 @@ import {
   useLink,
   useSite,
 } from '../common/index.js';
-import type { Entry, Holder, Operation } from './api.js';
+import { type Entry, type Holder, type Operation, reversalOf, type Transaction } from './api.js';
 import { FindCardScreen } from './card-holder.js';
 import { useCardText } from './card-text.js';
 import { CardScreen } from './card.js';
 import { cardOf, CodeScanner, walletOf } from './code-scanner.js';
+import { ConfirmScreen } from './confirm.js';
 import { CorrectionScreen } from './correction.js';
 import { OperationScreen } from './operation.js';
 import { QueryScreen, useQuery } from './query.js';
@@ -36,6 +37,7 @@ type View = Readonly<
   | { name: 'card'; holder: Holder; topUp?: string }
   | { name: 'visitor'; code: VisitorCode }
   | { name: 'correction'; address: string; topUp?: string }
+  | { name: 'reversal'; refund: Transaction; draft: Transaction }
   | { name: 'operation'; operation: Operation; isNew: boolean; isEarlier: boolean }
 >;
 
@@ -103,8 +105,14 @@ export function Desk({ session }: { session: Session }): VNode {
     setView({ name: 'operation', operation, isNew, isEarlier: false });
   };
 
-  const correct = ({ address, serial, key: topUp }: Entry): void =>
-    setView(serial ? { name: 'scan', topUp } : { name: 'correction', address, topUp });
+  const reverse = (refund: Transaction): void =>
+    setView({ name: 'reversal', refund, draft: reversalOf(refund) });
+
+  function correct(entry: Entry): void {
+    const { kind, address, serial, key: topUp } = entry;
+    if (kind !== 'TOP_UP') reverse(entry);
+    else setView(serial ? { name: 'scan', topUp } : { name: 'correction', address, topUp });
+  }
 
   switch (view.name) {
     case 'loading':
@@ -174,6 +182,18 @@ export function Desk({ session }: { session: Session }): VNode {
           onBack={goHome}
         />
       );
+    case 'reversal':
+      return (
+        <ConfirmScreen
+          draft={view.draft}
+          token={session.token}
+          // The instruction to refund goes first, so that no reload shows it after its reversal.
+          start={(draft, isNew) =>
+            session.outbox.remove(view.refund).then(() => start(draft, isNew))
+          }
+          onBack={goHome}
+        />
+      );
     case 'shift':
       return <ShiftScreen session={session} start={start} onCorrect={correct} onBack={goHome} />;
     case 'operation':
@@ -188,6 +208,7 @@ export function Desk({ session }: { session: Session }): VNode {
             isEarlier={view.isEarlier || waiting !== undefined}
             waiting={waiting}
             onDone={goHome}
+            onDeclined={reverse}
           />
         </DefaultBack.Provider>
       );
@@ -203,7 +224,7 @@ function Home({
   session: Session;
   onOpen: (view: View) => void;
   onCode: (text: string) => void;
-  onCorrect: (topUp: Entry) => void;
+  onCorrect: (entry: Entry) => void;
 }): VNode {
   const t = useText();
   const { find } = useCardText();

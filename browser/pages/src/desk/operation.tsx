@@ -13,7 +13,14 @@ import {
   useFormat,
   useResume,
 } from '../common/index.js';
-import { type Completed, isCardChange, type Operation, type Transaction } from './api.js';
+import {
+  type Completed,
+  isCardChange,
+  isTerminalRefund,
+  type Operation,
+  reversedKey,
+  type Transaction,
+} from './api.js';
 import { useChangedTitle } from './card-text.js';
 import { AccountName, CardName, successorSerial } from './confirm.js';
 import type { Result } from './outbox.js';
@@ -62,11 +69,17 @@ export function OperationScreen(props: {
   /** The pickup code that opens once this operation is closed. */
   waiting: Pickup | undefined;
   onDone: () => void;
+  onDeclined: (refund: Transaction) => void;
 }): VNode {
   const { session, operation, isNew, isEarlier, onDone } = props;
   const onTerminal = 'onTerminal' in operation && operation.onTerminal;
-  const t = useTextFor('serial' in operation ? operation.serial : undefined, onTerminal);
-  const group = isCardChange(operation) ? 'CARD' : operation.kind;
+  const isReversal = reversedKey(operation) !== undefined;
+  const t = useTextFor(
+    'serial' in operation ? operation.serial : undefined,
+    onTerminal,
+    isReversal,
+  );
+  const group = isCardChange(operation) || isReversal ? 'NO_CASH' : operation.kind;
   const wording = onTerminal && group === 'CASH_OUT' ? 'TERMINAL_REFUND' : group;
   const unknownHint = useUnknownHint()[onTerminal && group === 'TOP_UP' ? 'TERMINAL' : wording];
   const refusedTitle = useRefusedTitle()[wording];
@@ -186,12 +199,18 @@ export function OperationScreen(props: {
       </Screen>
     );
   }
+  const declined = operation.kind !== 'CLOSE_SHIFT' && isTerminalRefund(operation) && (
+    <Button kind="quiet" onClick={() => props.onDeclined(operation)}>
+      {t.declined}
+    </Button>
+  );
   if (operation.kind === 'CASH_OUT' && isEarlier) {
     return (
       <EarlierCashOut
         {...props}
         operation={operation}
         completed={result.completed}
+        declined={declined}
         onClose={acknowledge}
       />
     );
@@ -207,7 +226,15 @@ export function OperationScreen(props: {
   }
   if (operation.kind === 'CORRECTION') {
     return (
-      <Screen title={t.corrected} actions={<Button onClick={acknowledge}>{t.done}</Button>}>
+      <Screen
+        title={t.corrected}
+        actions={
+          <>
+            {declined}
+            <Button onClick={acknowledge}>{t.done}</Button>
+          </>
+        }
+      >
         {earlier}
         <Outcome kind="success">
           {subject}
@@ -222,7 +249,12 @@ export function OperationScreen(props: {
   return (
     <Screen
       title={isTopUp ? t.toppedUp : t.handOut}
-      actions={<Button onClick={acknowledge}>{isTopUp ? t.done : t.handedOut}</Button>}
+      actions={
+        <>
+          {declined}
+          <Button onClick={acknowledge}>{isTopUp ? t.done : t.handedOut}</Button>
+        </>
+      }
     >
       {earlier}
       {!isTopUp && repeat && <Notice kind="warning">{t.handOutOnce}</Notice>}
@@ -242,6 +274,7 @@ function EarlierCashOut(props: {
   operation: Transaction;
   completed: Completed;
   waiting: Pickup | undefined;
+  declined: VNode | false;
   onClose: () => Promise<void>;
 }): VNode {
   const { session, operation, completed, waiting } = props;
@@ -252,9 +285,12 @@ function EarlierCashOut(props: {
     <Screen
       title={t.earlierCashOut}
       actions={
-        <Button kind="secondary" onClick={props.onClose}>
-          {t.closeEarlier}
-        </Button>
+        <>
+          {props.declined}
+          <Button kind="secondary" onClick={props.onClose}>
+            {t.closeEarlier}
+          </Button>
+        </>
       }
     >
       <Notice kind="warning">

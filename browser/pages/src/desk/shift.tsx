@@ -14,7 +14,15 @@ import {
   Screen,
   useFormat,
 } from '../common/index.js';
-import { newKey, type Entry, type Shift, type Totals, type Transaction } from './api.js';
+import {
+  isTerminalRefund,
+  newKey,
+  reversedKey,
+  type Entry,
+  type Shift,
+  type Totals,
+  type Transaction,
+} from './api.js';
 import { AccountName } from './confirm.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
@@ -58,25 +66,26 @@ function Cash({ transaction, token }: { transaction: Transaction; token: Token }
 
 const TITLES = { TOP_UP: 'topUp', CASH_OUT: 'cashOut', CORRECTION: 'correction' } as const;
 
-/** With `onCorrect`, the row of a top-up opens its correction. */
+/** With `onCorrect`, the row of a top-up opens its correction, and that of a refund its reversal. */
 export function EntryRow(props: {
   entry: Entry;
   token: Token;
-  onCorrect?: (topUp: Entry) => void;
+  onCorrect?: (entry: Entry) => void;
 }): VNode {
   const { entry, token } = props;
-  const onCorrect = entry.kind === 'TOP_UP' ? props.onCorrect : undefined;
+  const onCorrect =
+    entry.kind === 'TOP_UP' || isTerminalRefund(entry) ? props.onCorrect : undefined;
   const t = useText();
   const format = useFormat();
   return (
     <Row
-      title={t[TITLES[entry.kind]]}
+      title={reversedKey(entry) ? t.reversal : t[TITLES[entry.kind]]}
       onClick={onCorrect && (() => onCorrect(entry))}
       detail={
         <>
           {format.time(entry.atMillis)}
           {entry.onTerminal && ` · ${t.byBankCard}`}
-          {onCorrect && ` · ${t.tapToCorrect}`}
+          {onCorrect && ` · ${entry.kind === 'TOP_UP' ? t.tapToCorrect : t.tapIfDeclined}`}
           <br />
           <AccountName account={entry} />
         </>
@@ -111,7 +120,7 @@ export function ShiftScreen({
 }: {
   session: Session;
   start: Start;
-  onCorrect: (topUp: Entry) => void;
+  onCorrect: (entry: Entry) => void;
   onBack: () => void;
 }): VNode {
   const { token } = session;
@@ -206,7 +215,12 @@ export function ShiftScreen({
           <h2>{t.recent}</h2>
           <List>
             {recent.map((each) => (
-              <EntryRow key={each.key} entry={each} token={token} onCorrect={onCorrect} />
+              <EntryRow
+                key={each.key}
+                entry={each}
+                token={token}
+                onCorrect={recent.map(reversedKey).includes(each.key) ? undefined : onCorrect}
+              />
             ))}
           </List>
         </>

@@ -121,8 +121,10 @@ export const useText = defineText(
     terminalRefunded: 'Of that, refunds to bank cards',
     refundOnTerminal: 'Refund to the bank card',
     paidByBankCard: (amount: string) => `Up to ${amount} can go back to the visitor’s bank card.`,
-    terminalRefundHint:
-      'Refund this amount to the bank card that paid. Give no cash. If the terminal refuses, call the organiser.',
+    terminalRefundHint: 'Refund this amount to the bank card that paid. Give no cash.',
+    declined: 'The terminal declined',
+    tapIfDeclined: 'Tap if declined',
+    reversal: 'Declined refund',
     drawerShort: 'Your drawer may not hold this much. Look first, or ask the organiser for cash.',
     terminalDifference: 'Difference of the card terminal',
     emptyDrawer: 'The drawer is empty',
@@ -261,7 +263,10 @@ export const useText = defineText(
     refundOnTerminal: 'Auf die Bankkarte erstatten',
     paidByBankCard: (amount) => `Bis zu ${amount} können auf die Bankkarte des Gasts zurückgehen.`,
     terminalRefundHint:
-      'Erstatten Sie diesen Betrag auf die Bankkarte, mit der bezahlt wurde. Geben Sie kein Bargeld heraus. Lehnt das Terminal ab, rufen Sie den Veranstalter.',
+      'Erstatten Sie diesen Betrag auf die Bankkarte, mit der bezahlt wurde. Geben Sie kein Bargeld heraus.',
+    declined: 'Terminal hat abgelehnt',
+    tapIfDeclined: 'Bei Ablehnung tippen',
+    reversal: 'Rückbuchung',
     drawerShort:
       'So viel ist womöglich nicht in Ihrer Kasse. Sehen Sie erst nach, oder bitten Sie den Veranstalter um Bargeld.',
     terminalDifference: 'Differenz des Kartenterminals',
@@ -319,13 +324,44 @@ const useOnTerminalText = defineText(
   },
 );
 
+/** What replaces the words about a top-up if it reverses a declined refund. */
+const useReversalText = defineText(
+  {
+    confirmTopUp: 'Refund declined?',
+    confirmTopUpHint:
+      'Go on only if the terminal has declined this refund. If you are unsure, check its receipts first. Do not charge the bank card.',
+    confirmTopUpButton: 'Put the money back',
+    toppedUp: 'Money put back',
+    toppedUpHint:
+      'The visitor has this balance again. Give no cash now. To pay it out, start a new cash-out.',
+    returnCash: 'Give no cash. Call the organiser.',
+  },
+  {
+    confirmTopUp: 'Erstattung abgelehnt?',
+    confirmTopUpHint:
+      'Fahren Sie nur fort, wenn das Terminal diese Erstattung abgelehnt hat. Prüfen Sie im Zweifel erst seine Belege. Belasten Sie die Bankkarte nicht.',
+    confirmTopUpButton: 'Guthaben zurückbuchen',
+    toppedUp: 'Zurückgebucht',
+    toppedUpHint:
+      'Der Gast hat dieses Guthaben wieder. Geben Sie jetzt kein Bargeld heraus. Beginnen Sie dafür eine neue Auszahlung.',
+    returnCash: 'Geben Sie kein Bargeld heraus. Rufen Sie den Veranstalter.',
+  },
+);
+
 /** The texts for a card with this serial or for a wallet, and for cash or a bank card. */
 export function useTextFor(
   serial: string | undefined,
   onTerminal = false,
+  isReversal = false,
 ): ReturnType<typeof useText> {
   const [text, onCard, byBankCard] = [useText(), useOnCardText(), useOnTerminalText()];
-  return { ...text, ...(serial !== undefined && onCard), ...(onTerminal && byBankCard) };
+  const reversal = useReversalText();
+  return {
+    ...text,
+    ...(serial !== undefined && onCard),
+    ...(onTerminal && byBankCard),
+    ...(isReversal && reversal),
+  };
 }
 
 /** What to do while the outcome is unknown, by kind of operation. */
@@ -337,7 +373,7 @@ export const useUnknownHint = defineText(
     TERMINAL_REFUND: 'Do not refund anything on the terminal yet.',
     CORRECTION: 'Do not give back any cash yet.',
     CLOSE_SHIFT: 'The shift may not be closed yet.',
-    CARD: 'Ask the visitor to wait.',
+    NO_CASH: 'Ask the visitor to wait.',
   },
   {
     TOP_UP: 'Behalten Sie das Geld und geben Sie diese Aufladung nicht erneut ein.',
@@ -347,7 +383,7 @@ export const useUnknownHint = defineText(
     TERMINAL_REFUND: 'Erstatten Sie am Terminal noch nichts.',
     CORRECTION: 'Geben Sie noch kein Geld zurück.',
     CLOSE_SHIFT: 'Die Schicht ist möglicherweise noch nicht abgeschlossen.',
-    CARD: 'Bitten Sie den Gast zu warten.',
+    NO_CASH: 'Bitten Sie den Gast zu warten.',
   },
 );
 
@@ -359,7 +395,7 @@ export const useRefusedTitle = defineText(
     TERMINAL_REFUND: 'Do not refund',
     CORRECTION: 'Give back no cash',
     CLOSE_SHIFT: 'Shift not closed',
-    CARD: 'Not done',
+    NO_CASH: 'Not done',
   },
   {
     TOP_UP: 'Nicht aufgeladen',
@@ -367,7 +403,7 @@ export const useRefusedTitle = defineText(
     TERMINAL_REFUND: 'Nicht erstatten',
     CORRECTION: 'Nichts zurückgeben',
     CLOSE_SHIFT: 'Schicht noch offen',
-    CARD: 'Nicht ausgeführt',
+    NO_CASH: 'Nicht ausgeführt',
   },
 );
 
@@ -383,6 +419,8 @@ export const useRefusalReason = defineText(
       'This withdrawal has already been paid, is on hold, or is out of date. Scan again.',
     NOT_REFUNDABLE:
       'This is more than the visitor has paid by bank card. Scan again, and pay cash.',
+    NOT_REVERSIBLE:
+      'This refund has already been put back, its shift is closed, or the organiser has not finished an upgrade.',
     KEY_REUSED: 'The reference was already used for something else. Tell the operator.',
     HOLDER_UNPROVEN: 'This needs the card’s PIN or the code on its stub. Open the card again.',
     OTHER_CURRENCY: 'Cards are in another currency. Send the visitor to another cashier.',
@@ -417,6 +455,8 @@ export const useRefusalReason = defineText(
       'Diese Auszahlung ist bereits erfolgt, gesperrt oder überholt. Scannen Sie noch einmal.',
     NOT_REFUNDABLE:
       'So viel hat der Gast nicht per Bankkarte bezahlt. Scannen Sie noch einmal und zahlen Sie bar aus.',
+    NOT_REVERSIBLE:
+      'Diese Erstattung ist schon zurückgebucht, ihre Schicht ist beendet, oder der Veranstalter hat ein Upgrade nicht abgeschlossen.',
     KEY_REUSED: 'Die Referenz wurde bereits anders verwendet. Informieren Sie den Veranstalter.',
     HOLDER_UNPROVEN:
       'Dafür ist die PIN oder der Code auf dem Abschnitt nötig. Öffnen Sie die Karte erneut.',

@@ -67,6 +67,8 @@ public final class CashFlow {
       UNION ALL SELECT 'TO_STALLS', journal.channel, SUM(journal.amount)
         FROM payee JOIN withdrawal ON withdrawal.account = payee.account JOIN journal ON withdrawal_id = withdrawal.id
         WHERE journal.token = ? AND kind = 'PAYOUT' GROUP BY journal.channel
+      UNION ALL SELECT 'DECLINED', '', SUM(reversal.units) FROM desk_entry AS reversal JOIN desk_entry AS refund ON refund.request_key = reversal.top_up
+        WHERE reversal.top_up <> '' AND reversal.token = ? AND refund.kind = 'CASH_OUT' AND refund.is_missing = 0
       UNION ALL SELECT 'CREW_IN', '', SUM(amount) FROM journal WHERE debit = '%1$s' AND token = ?
       UNION ALL SELECT 'CREW_OUT', '', SUM(amount) FROM journal WHERE credit = '%1$s' AND token = ?
       UNION ALL SELECT 'DONATED', '', SUM(amount) FROM journal WHERE credit = '%2$s' AND token = ?
@@ -97,7 +99,7 @@ public final class CashFlow {
     CashFlow flow = new CashFlow();
     ledger
         .transactions()
-        .query(SUMS, Row::of, token, token, token, token, token, token, token, token)
+        .query(SUMS, Row::of, token, token, token, token, token, token, token, token, token)
         .forEach(flow::add);
     return flow;
   }
@@ -125,6 +127,8 @@ public final class CashFlow {
       }
       case "TO_STALLS" ->
           add(toVisitors, -units).add(isCash ? Item.STALLS_CASH_OUT : Item.STALLS_BANK_OUT, units);
+      // A refund that the terminal has declined and the top-up that reverses it cancel out.
+      case "DECLINED" -> terminalRefundUnits -= splitOff(Item.TERMINAL_IN, units);
       case "CREW_IN" -> crewInUnits = splitOff(Item.AID_IN, units);
       case "CREW_OUT" -> crewOutUnits = splitOff(toVisitors, units);
       case "DONATED" -> donatedUnits = splitOff(toVisitors, units);

@@ -24,6 +24,7 @@ final class Cashier {
   final String name;
   private final EventWorld world;
   private final SplittableRandom random;
+  private final SplittableRandom terminalRandom;
   private String login = "";
   private long limitUnits;
   private long shift = 1;
@@ -44,6 +45,7 @@ final class Cashier {
     this.world = world;
     this.name = name;
     random = world.random(name);
+    terminalRandom = world.random(name + " terminal");
     limitUnits = random.nextBoolean() ? 90_00 : 1000_00;
   }
 
@@ -133,11 +135,11 @@ final class Cashier {
   /** Pays a cash-out or a correction that the gateway grants, in cash or on the card terminal. */
   void payOut(Party visitor, Call request) {
     long units = units(request.body(), "units");
-    boolean isRefund =
-        !request.body().has("topUp")
-            && visitor.terminalUnits > 0
-            && random.nextBoolean()
-            && refundOnTerminal(request);
+    Call refund =
+        !request.body().has("topUp") && visitor.terminalUnits > 0 && random.nextBoolean()
+            ? onTerminal(request)
+            : null;
+    boolean isRefund = refund != null && world.site.change(refund).isDone();
     if (!isRefund && !world.site.change(request).isDone()) {
       return;
     }
@@ -145,10 +147,16 @@ final class Cashier {
         .claim(
             request.body().required("address").asString(), units(request.body(), "sequenceNumber"))
         .payInCash();
-    if (isRefund) {
+    boolean isTerminalCorrection =
+        terminalTopUps.contains(request.body().path("topUp").asString(""));
+    if ((isRefund || isTerminalCorrection)
+        && world.strikes(Fault.MISTAKES, 4, terminalRandom)
+        && reverse(refund == null ? request : refund)) {
+      visitor.receiveAsBalance(units);
+    } else if (isRefund) {
       terminalUnits -= units;
       visitor.receiveTerminalRefund(units);
-    } else if (terminalTopUps.contains(request.body().path("topUp").asString(""))) {
+    } else if (isTerminalCorrection) {
       terminalUnits -= units;
       visitor.receiveOnBankCard(units);
     } else {
@@ -157,11 +165,34 @@ final class Cashier {
     }
   }
 
-  private boolean refundOnTerminal(Call cashOut) {
+  private Call onTerminal(Call cashOut) {
     Call refund = call("cash-out");
     refund.body().setAll(cashOut.body());
     refund.body().put("key", world.site.key()).put("onTerminal", true);
-    return world.site.change(refund).isDone();
+    return refund;
+  }
+
+  /** Reverses a declined refund. If that is refused, a second try on the terminal succeeds. */
+  private boolean reverse(Call refund) {
+    LimitChecker.Use use =
+        refund.body().has("topUp") ? world.limits.begin(name, units(refund.body(), "units")) : null;
+    Reply reply = world.site.change(reversal(refund));
+    if (use != null) {
+      world.limits.endTopUp(name, use, reply, limitUnits);
+    } else if (!refund.body().has("serial")) {
+      var _ = reply.required();
+    }
+    if (reply.isDone()) {
+      world.site.requireRefused(reversal(refund));
+    }
+    return reply.isDone();
+  }
+
+  private Call reversal(Call refund) {
+    String refundKey = refund.body().required("key").asString();
+    Call reversal = call("reverse-refund", "key", world.site.key(), "refund", refundKey);
+    reversal.body().setAll(refund.body().deepCopy().retain("address", "units", "serial"));
+    return reversal;
   }
 
   /** Does something that needs the drawer or the login to itself, unless a visitor is waiting. */

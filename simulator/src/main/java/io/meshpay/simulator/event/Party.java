@@ -64,6 +64,13 @@ final class Party {
     checkBankCard();
   }
 
+  /** Takes a withdrawal back as balance, because the card terminal has declined its refund. */
+  void receiveAsBalance(long units) {
+    world.log(name, "gets a declined refund of %d back", units);
+    receive(units);
+    creditUnits += units;
+  }
+
   private void checkBankCard() {
     if (terminalUnits < terminalCorrectionUnits) {
       throw Invariant.NO_OVERPAYMENT.violation(

@@ -127,6 +127,26 @@ public sealed interface CashierRequest {
   }
 
   /**
+   * Puts a cash-out or correction back on its account, because the card terminal has declined the
+   * refund. Its entry is a top-up by bank card, which neither the end of sales nor the balance cap
+   * refuses. Only the refund's cashier can reverse it, once, in the same shift, and after an
+   * upgrade is finalized; otherwise the refusal is {@code NOT_REVERSIBLE}.
+   *
+   * @param refund its key; the following fields must equal its own
+   */
+  record ReverseRefund(
+      @HexKey String key,
+      @HexKey String refund,
+      PublicKey address,
+      @Decimal long units,
+      @Nullable String serial)
+      implements Request<Completed>, CashierRequest {
+    public ReverseRefund {
+      requireMoney(address, units, serial);
+    }
+  }
+
+  /**
    * Describes a card. A wrong PIN or stub code counts as a guess. One of {@code card}, {@code
    * serial} and {@code recipient} names the card.
    */
@@ -277,7 +297,8 @@ public sealed interface CashierRequest {
    * @param units the cash that moved, or a cashier's limit; otherwise 0
    * @param sequenceNumber that of a withdrawal, or the shift that an organiser has named; otherwise
    *     0
-   * @param topUp the key of the top-up that a correction reduces
+   * @param topUp the key of the top-up that a correction reduces, or of the declined refund that a
+   *     top-up reverses
    * @param onTerminal true if the money has moved on the card terminal, and otherwise absent
    * @param terminalUnits the card terminal's total, if a closing or a count has one
    */

@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
@@ -24,11 +25,12 @@ import io.meshpay.site.contract.CashierRequest.EntryKind;
 import io.meshpay.site.contract.DeskNodeRequest.CashierLogin;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What cashiers do: top-ups, cash-outs, corrections and closing a shift.
+ * What cashiers do: top-ups, cash-outs, corrections, reversals and closing a shift.
  *
  * <ul>
  *   <li>Limit, credit and drawer are one transaction, so concurrent top-ups cannot exceed the limit
@@ -80,6 +82,54 @@ final class Desk {
                 return () -> book(desk.authenticate(login), draft, request.card(), roomUnits);
               });
     }
+    return completeTopUp(outcome);
+  }
+
+  /** The withdrawal is settled and stays paid, so a new credit from the terminal offsets it. */
+  Completed reverseRefund(String login, CashierRequest.ReverseRefund request)
+      throws SiteRefusal, LedgerException, IOException {
+    DeskEntry draft =
+        new EntryDraft(EntryKind.TOP_UP, request.key(), desk.authenticate(login))
+            .address(Address.format(request.address()))
+            .units(request.units())
+            .serial(request.serial())
+            .topUp(request.refund())
+            .onTerminal(true)
+            .build();
+    return completeTopUp(
+        desk.perform(
+            draft,
+            _ -> {
+              host.ledgerCheck().requireNotBehind();
+              return () -> book(desk.authenticate(login), draft, null, null);
+            }));
+  }
+
+  /** Returns the refund that a top-up reverses, or null if it is an ordinary top-up. */
+  private @Nullable DeskEntry reversedRefund(DeskEntry draft) throws SiteRefusal, LedgerException {
+    String key = draft.topUp();
+    if (key == null) {
+      return null;
+    }
+    DeskRecord refund = desk.tables().find(key);
+    if (refund == null
+        || !queries.level().allows(FormatLevel.V1_2)
+        || !refund.isPayout()
+        || refund.channel() != Channel.TERMINAL
+        || !refund.entry().cashier().equals(draft.cashier())
+        || refund.shift() != desk.tables().openShift(draft.cashier())
+        || !refund.entry().address().equals(draft.address())
+        || !Objects.equals(refund.entry().serial(), draft.serial())
+        || refund.entry().units() != draft.units()
+        || desk.tables().correctedUnits(key) > 0) {
+      throw new SiteRefusal(
+          "NOT_REVERSIBLE",
+          "you can reverse a refund on the terminal only once, in your own open shift, and after an upgrade is finalized; check the account's balance");
+    }
+    return refund.entry();
+  }
+
+  private Completed completeTopUp(Requests.Outcome<DeskRecord> outcome) {
     host.onCreditBooked().run();
     return new Completed(
         outcome.reply().entry(), outcome.isRepeat(), awaitArrival(outcome.reply()), null);
@@ -88,6 +138,7 @@ final class Desk {
   private DeskRecord book(
       CashierLogin cashier, DeskEntry draft, @Nullable String card, @Nullable Long roomUnits)
       throws SiteRefusal, LedgerException {
+    DeskEntry reversed = reversedRefund(draft);
     long remainingUnits = desk.remainingUnits(cashier);
     DeskRecord record = desk.add(draft);
     Credit credit = record.credit();
@@ -110,7 +161,7 @@ final class Desk {
       return record;
     }
     Token token = queries.token(cashier);
-    if (host.hasSalesEnded()) {
+    if (reversed == null && host.hasSalesEnded()) {
       throw new SiteRefusal("SALES_ENDED", "sales have ended, so the desk only pays out");
     }
     if (record.channel() == Channel.TERMINAL && !host.hasTerminal()) {
@@ -119,7 +170,9 @@ final class Desk {
     if (draft.serial() != null) {
       cards.admitTopUp(draft, card);
     }
-    if (draft.units() > remainingUnits) {
+    // A correction has freed its part of the limit, so its reversal takes that again.
+    boolean isLimited = reversed == null || reversed.kind() == EntryKind.CORRECTION;
+    if (isLimited && draft.units() > remainingUnits) {
       throw new SiteRefusal(
           "LIMIT_EXCEEDED",
           "the top-up exceeds your limit for 24 hours: %s %s remain"

@@ -95,6 +95,7 @@ public final class DeskOperations {
         .serve(CashierRequest.TopUp.class, desk::topUp)
         .serve(CashierRequest.CashOut.class, onCards(desk::cashOut))
         .serve(CashierRequest.Correct.class, onCards(desk::correct))
+        .serve(CashierRequest.ReverseRefund.class, desk::reverseRefund)
         .serve(CashierRequest.Card.class, onCards(queries::card))
         .serve(CashierRequest.ChangeCard.class, onCards(desk::changeCard))
         .serve(CashierRequest.CloseShift.class, desk::closeShift)

@@ -114,9 +114,17 @@ record DeskTables(TransactionRunner transactions) {
     return transactions.number(
         """
         SELECT COUNT(*) FROM desk_entry WHERE cashier = ? AND kind = ? AND shift = ? AND EXISTS (SELECT 1 FROM credit
-            WHERE request_id = 'desk:' || COALESCE(NULLIF(top_up, ''), request_key) AND channel = 'TERMINAL')""",
+            WHERE request_id = 'desk:' || CASE kind WHEN 'TOP_UP' THEN request_key ELSE top_up END AND channel = 'TERMINAL')""",
         cashier,
         kind.name(),
+        shift);
+  }
+
+  /** Returns a shift's cash-outs and corrections that were reversed. */
+  List<DeskRecord> reversed(String cashier, long shift) throws LedgerException {
+    return select(
+        "request_key IN (SELECT top_up FROM desk_entry WHERE cashier = ? AND kind = 'TOP_UP' AND shift = ?)",
+        cashier,
         shift);
   }
 
@@ -171,13 +179,14 @@ record DeskTables(TransactionRunner transactions) {
 
   /**
    * Returns a cashier's top-ups after a steady time. A correction reduces only its own top-up, so
-   * that of an older one frees nothing.
+   * that of an older one frees nothing. The reversal of a cash-out does not count.
    */
   long toppedUpUnits(String cashier, long sinceMillis) throws LedgerException {
     return transactions.number(
         """
         SELECT SUM(units - (SELECT COALESCE(SUM(units), 0) FROM desk_entry WHERE top_up <> '' AND top_up = paid.request_key))
-        FROM desk_entry AS paid WHERE cashier = ? AND kind = 'TOP_UP' AND steady_millis > ?""",
+        FROM desk_entry AS paid WHERE cashier = ? AND kind = 'TOP_UP' AND steady_millis > ?
+          AND NOT EXISTS (SELECT 1 FROM desk_entry WHERE request_key = paid.top_up AND kind = 'CASH_OUT')""",
         cashier,
         sinceMillis);
   }

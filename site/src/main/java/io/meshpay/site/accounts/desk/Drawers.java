@@ -38,6 +38,11 @@ record Drawers(DeskTables tables, Journal journal) {
         charged.isEmpty() ? 0 : tables.countOnTerminal(cashier, shift, EntryKind.CORRECTION);
     long refundUnits = -sum(charged, Kind.PAYOUT, Kind.OVERPAYMENT);
     long terminalRefunds = refundUnits == 0 ? 0 : tables.countTerminalRefunds(cashier, shift);
+    // The terminal's own report has neither a declined refund nor its reversal.
+    List<DeskRecord> declined = charged.isEmpty() ? List.of() : tables.reversed(cashier, shift);
+    for (DeskRecord each : declined) {
+      refundUnits -= each.entry().kind() == EntryKind.CASH_OUT ? each.entry().units() : 0;
+    }
     Long terminalUnits = terminalUnits(closings);
     return new ShiftTotals(
         shift,
@@ -59,7 +64,7 @@ record Drawers(DeskTables tables, Journal journal) {
         charged.isEmpty()
             ? null
             : new CashierRequest.TerminalTotals(
-                terminalTopUps,
+                Math.max(0, terminalTopUps - declined.size()),
                 expectedUnits(charged),
                 terminalUnits,
                 terminalUnits == null ? null : sum(charged, Kind.DIFFERENCE),

@@ -394,6 +394,37 @@ final class DeskGuardsTest extends SiteFixture {
   }
 
   @Test
+  void aDeclinedCorrectionIsReversedWithinTheLimitEvenAfterTheEndOfSales() throws Exception {
+    hasTerminal = true;
+    start();
+    Correct declined = correction(call(ANNA, terminalTopUp(100_00)).entry().key(), WALLET, 4_00);
+    call(ANNA, declined);
+    call(ANNA, topUp(1));
+    call(ORGANISER, new StallRequest.EndSales(null, true));
+    assertRefused("LIMIT_EXCEEDED", ANNA, reversal(declined));
+    call(ORGANISER, new DrawerRequest.LimitCashier(key(), "anna", 100_01));
+    call(ANNA, reversal(declined));
+
+    assertEquals(0, call(ANNA, new CashierRequest.Shift()).remainingUnits());
+    assertEquals(100_00, accountBalance(Posting.terminal("anna", 1)));
+    assertEquals(100_00, CashFlow.read(ledger(), "USD").units(CashFlow.Item.TERMINAL_IN));
+  }
+
+  @Test
+  void aReversalNeedsAFinalizedUpgrade() throws Exception {
+    hasTerminal = true;
+    startUnfinalized();
+    Correct declined = correction(call(ANNA, terminalTopUp(10_00)).entry().key(), WALLET, 4_00);
+    call(ANNA, declined);
+
+    assertRefused("NOT_REVERSIBLE", ANNA, reversal(declined));
+  }
+
+  private CashierRequest.ReverseRefund reversal(Correct declined) {
+    return new CashierRequest.ReverseRefund(key(), declined.key(), WALLET, declined.units(), null);
+  }
+
+  @Test
   void aLostTerminalRefundIsReportedAsOneAndIsNotReturnedAgain() throws Exception {
     hasTerminal = true;
     start();
