@@ -160,6 +160,11 @@ final class Desk {
       desk.reassign(record);
       return record;
     }
+    if (reversed != null && desk.tables().hasRecoveredCreditAfter(reversed)) {
+      throw new SiteRefusal(
+          "NOT_REVERSIBLE",
+          "a restore has found a later credit of this amount, which may be the reversal; check the account's balance, and top it up by bank card if the money is missing");
+    }
     Token token = queries.token(cashier);
     if (reversed == null && host.hasSalesEnded()) {
       throw new SiteRefusal("SALES_ENDED", "sales have ended, so the desk only pays out");

@@ -128,6 +128,19 @@ record DeskTables(TransactionRunner transactions) {
         shift);
   }
 
+  /** Returns whether a restore after a refund has found an unidentified credit that offsets it. */
+  boolean hasRecoveredCreditAfter(DeskEntry refund) throws LedgerException {
+    return transactions.exists(
+        """
+        SELECT 1 FROM credit JOIN journal ON credit_id = credit.id
+        WHERE account = ? AND credit.amount = ? AND credit.channel = 'RECOVERED' AND journal.id > (
+          SELECT MIN(earlier.id) FROM withdrawal JOIN journal AS earlier ON earlier.withdrawal_id = withdrawal.id
+          WHERE withdrawal.account = credit.account AND withdrawal.number = ?)""",
+        refund.address(),
+        refund.units(),
+        refund.sequenceNumber());
+  }
+
   long countTerminalRefunds(String cashier, long shift) throws LedgerException {
     return select("cashier = ? AND kind = 'CASH_OUT' AND shift = ?", cashier, shift).stream()
         .filter(each -> each.entry().onTerminal() != null)

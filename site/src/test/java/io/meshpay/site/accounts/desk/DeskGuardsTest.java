@@ -420,6 +420,26 @@ final class DeskGuardsTest extends SiteFixture {
     assertRefused("NOT_REVERSIBLE", ANNA, reversal(declined));
   }
 
+  @Test
+  void aReversalThatOnlyTheMeshRemembersIsNotMadeAgain() throws Exception {
+    hasTerminal = true;
+    start();
+    String topUp = call(ANNA, terminalTopUp(20_00)).entry().key();
+    Correct reversed = correction(topUp, WALLET, 4_00);
+    call(ANNA, reversed);
+    Correct otherAmount = correction(topUp, WALLET, 3_00);
+    call(ANNA, otherAmount);
+    Credit lost = new Credit("lost", Address.format(WALLET), "USD", 4_00, "");
+    ledger().book(List.of(lost), Channel.RECOVERED, Channel.RECOVERED.account());
+    Correct afterRestore = correction(topUp, WALLET, 4_00);
+    call(ANNA, afterRestore);
+
+    assertRefused("NOT_REVERSIBLE", ANNA, reversal(reversed));
+    call(ANNA, reversal(otherAmount));
+    call(ANNA, reversal(afterRestore));
+    assertEquals(16_00, accountBalance(Posting.terminal("anna", 1)));
+  }
+
   private CashierRequest.ReverseRefund reversal(Correct declined) {
     return new CashierRequest.ReverseRefund(key(), declined.key(), WALLET, declined.units(), null);
   }
