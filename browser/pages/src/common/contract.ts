@@ -298,6 +298,7 @@ export declare namespace CashierRequest {
     refund: string;
     address: string;
     units: Decimal;
+    sequenceNumber: Decimal;
     serial?: string;
   }
   interface Shift {}

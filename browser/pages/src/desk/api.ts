@@ -128,15 +128,15 @@ export const isTerminalRefund = ({ kind, onTerminal }: Transaction): boolean =>
   kind !== 'TOP_UP' && onTerminal === true;
 
 /** The top-up that puts a declined refund back on its account. */
-export const reversalOf = ({ key, address, serial, units }: Transaction): Transaction => ({
+export const reversalOf = (refund: Transaction): Transaction => ({
   kind: 'TOP_UP',
   key: newKey(),
-  address,
-  serial,
-  units,
-  sequenceNumber: 0n,
+  address: refund.address,
+  serial: refund.serial,
+  units: refund.units,
+  sequenceNumber: refund.sequenceNumber,
   onTerminal: true,
-  topUp: key,
+  topUp: refund.key,
 });
 
 export const reversedKey = (operation: Operation): string | undefined =>

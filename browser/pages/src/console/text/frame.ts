@@ -337,6 +337,8 @@ export const useRefusalReason = defineText(
     NO_BANK_ACCOUNT: 'First enter your bank account under Payouts.',
     WRONG_PROOF: 'This code or card belongs to another withdrawal. Pay nothing.',
     NOT_HELD: 'This withdrawal is no longer on hold. The log shows whether somebody has decided.',
+    REVERSED:
+      'The terminal declined this refund, and the visitor has the balance again. Choose “Already paid”.',
     STILL_HELD: 'This withdrawal is on hold. Check it again, and then decide again.',
     BOOKING_MISMATCH:
       'This booking does not fit the entry. Check its kind, the transfer or address, and the charge.',
@@ -381,6 +383,8 @@ export const useRefusalReason = defineText(
       'Dieser Code oder diese Karte gehört zu einer anderen Auszahlung. Zahlen Sie nichts.',
     NOT_HELD:
       'Diese Auszahlung ist nicht mehr gesperrt. Das Protokoll zeigt, ob jemand entschieden hat.',
+    REVERSED:
+      'Das Terminal hat diese Erstattung abgelehnt, und der Gast hat das Guthaben wieder. Wählen Sie „Schon gezahlt“.',
     STILL_HELD: 'Diese Auszahlung ist gesperrt. Prüfen und entscheiden Sie noch einmal.',
     BOOKING_MISMATCH:
       'Diese Buchung passt nicht zum Umsatz. Prüfen Sie die Art, die Überweisung oder Adresse und die Gebühr.',

@@ -88,6 +88,14 @@ final class WithdrawalHoldOptions {
               + resolve
               + " is not contradicted; run without --resolve to list those that are");
     }
+    BookedWithdrawal held = release == null ? null : withdrawals.find(release);
+    if (held != null && withdrawals.isReversed(held.withdrawal())) {
+      throw CommandFailure.refused(
+          "REVERSED",
+          "a cashier has put withdrawal "
+              + release
+              + " back on its account; record it as already paid in the console");
+    }
     if (release != null && !release(ledger, release)) {
       throw CommandFailure.refused(
           "NOT_HELD",

@@ -24,6 +24,14 @@ public record Credit(String requestId, String account, String token, long amount
     }
   }
 
+  /**
+   * Returns the key of the credit that puts a withdrawal back on its account. It names only the
+   * withdrawal, so that a restore recognizes that credit on the mesh without any desk entry.
+   */
+  public static String reversalKey(String account, long sequenceNumber) {
+    return "desk:reversal:" + account + ":" + sequenceNumber;
+  }
+
   /** Compares the payments, and not the names, because the command has no option for a name. */
   boolean paysSameAs(Credit other) {
     return account.equals(other.account) && token.equals(other.token) && amount == other.amount;

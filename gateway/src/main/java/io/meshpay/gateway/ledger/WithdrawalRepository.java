@@ -257,8 +257,18 @@ public final class WithdrawalRepository {
         });
   }
 
+  /** Returns whether a booked or recovered credit has put a withdrawal back on its account. */
+  public boolean isReversed(WithdrawalRecord withdrawal) throws LedgerException {
+    String key = Credit.reversalKey(withdrawal.account(), withdrawal.number());
+    return transactions.exists(
+        "SELECT 1 FROM credit WHERE request_id = ? UNION SELECT 1 FROM recovered_credit WHERE order_id = ?",
+        key,
+        CreditOrderId.of(key).toString());
+  }
+
   /**
-   * Ends a hold: the operator has verified that the withdrawal was not paid.
+   * Ends a hold: the operator has verified that the withdrawal was not paid. The caller refuses one
+   * that {@link #isReversed}.
    *
    * @return false if it is not {@link BookedWithdrawal.State#HELD}
    */

@@ -191,7 +191,9 @@ final class Cashier {
   private Call reversal(Call refund) {
     String refundKey = refund.body().required("key").asString();
     Call reversal = call("reverse-refund", "key", world.site.key(), "refund", refundKey);
-    reversal.body().setAll(refund.body().deepCopy().retain("address", "units", "serial"));
+    reversal
+        .body()
+        .setAll(refund.body().deepCopy().retain("address", "units", "sequenceNumber", "serial"));
     return reversal;
   }
 

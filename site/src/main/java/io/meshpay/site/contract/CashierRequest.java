@@ -139,6 +139,7 @@ public sealed interface CashierRequest {
       @HexKey String refund,
       PublicKey address,
       @Decimal long units,
+      @Decimal long sequenceNumber,
       @Nullable String serial)
       implements Request<Completed>, CashierRequest {
     public ReverseRefund {

@@ -1,6 +1,5 @@
 package io.meshpay.site.accounts.desk;
 
-import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
@@ -92,6 +91,7 @@ final class Desk {
         new EntryDraft(EntryKind.TOP_UP, request.key(), desk.authenticate(login))
             .address(Address.format(request.address()))
             .units(request.units())
+            .sequenceNumber(request.sequenceNumber())
             .serial(request.serial())
             .topUp(request.refund())
             .onTerminal(true)
@@ -121,6 +121,7 @@ final class Desk {
         || !refund.entry().address().equals(draft.address())
         || !Objects.equals(refund.entry().serial(), draft.serial())
         || refund.entry().units() != draft.units()
+        || refund.entry().sequenceNumber() != draft.sequenceNumber()
         || desk.tables().correctedUnits(key) > 0) {
       throw new SiteRefusal(
           "NOT_REVERSIBLE",
@@ -160,11 +161,6 @@ final class Desk {
       desk.reassign(record);
       return record;
     }
-    if (reversed != null && desk.tables().hasRecoveredCreditAfter(reversed)) {
-      throw new SiteRefusal(
-          "NOT_REVERSIBLE",
-          "a restore has found a later credit of this amount, which may be the reversal; check the account's balance, and top it up by bank card if the money is missing");
-    }
     Token token = queries.token(cashier);
     if (reversed == null && host.hasSalesEnded()) {
       throw new SiteRefusal("SALES_ENDED", "sales have ended, so the desk only pays out");
@@ -195,13 +191,7 @@ final class Desk {
   /** The top-up is booked, so a failure here must not make its outcome look unknown. */
   private boolean awaitArrival(DeskRecord topUp) {
     try {
-      return desk.site()
-          .await(
-              () -> {
-                BookedCredit booked = ledger.find(topUp.credit().requestId());
-                return booked != null && booked.receipt() != null;
-              },
-              ARRIVAL_WAIT_MILLIS);
+      return desk.site().await(() -> desk.tables().hasArrived(topUp), ARRIVAL_WAIT_MILLIS);
     } catch (LedgerException _) {
       return false;
     }

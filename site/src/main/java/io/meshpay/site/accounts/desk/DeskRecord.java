@@ -73,9 +73,12 @@ record DeskRecord(
     return channel() == Channel.DESK ? drawer() : Posting.terminal(entry.cashier(), shift);
   }
 
+  /** Returns the credit of a top-up, which may reverse a refund. */
   Credit credit() {
     return new Credit(
-        CREDIT_PREFIX + entry.key(),
+        entry.topUp() == null
+            ? CREDIT_PREFIX + entry.key()
+            : Credit.reversalKey(entry.address(), entry.sequenceNumber()),
         entry.address(),
         entry.token(),
         entry.units(),

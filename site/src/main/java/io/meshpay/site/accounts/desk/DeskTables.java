@@ -109,12 +109,17 @@ record DeskTables(TransactionRunner transactions) {
         shift);
   }
 
-  /** Counts those of a shift's top-ups or corrections whose credit came by bank card. */
+  /**
+   * Counts those of a shift's top-ups or corrections whose credit came by bank card, as that of
+   * every reversal does.
+   */
   long countOnTerminal(String cashier, long shift, EntryKind kind) throws LedgerException {
     return transactions.number(
         """
-        SELECT COUNT(*) FROM desk_entry WHERE cashier = ? AND kind = ? AND shift = ? AND EXISTS (SELECT 1 FROM credit
-            WHERE request_id = 'desk:' || CASE kind WHEN 'TOP_UP' THEN request_key ELSE top_up END AND channel = 'TERMINAL')""",
+        SELECT COUNT(*) FROM desk_entry AS counted WHERE cashier = ? AND kind = ? AND shift = ? AND EXISTS (
+          SELECT 1 FROM desk_entry AS paid LEFT JOIN credit ON request_id = 'desk:' || paid.request_key
+          WHERE paid.request_key = CASE counted.kind WHEN 'TOP_UP' THEN counted.request_key ELSE counted.top_up END
+            AND (channel = 'TERMINAL' OR paid.top_up <> ''))""",
         cashier,
         kind.name(),
         shift);
@@ -126,19 +131,6 @@ record DeskTables(TransactionRunner transactions) {
         "request_key IN (SELECT top_up FROM desk_entry WHERE cashier = ? AND kind = 'TOP_UP' AND shift = ?)",
         cashier,
         shift);
-  }
-
-  /** Returns whether a restore after a refund has found an unidentified credit that offsets it. */
-  boolean hasRecoveredCreditAfter(DeskEntry refund) throws LedgerException {
-    return transactions.exists(
-        """
-        SELECT 1 FROM credit JOIN journal ON credit_id = credit.id
-        WHERE account = ? AND credit.amount = ? AND credit.channel = 'RECOVERED' AND journal.id > (
-          SELECT MIN(earlier.id) FROM withdrawal JOIN journal AS earlier ON earlier.withdrawal_id = withdrawal.id
-          WHERE withdrawal.account = credit.account AND withdrawal.number = ?)""",
-        refund.address(),
-        refund.units(),
-        refund.sequenceNumber());
   }
 
   long countTerminalRefunds(String cashier, long shift) throws LedgerException {
@@ -176,13 +168,28 @@ record DeskTables(TransactionRunner transactions) {
   /** Returns a cashier's oldest top-ups whose credits are not paid on the mesh yet. */
   List<DeskRecord> notArrived(String cashier, long sinceMillis, int entriesMax)
       throws LedgerException {
-    return select(
-        """
-        cashier = ? AND kind = 'TOP_UP' AND steady_millis > ? AND NOT EXISTS (SELECT 1 FROM credit JOIN deposit ON credit_id = credit.id
-          WHERE request_id = 'desk:' || request_key AND receipt IS NOT NULL) ORDER BY id LIMIT ?""",
-        cashier,
-        sinceMillis,
-        entriesMax);
+    // The query cannot name the credit of a reversal, so it returns all of them.
+    List<DeskRecord> candidates =
+        select(
+            """
+            cashier = ? AND kind = 'TOP_UP' AND steady_millis > ? AND NOT EXISTS (SELECT 1 FROM credit JOIN deposit ON credit_id = credit.id
+              WHERE request_id = 'desk:' || request_key AND receipt IS NOT NULL) ORDER BY id""",
+            cashier,
+            sinceMillis);
+    List<DeskRecord> waiting = new ArrayList<>();
+    for (DeskRecord each : candidates) {
+      if (waiting.size() < entriesMax && !hasArrived(each)) {
+        waiting.add(each);
+      }
+    }
+    return waiting;
+  }
+
+  /** Returns whether a top-up's credit is paid on the mesh. */
+  boolean hasArrived(DeskRecord topUp) throws LedgerException {
+    return transactions.exists(
+        "SELECT 1 FROM credit JOIN deposit ON credit_id = credit.id WHERE request_id = ? AND receipt IS NOT NULL",
+        topUp.credit().requestId());
   }
 
   /** Returns the entries of a visitor's account, newest first. */

@@ -6,6 +6,7 @@ import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Payout.Payer;
@@ -53,7 +54,15 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
       throw new SiteRefusal(
           "NOT_HELD", "this withdrawal is not on hold: it is " + booked.state().text());
     }
-    if (finding == Finding.PAID_ON_TERMINAL) {
+    boolean isReversed = orders.ledger().withdrawals().isReversed(booked.withdrawal());
+    if (isReversed && finding == Finding.UNPAID) {
+      throw new SiteRefusal(
+          "REVERSED",
+          "a cashier has put this withdrawal back on its account; record it as already paid");
+    }
+    if (isReversed) {
+      claimReversal(booked.withdrawal());
+    } else if (finding == Finding.PAID_ON_TERMINAL) {
       requireRefundable(held);
     }
     site.actions()
@@ -65,7 +74,7 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
             booked.withdrawal().amount(),
             "#" + booked.id());
     var _ =
-        switch (finding) {
+        switch (isReversed ? Finding.PAID_ON_TERMINAL : finding) {
           case UNPAID -> orders.ledger().withdrawals().release(booked.id());
           case PAID -> recordPaid(held, key, caller);
           case PAID_ON_TERMINAL ->
@@ -75,6 +84,13 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
                   .record(booked.id(), new Payer(Channel.TERMINAL, caller, ""));
         };
     return describe(find(account, number));
+  }
+
+  /** Moves a recovered reversal to the terminal's account, where it offsets the declined refund. */
+  private void claimReversal(WithdrawalRecord refund) throws LedgerException {
+    String key = Credit.reversalKey(refund.account(), refund.number());
+    Credit reversal = new Credit(key, refund.account(), refund.token(), refund.amount(), "");
+    var _ = orders.ledger().book(List.of(reversal), Channel.TERMINAL);
   }
 
   /** The amount is not checked, because the top-up's entry may be lost too. */

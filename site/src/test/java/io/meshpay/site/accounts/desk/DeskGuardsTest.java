@@ -10,9 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.MeshPayment;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.Request;
@@ -26,6 +30,7 @@ import io.meshpay.site.contract.CashierRequest.CashOut;
 import io.meshpay.site.contract.CashierRequest.ChangeCard;
 import io.meshpay.site.contract.CashierRequest.Correct;
 import io.meshpay.site.contract.CashierRequest.EntryKind;
+import io.meshpay.site.contract.CashierRequest.ReverseRefund;
 import io.meshpay.site.contract.CashierRequest.TopUp;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskNodeRequest;
@@ -34,8 +39,10 @@ import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.HoldPaid;
 import io.meshpay.site.contract.StallRequest;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -421,27 +428,120 @@ final class DeskGuardsTest extends SiteFixture {
   }
 
   @Test
-  void aReversalThatOnlyTheMeshRemembersIsNotMadeAgain() throws Exception {
-    hasTerminal = true;
-    start();
-    String topUp = call(ANNA, terminalTopUp(20_00)).entry().key();
-    Correct reversed = correction(topUp, WALLET, 4_00);
-    call(ANNA, reversed);
-    Correct otherAmount = correction(topUp, WALLET, 3_00);
-    call(ANNA, otherAmount);
-    Credit lost = new Credit("lost", Address.format(WALLET), "USD", 4_00, "");
-    ledger().book(List.of(lost), Channel.RECOVERED, Channel.RECOVERED.account());
-    Correct afterRestore = correction(topUp, WALLET, 4_00);
-    call(ANNA, afterRestore);
+  void onlyATerminalRefundOfTheCashiersOpenShiftIsReversed() throws Exception {
+    CashOut refund = terminalRefund();
+    String byCard = call(ANNA, terminalTopUp(7_00)).entry().key();
+    bookWithdrawal(WALLET, 1, "USD", 7_00, PICKUP);
+    String inCash = call(ANNA, cashOut(key(), 1, 7_00, SECRET)).entry().key();
 
-    assertRefused("NOT_REVERSIBLE", ANNA, reversal(reversed));
-    call(ANNA, reversal(otherAmount));
-    call(ANNA, reversal(afterRestore));
-    assertEquals(16_00, accountBalance(Posting.terminal("anna", 1)));
+    for (ReverseRefund each :
+        List.of(
+            new ReverseRefund(key(), key(), WALLET, 7_00, 0, null),
+            new ReverseRefund(key(), byCard, WALLET, 7_00, 0, null),
+            new ReverseRefund(key(), inCash, WALLET, 7_00, 1, null),
+            new ReverseRefund(key(), refund.key(), WALLET, 6_99, 0, null),
+            new ReverseRefund(key(), refund.key(), WALLET, 7_01, 0, null),
+            new ReverseRefund(key(), refund.key(), WALLET, 7_00, 1, null),
+            new ReverseRefund(key(), refund.key(), CARD.account(), 7_00, 0, null),
+            new ReverseRefund(key(), refund.key(), WALLET, 7_00, 0, CARD.serial()))) {
+      assertRefused("NOT_REVERSIBLE", ANNA, each);
+    }
+    assertRefused("NOT_REVERSIBLE", BEN, reversal(refund));
+    call(ANNA, new CashierRequest.CloseShift(key(), 0L, null, null));
+    assertRefused("NOT_REVERSIBLE", ANNA, reversal(refund));
   }
 
-  private CashierRequest.ReverseRefund reversal(Correct declined) {
-    return new CashierRequest.ReverseRefund(key(), declined.key(), WALLET, declined.units(), null);
+  @Test
+  void aCashOutIsReversedOnceAndOutsideTheLimit() throws Exception {
+    CashOut refund = terminalRefund();
+    call(ANNA, topUp(90_00));
+    call(ANNA, reversal(refund));
+
+    assertRefused("NOT_REVERSIBLE", ANNA, reversal(refund));
+    assertEquals(10_00, accountBalance(Posting.terminal("anna", 1)));
+  }
+
+  @Test
+  void aReversalIsListedAsNotArrivedUntilItIsPaid() throws Exception {
+    CashOut refund = terminalRefund();
+    payCredits();
+    CashierRequest.Completed reversed = call(ANNA, reversal(refund));
+
+    assertEquals(List.of(reversed.entry()), call(ANNA, new CashierRequest.Shift()).notArrived());
+    payCredits();
+    assertEquals(List.of(), call(ANNA, new CashierRequest.Shift()).notArrived());
+  }
+
+  @Test
+  void aReversalThatOnlyTheMeshRemembersIsNotPaidAgain() throws Exception {
+    CashOut refund = terminalRefund();
+    ReverseRefund lost = reversal(refund);
+    call(ANNA, lost);
+    restoreWithout(lost.key());
+    call(ANNA, reversal(refund));
+
+    assertEquals(List.of(), ledger().owed("g", 9));
+    assertEquals(0, accountBalance(Channel.RECOVERED.account()));
+    assertEquals(10_00, accountBalance(Posting.terminal("anna", 1)));
+  }
+
+  @Test
+  void aReversedRefundThatOnlyTheMeshRemembersCannotBeReleased() throws Exception {
+    CashOut refund = terminalRefund();
+    call(ANNA, reversal(refund));
+    restoreWithout(refund.key());
+    String account = Address.format(WALLET);
+
+    assertRefused("REVERSED", ORGANISER, new PayoutRequest.HoldRelease(key(), account, 0));
+    call(ORGANISER, new HoldPaid(key(), account, 0, null));
+    assertRefused("NOT_PAYABLE", ANNA, cashOut(key(), 0, 7_00, SECRET));
+    assertEquals(List.of(), ledger().owed("g", 9));
+    for (Channel each : List.of(Channel.RECOVERED, Channel.TERMINAL, Channel.DESK)) {
+      assertEquals(0, accountBalance(each.account()), each.name());
+    }
+  }
+
+  /** Tops up 10.00 by bank card, and refunds 7.00 of it on the terminal. */
+  private CashOut terminalRefund() throws Exception {
+    hasTerminal = true;
+    start();
+    call(ANNA, terminalTopUp(10_00));
+    bookWithdrawal(WALLET, 0, "USD", 7_00, PICKUP);
+    CashOut refund =
+        new CashOut(key(), WALLET, 7_00, 0, SECRET, null, null, null, null, null, true);
+    call(ANNA, refund);
+    return refund;
+  }
+
+  /**
+   * Loses the ledger and the entries that name a key. Like a restore, it then adopts the credits
+   * from the mesh, and afterwards the first withdrawal.
+   */
+  private void restoreWithout(String entryKey) throws Exception {
+    List<MeshPayment> paid = new ArrayList<>();
+    for (OwedCredit each : ledger().owed("g", 9)) {
+      Credit credit = each.credit();
+      UUID orderId = CreditOrderId.of(credit.requestId());
+      paid.add(
+          new MeshPayment(
+              "g", each.id(), orderId, credit.account(), "USD", credit.amount(), 0, "r"));
+    }
+    damageLogCopy(entryKey);
+    loseLedger();
+    new RecoveryRepository(ledger()).adopt(paid);
+    bookWithdrawal(WALLET, 0, "USD", 7_00, PICKUP);
+    ledger().withdrawals().holdUnpaid();
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
+  }
+
+  private ReverseRefund reversal(CashOut declined) {
+    return new ReverseRefund(
+        key(), declined.key(), WALLET, declined.units(), declined.sequenceNumber(), null);
+  }
+
+  private ReverseRefund reversal(Correct declined) {
+    return new ReverseRefund(
+        key(), declined.key(), WALLET, declined.units(), declined.sequenceNumber(), null);
   }
 
   @Test

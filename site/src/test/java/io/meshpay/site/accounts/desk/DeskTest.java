@@ -478,8 +478,9 @@ final class DeskTest {
     assertEquals(List.of(3_000L, 3_000L), List.of(flow.terminalRefundUnits(), flow.outUnits()));
   }
 
-  private CashierRequest.ReverseRefund reversal(String refund, long units) {
-    return new CashierRequest.ReverseRefund(key(), refund, VISITOR, units, null);
+  private CashierRequest.ReverseRefund reversal(CashOut refund) {
+    return new CashierRequest.ReverseRefund(
+        key(), refund.key(), VISITOR, refund.units(), refund.sequenceNumber(), null);
   }
 
   @Test
@@ -493,7 +494,7 @@ final class DeskTest {
     call(ANNA, refund);
 
     assertEquals(0, remainingUnits(ANNA));
-    CashierRequest.ReverseRefund reversal = reversal(refund.key(), 3_000);
+    CashierRequest.ReverseRefund reversal = reversal(refund);
     call(ANNA, reversal);
     call("olga", new LimitCashier(key(), "anna", 10_500));
     for (String name : List.of("ledger", "restored")) {
@@ -501,7 +502,7 @@ final class DeskTest {
       withdraw(0, 3_000, CashRecipients.cashRecipient(SECRET));
       call("olga", new DeskNodeRequest.Replay());
       assertTrue(call(ANNA, reversal).path("repeat").asBoolean());
-      assertRefused("NOT_REVERSIBLE", ANNA, reversal(refund.key(), 3_000));
+      assertRefused("NOT_REVERSIBLE", ANNA, reversal(refund));
       assertRefused("NOT_PAYABLE", ANNA, cashOut(0, 3_000, SECRET));
       assertEquals(13_000, CashFlow.unpaidCreditUnits(ledger, Address.format(VISITOR), "USD"));
       assertEquals(500, remainingUnits(ANNA));
@@ -520,36 +521,6 @@ final class DeskTest {
     assertEquals(
         SiteJson.write(new CashierRequest.TerminalTotals(1, 4_000, 4_000L, 0L, null)),
         totals.path("terminal").toString());
-  }
-
-  @Test
-  void onlyATerminalRefundOfTheCashiersOpenShiftIsReversed() throws Exception {
-    hasTerminal = true;
-    start("ledger");
-    TopUp byCard = new TopUp(key(), VISITOR, 1_000, null, null, null, true);
-    call(ANNA, byCard);
-    CashOut refund = terminalRefund(0, 1_000);
-    CashOut inCash = cashOut(1, 1_000, SECRET);
-    for (CashOut each : List.of(refund, inCash)) {
-      withdraw(each.sequenceNumber(), 1_000, CashRecipients.cashRecipient(SECRET));
-      call(ANNA, each);
-    }
-    PublicKey other = TestCommittee.key(21).publicKey();
-    for (CashierRequest.ReverseRefund each :
-        List.of(
-            reversal(key(), 1_000),
-            reversal(byCard.key(), 1_000),
-            reversal(inCash.key(), 1_000),
-            reversal(refund.key(), 999),
-            reversal(refund.key(), 1_001),
-            new CashierRequest.ReverseRefund(key(), refund.key(), other, 1_000, null),
-            new CashierRequest.ReverseRefund(
-                key(), refund.key(), VISITOR, 1_000, "1".repeat(12)))) {
-      assertRefused("NOT_REVERSIBLE", ANNA, each);
-    }
-    assertRefused("NOT_REVERSIBLE", BEN, reversal(refund.key(), 1_000));
-    call(ANNA, new CloseShift(key(), 0L, null, null));
-    assertRefused("NOT_REVERSIBLE", ANNA, reversal(refund.key(), 1_000));
   }
 
   @Test
