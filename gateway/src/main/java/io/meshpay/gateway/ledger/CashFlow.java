@@ -67,8 +67,9 @@ public final class CashFlow {
       UNION ALL SELECT 'TO_STALLS', journal.channel, SUM(journal.amount)
         FROM payee JOIN withdrawal ON withdrawal.account = payee.account JOIN journal ON withdrawal_id = withdrawal.id
         WHERE journal.token = ? AND kind = 'PAYOUT' GROUP BY journal.channel
-      UNION ALL SELECT 'DECLINED', '', SUM(reversal.units) FROM desk_entry AS reversal JOIN desk_entry AS refund ON refund.request_key = reversal.top_up
-        WHERE reversal.top_up <> '' AND reversal.token = ? AND refund.kind = 'CASH_OUT' AND refund.is_missing = 0
+      UNION ALL SELECT 'DECLINED', '', SUM(journal.amount) FROM withdrawal JOIN journal ON withdrawal_id = withdrawal.id
+        JOIN credit ON request_id = '%3$s' || withdrawal.account || ':' || withdrawal.number
+        WHERE journal.token = ? AND kind = 'PAYOUT' AND journal.channel = 'TERMINAL'
       UNION ALL SELECT 'CREW_IN', '', SUM(amount) FROM journal WHERE debit = '%1$s' AND token = ?
       UNION ALL SELECT 'CREW_OUT', '', SUM(amount) FROM journal WHERE credit = '%1$s' AND token = ?
       UNION ALL SELECT 'DONATED', '', SUM(amount) FROM journal WHERE credit = '%2$s' AND token = ?
@@ -76,7 +77,7 @@ public final class CashFlow {
       UNION ALL SELECT 'ON_HOLD', '', SUM(amount) FROM withdrawal
         WHERE token = ? AND outcome = 'settled' AND paid_millis IS NULL AND hold <> 'NONE'
       UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL"""
-          .formatted(Posting.CREW, Posting.DONATIONS);
+          .formatted(Posting.CREW, Posting.DONATIONS, Credit.REVERSAL_PREFIX);
 
   private record Row(String kind, Channel channel, long units) {
     static Row of(ResultSet row) throws SQLException {

@@ -13,6 +13,9 @@ package io.meshpay.gateway.ledger;
 public record Credit(String requestId, String account, String token, long amount, String name) {
   public static final int TEXT_MAX = 250;
 
+  /** Starts every {@link #reversalKey}. */
+  public static final String REVERSAL_PREFIX = "desk:reversal:";
+
   /** Rejects values that the ledger cannot store. */
   public Credit {
     if (requestId.isEmpty() || requestId.length() > TEXT_MAX || name.length() > TEXT_MAX) {
@@ -29,7 +32,7 @@ public record Credit(String requestId, String account, String token, long amount
    * withdrawal, so that a restore recognizes that credit on the mesh without any desk entry.
    */
   public static String reversalKey(String account, long sequenceNumber) {
-    return "desk:reversal:" + account + ":" + sequenceNumber;
+    return REVERSAL_PREFIX + account + ":" + sequenceNumber;
   }
 
   /** Compares the payments, and not the names, because the command has no option for a name. */

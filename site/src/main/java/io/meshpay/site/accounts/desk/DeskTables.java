@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.desk;
 
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteJson;
@@ -140,16 +141,28 @@ record DeskTables(TransactionRunner transactions) {
   }
 
   /**
-   * Sums an account's held withdrawals that a treasurer has recorded as refunded on the terminal.
+   * Sums an account's held withdrawals that a treasurer has recorded as refunded on the terminal,
+   * less the reversals whose entries are lost too.
    */
   long terminalRefundsWithoutEntryUnits(String account, String token) throws LedgerException {
-    return transactions.number(
-        """
-        SELECT SUM(journal.amount) FROM withdrawal JOIN journal ON withdrawal_id = withdrawal.id
-        WHERE withdrawal.account = ? AND journal.token = ? AND journal.credit = ?""",
-        account,
-        token,
-        Channel.TERMINAL.account());
+    long refundedUnits =
+        transactions.number(
+            """
+            SELECT SUM(journal.amount) FROM withdrawal JOIN journal ON withdrawal_id = withdrawal.id
+            WHERE withdrawal.account = ? AND journal.token = ? AND journal.credit = ?""",
+            account,
+            token,
+            Channel.TERMINAL.account());
+    long reversedUnits =
+        transactions.number(
+            """
+            SELECT SUM(journal.amount) FROM credit JOIN journal ON credit_id = credit.id
+            WHERE credit.account = ? AND request_id LIKE ? AND journal.token = ? AND journal.debit = ?""",
+            account,
+            Credit.REVERSAL_PREFIX + "%",
+            token,
+            Channel.TERMINAL.account());
+    return refundedUnits - reversedUnits;
   }
 
   long countTopUps() throws LedgerException {

@@ -499,6 +499,12 @@ final class DeskGuardsTest extends SiteFixture {
     for (Channel each : List.of(Channel.RECOVERED, Channel.TERMINAL, Channel.DESK)) {
       assertEquals(0, accountBalance(each.account()), each.name());
     }
+    CashFlow flow = CashFlow.read(ledger(), "USD");
+    assertEquals(List.of(10_00L, 0L), List.of(flow.inUnits(), flow.outUnits()));
+    assertEquals(
+        10_00,
+        requireNonNull(call(ANNA, new CashierRequest.Visitor(WALLET, SECRET, null, null)).payable())
+            .terminalUnits());
   }
 
   /** Tops up 10.00 by bank card, and refunds 7.00 of it on the terminal. */
