@@ -22,8 +22,8 @@ test.use({
     kind: 'build',
     authorities: 1,
     entries: `[refunds]\ncontact = "help@festival.example"\ndeadline = 2099-08-31\nterms = "https://festival.example/terms"
-[[stall]]\nname = "Bar"\nfeePercent = 10\nproducts = [{ name = "Beer", price = 4, deposit = 2 }]
-[[stall]]\nname = "Cups"\nfeePercent = 10\nreturnLimit = 5`,
+[[stall]]\nname = "Bar"\nfeePercent = 10\nreturnLimit = 1\nproducts = [{ name = "Beer", price = 4, deposit = 2 }]
+[[stall]]\nname = "Cups"\nfeePercent = 10\nreturnLimit = 2.5`,
   },
   viewport: PHONE,
 });
@@ -73,6 +73,14 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
   });
   await site.fund(account.address, '5.00');
   await logIn(page, till('bar'), 'Bar');
+
+  await test.step('over its return limit, the bar still sells with cups back', async () => {
+    for (const name of ['Beer', 'Deposit back', 'Deposit back']) await product(page, name).click();
+    await expect(page.getByText('Return limit reached. You can still sell.')).toBeVisible();
+    await press(page, /^Charge 2\.00/);
+    await expectScreen(page, 'Scan to pay');
+    await press(page, 'Cancel sale');
+  });
 
   await test.step('a card and a wallet pay what they have left', async () => {
     await sell(page, 'Beer');
@@ -157,8 +165,14 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     await expectScreen(cups, 'Deposit paid out');
     await press(cups, 'Done');
     await product(cups, 'Deposit back').click({ clickCount: 2 });
-    await expect(cups.getByText(/only another 3\.00/)).toBeVisible();
+    await expect(cups.getByText(/only another 0\.50/)).toBeVisible();
     await inspect(cups, 'limit');
+    await office.getByRole('navigation').getByText('Overview').click();
+    await office.reload();
+    await expect(office.getByText(/Cups can give back only another 0\.50/)).toBeVisible();
+    // The bar's account holds two deposits, the site has advanced one, and 1.20 is donated.
+    await expect(office.getByRole('main')).toContainText(/Your fees and deposits\s*3\.20/);
+    await office.getByRole('navigation').getByText('Payouts').click();
     await press(office, 'End cup returns', 'End cup returns', 'Done');
     await expect(product(cups, 'Deposit back')).toHaveCount(0);
   });

@@ -193,4 +193,26 @@ test('a card pays after its PIN, and not again by staying in view @https', async
   await typeCode(page, card.link);
   await expect(main).toContainText('Payments from the scanned card');
   await expect(row(page, 'Payment')).toHaveText([/Beer .*\+6\.50/]);
+
+  await test.step('a refunded part payment ends its sale, and another card pays a new one', async () => {
+    const other = await site.fundedCard('10.00');
+    await button(page, 'Back').click();
+    await sell(page, 'Beer');
+    await button(page, 'Charge this card').click();
+    await button(page, /^Take the 3\.50/).click();
+    await enterPin('2468');
+    await expectScreen(page, 'Partly paid');
+    await button(page, /refund/i).click();
+    await button(page, 'Refund').click();
+    await page.getByLabel('PIN').fill(terminal.pin);
+    for (const name of [/^Refund 3\.50/, 'Done', 'Back']) await button(page, name).click();
+    await expectScreen(page, 'Refunded');
+    await button(page, 'Close sale').click();
+    await expect(button(page, 'Open (0)')).toBeVisible();
+    await camera.clear();
+    await sell(page, 'Beer');
+    await camera.show(other.link);
+    await expectScreen(page, 'Paid');
+    await expect(main).toContainText('Left on the card: 3.50 USD');
+  });
 });

@@ -361,6 +361,15 @@ test('two quick taps get what was under the finger, in each state of the till @h
     for (let i = 0; i < 2; i++) await button(page, 'Back').click();
     await button(page, 'Stall').click();
     await tapTwice(page, row(page, 'Log out'), 'Log out');
+    for (let i = 0; i < 2; i++) await button(page, 'Back').click();
+  });
+
+  await test.step('in the sales to refund, and in a refund’s items', async () => {
+    await tapTwice(page, button(page, 'Refunds'), 'Find a sale to refund');
+    await tapTwice(page, row(page, '2× Water'), 'Payment');
+    await button(page, 'Refund').click();
+    await doubleTap(button(page, 'One more Water'));
+    await expect(button(page, /^Refund 10\.00/)).toBeVisible();
   });
 });
 
