@@ -21,7 +21,7 @@ export interface Transaction extends Account {
   readonly kind: 'TOP_UP' | 'CASH_OUT' | 'CORRECTION';
   readonly key: string;
   readonly units: bigint;
-  /** Identifies the withdrawal of a cash-out or correction; 0 for a top-up. */
+  /** Identifies the withdrawal of a cash-out, a correction or their reversal; otherwise 0. */
   readonly sequenceNumber: bigint;
   /** The visitor's pickup secret. The node needs it to start a cash-out, but not to finish one. */
   readonly secret?: string;

@@ -337,8 +337,8 @@ export const useRefusalReason = defineText(
     NO_BANK_ACCOUNT: 'First enter your bank account under Payouts.',
     WRONG_PROOF: 'This code or card belongs to another withdrawal. Pay nothing.',
     NOT_HELD: 'This withdrawal is no longer on hold. The log shows whether somebody has decided.',
-    REVERSED:
-      'The terminal declined this refund, and the visitor has the balance again. Choose “Already paid”.',
+    PAID_AT_DESK:
+      'A cashier has paid this, or has put it back on the visitor’s balance. Repeat any missing desk entries under Health. If it stays on hold, choose “Already paid”.',
     STILL_HELD: 'This withdrawal is on hold. Check it again, and then decide again.',
     BOOKING_MISMATCH:
       'This booking does not fit the entry. Check its kind, the transfer or address, and the charge.',
@@ -383,8 +383,8 @@ export const useRefusalReason = defineText(
       'Dieser Code oder diese Karte gehört zu einer anderen Auszahlung. Zahlen Sie nichts.',
     NOT_HELD:
       'Diese Auszahlung ist nicht mehr gesperrt. Das Protokoll zeigt, ob jemand entschieden hat.',
-    REVERSED:
-      'Das Terminal hat diese Erstattung abgelehnt, und der Gast hat das Guthaben wieder. Wählen Sie „Schon gezahlt“.',
+    PAID_AT_DESK:
+      'Der Schalter hat das ausgezahlt oder dem Gast zurückgebucht. Tragen Sie unter Zustand fehlende Schalterbuchungen nach. Bleibt es gesperrt, wählen Sie „Schon gezahlt“.',
     STILL_HELD: 'Diese Auszahlung ist gesperrt. Prüfen und entscheiden Sie noch einmal.',
     BOOKING_MISMATCH:
       'Diese Buchung passt nicht zum Umsatz. Prüfen Sie die Art, die Überweisung oder Adresse und die Gebühr.',

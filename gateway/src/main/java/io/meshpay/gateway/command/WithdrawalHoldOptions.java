@@ -89,12 +89,14 @@ final class WithdrawalHoldOptions {
               + " is not contradicted; run without --resolve to list those that are");
     }
     BookedWithdrawal held = release == null ? null : withdrawals.find(release);
-    if (held != null && withdrawals.isReversed(held.withdrawal())) {
+    if (held != null
+        && held.state() == BookedWithdrawal.State.HELD
+        && withdrawals.isPaidAtDesk(held.withdrawal())) {
       throw CommandFailure.refused(
-          "REVERSED",
-          "a cashier has put withdrawal "
+          "PAID_AT_DESK",
+          "a cashier has paid withdrawal "
               + release
-              + " back on its account; record it as already paid in the console");
+              + " or put it back on its account; run \"meshpay web cashier replay\", and record it as paid if it is still on hold");
     }
     if (release != null && !release(ledger, release)) {
       throw CommandFailure.refused(

@@ -13,7 +13,7 @@ package io.meshpay.gateway.ledger;
 public record Credit(String requestId, String account, String token, long amount, String name) {
   public static final int TEXT_MAX = 250;
 
-  /** Starts every {@link #reversalKey}. */
+  /** Starts the key of every {@link #reversal}. */
   public static final String REVERSAL_PREFIX = "desk:reversal:";
 
   /** Rejects values that the ledger cannot store. */
@@ -28,11 +28,12 @@ public record Credit(String requestId, String account, String token, long amount
   }
 
   /**
-   * Returns the key of the credit that puts a withdrawal back on its account. It names only the
-   * withdrawal, so that a restore recognizes that credit on the mesh without any desk entry.
+   * Returns the credit that puts a withdrawal back on its account. It depends only on the
+   * withdrawal, so that a restore recognizes it on the mesh without any desk entry.
    */
-  public static String reversalKey(String account, long sequenceNumber) {
-    return REVERSAL_PREFIX + account + ":" + sequenceNumber;
+  public static Credit reversal(String account, long sequenceNumber, String token, long amount) {
+    String key = REVERSAL_PREFIX + account + ":" + sequenceNumber;
+    return new Credit(key, account, token, amount, "declined refund");
   }
 
   /** Compares the payments, and not the names, because the command has no option for a name. */

@@ -46,6 +46,11 @@ public record WithdrawalRecord(
     return recipient.startsWith("cash:000000000000");
   }
 
+  /** Returns the credit that would put it back on its account. */
+  public Credit reversal() {
+    return Credit.reversal(account, number, token, amount);
+  }
+
   /** Returns a copy with another recipient. */
   public WithdrawalRecord withRecipient(String other) {
     return new WithdrawalRecord(

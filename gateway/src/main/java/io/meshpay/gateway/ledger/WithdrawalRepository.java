@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the withdrawals in the gateway's ledger. Each withdrawal gets exactly one outcome, settled
@@ -259,16 +260,28 @@ public final class WithdrawalRepository {
 
   /** Returns whether a booked or recovered credit has put a withdrawal back on its account. */
   public boolean isReversed(WithdrawalRecord withdrawal) throws LedgerException {
-    String key = Credit.reversalKey(withdrawal.account(), withdrawal.number());
+    String key = withdrawal.reversal().requestId();
     return transactions.exists(
         "SELECT 1 FROM credit WHERE request_id = ? UNION SELECT 1 FROM recovered_credit WHERE order_id = ?",
         key,
         CreditOrderId.of(key).toString());
   }
 
+  /** Returns whether a withdrawal is reversed, or a desk entry that awaits its replay names it. */
+  public boolean isPaidAtDesk(WithdrawalRecord withdrawal) throws LedgerException {
+    return isReversed(withdrawal)
+        || transactions
+            .query(
+                "SELECT document FROM desk_entry WHERE address = ? AND is_missing = 1 AND (kind <> 'TOP_UP' OR top_up <> '')",
+                row -> JsonMapper.shared().readTree(row.getString(1)).at("/entry/sequenceNumber"),
+                withdrawal.account())
+            .stream()
+            .anyMatch(each -> each.asLong() == withdrawal.number());
+  }
+
   /**
    * Ends a hold: the operator has verified that the withdrawal was not paid. The caller refuses one
-   * that {@link #isReversed}.
+   * that {@link #isPaidAtDesk}.
    *
    * @return false if it is not {@link BookedWithdrawal.State#HELD}
    */

@@ -200,6 +200,18 @@ final class GatewayWithdrawalsTest {
   }
 
   @Test
+  void aReversedWithdrawalIsNotReleased() throws Exception {
+    try (PrimaryLedger ledger = openLedger()) {
+      WithdrawalRecord held = ledger.withdrawals().after(1, 1).getFirst().withdrawal();
+      var _ = ledger.book(List.of(held.reversal()), Channel.TERMINAL);
+    }
+    JsonNode before = run(0);
+
+    assertEquals("PAID_AT_DESK", run(1, "--release", "2").path("code").asString());
+    assertEquals(before, run(0));
+  }
+
+  @Test
   void aReleasedWithdrawalIsNotOrderedAgainFromABackup() throws Exception {
     assertEquals(
         List.of("2"), run(0, "--release", "2").path("payable").findValuesAsString("number"));

@@ -121,8 +121,8 @@ public sealed interface PayoutRequest {
   /**
    * A restore changes the ledger's ids, so this names the account and its sequence number. A
    * repeated key changes nothing. If the withdrawal is on hold even so, as after another restore,
-   * it is refused with {@code STILL_HELD}. A declined refund that a cashier has put back on its
-   * account is refused with {@code REVERSED}.
+   * it is refused with {@code STILL_HELD}. One that a cashier is known to have paid, or to have put
+   * back on its account, is refused with {@code PAID_AT_DESK}.
    */
   @Request.Slow
   record HoldRelease(@HexKey String key, String account, long number)

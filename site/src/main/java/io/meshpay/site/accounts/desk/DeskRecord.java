@@ -75,10 +75,11 @@ record DeskRecord(
 
   /** Returns the credit of a top-up, which may reverse a refund. */
   Credit credit() {
+    if (entry.topUp() != null) {
+      return Credit.reversal(entry.address(), entry.sequenceNumber(), entry.token(), entry.units());
+    }
     return new Credit(
-        entry.topUp() == null
-            ? CREDIT_PREFIX + entry.key()
-            : Credit.reversalKey(entry.address(), entry.sequenceNumber()),
+        CREDIT_PREFIX + entry.key(),
         entry.address(),
         entry.token(),
         entry.units(),

@@ -6,12 +6,12 @@ import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -54,14 +54,16 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
       throw new SiteRefusal(
           "NOT_HELD", "this withdrawal is not on hold: it is " + booked.state().text());
     }
-    boolean isReversed = orders.ledger().withdrawals().isReversed(booked.withdrawal());
-    if (isReversed && finding == Finding.UNPAID) {
+    WithdrawalRepository withdrawals = orders.ledger().withdrawals();
+    if (finding == Finding.UNPAID && withdrawals.isPaidAtDesk(booked.withdrawal())) {
       throw new SiteRefusal(
-          "REVERSED",
-          "a cashier has put this withdrawal back on its account; record it as already paid");
+          "PAID_AT_DESK",
+          "a cashier has paid this withdrawal or put it back on its account; replay the desk's entries, and record it as paid if it is still on hold");
     }
+    boolean isReversed = withdrawals.isReversed(booked.withdrawal());
     if (isReversed) {
-      claimReversal(booked.withdrawal());
+      // A recovered reversal moves to the terminal's account, where it offsets the declined refund.
+      var _ = orders.ledger().book(List.of(booked.withdrawal().reversal()), Channel.TERMINAL);
     } else if (finding == Finding.PAID_ON_TERMINAL) {
       requireRefundable(held);
     }
@@ -75,7 +77,7 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
             "#" + booked.id());
     var _ =
         switch (isReversed ? Finding.PAID_ON_TERMINAL : finding) {
-          case UNPAID -> orders.ledger().withdrawals().release(booked.id());
+          case UNPAID -> withdrawals.release(booked.id());
           case PAID -> recordPaid(held, key, caller);
           case PAID_ON_TERMINAL ->
               orders
@@ -84,13 +86,6 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
                   .record(booked.id(), new Payer(Channel.TERMINAL, caller, ""));
         };
     return describe(find(account, number));
-  }
-
-  /** Moves a recovered reversal to the terminal's account, where it offsets the declined refund. */
-  private void claimReversal(WithdrawalRecord refund) throws LedgerException {
-    String key = Credit.reversalKey(refund.account(), refund.number());
-    Credit reversal = new Credit(key, refund.account(), refund.token(), refund.amount(), "");
-    var _ = orders.ledger().book(List.of(reversal), Channel.TERMINAL);
   }
 
   /** The amount is not checked, because the top-up's entry may be lost too. */

@@ -478,6 +478,7 @@ final class DeskGuardsTest extends SiteFixture {
     ReverseRefund lost = reversal(refund);
     call(ANNA, lost);
     restoreWithout(lost.key());
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
     call(ANNA, reversal(refund));
 
     assertEquals(List.of(), ledger().owed("g", 9));
@@ -490,9 +491,10 @@ final class DeskGuardsTest extends SiteFixture {
     CashOut refund = terminalRefund();
     call(ANNA, reversal(refund));
     restoreWithout(refund.key());
+    call(ORGANISER, new DrawerRequest.ReplayDesk());
     String account = Address.format(WALLET);
 
-    assertRefused("REVERSED", ORGANISER, new PayoutRequest.HoldRelease(key(), account, 0));
+    assertRefused("PAID_AT_DESK", ORGANISER, new PayoutRequest.HoldRelease(key(), account, 0));
     call(ORGANISER, new HoldPaid(key(), account, 0, null));
     assertRefused("NOT_PAYABLE", ANNA, cashOut(key(), 0, 7_00, SECRET));
     assertEquals(List.of(), ledger().owed("g", 9));
@@ -505,6 +507,32 @@ final class DeskGuardsTest extends SiteFixture {
         10_00,
         requireNonNull(call(ANNA, new CashierRequest.Visitor(WALLET, SECRET, null, null)).payable())
             .terminalUnits());
+  }
+
+  @Test
+  void aReversalIsReplayedAfterItsRefundWasRecordedByHand() throws Exception {
+    call(ANNA, reversal(terminalRefund()));
+    restoreWithout("no entry");
+    call(ORGANISER, new HoldPaid(key(), Address.format(WALLET), 0, null));
+
+    assertEquals(List.of(), call(ORGANISER, new DrawerRequest.ReplayDesk()).problems());
+    assertEquals(List.of(), ledger().owed("g", 9));
+    assertEquals(10_00, accountBalance(Posting.terminal("anna", 1)));
+    assertEquals(10_00, CashFlow.read(ledger(), "USD").inUnits());
+  }
+
+  @Test
+  void aWithdrawalWhoseEntryAwaitsTheReplayCannotBeReleased() throws Exception {
+    terminalRefund();
+    restoreWithout("no entry");
+    bookWithdrawal(WALLET, 1, "USD", 7_00, PICKUP);
+    ledger().withdrawals().holdUnpaid();
+    String account = Address.format(WALLET);
+
+    assertRefused("PAID_AT_DESK", ORGANISER, new PayoutRequest.HoldRelease(key(), account, 0));
+    assertEquals(
+        PayoutRequest.PayoutStatus.PAYABLE,
+        call(ORGANISER, new PayoutRequest.HoldRelease(key(), account, 1)).status());
   }
 
   /** Tops up 10.00 by bank card, and refunds 7.00 of it on the terminal. */
@@ -537,7 +565,6 @@ final class DeskGuardsTest extends SiteFixture {
     new RecoveryRepository(ledger()).adopt(paid);
     bookWithdrawal(WALLET, 0, "USD", 7_00, PICKUP);
     ledger().withdrawals().holdUnpaid();
-    call(ORGANISER, new DrawerRequest.ReplayDesk());
   }
 
   private ReverseRefund reversal(CashOut declined) {
