@@ -452,6 +452,47 @@ final class DeskGuardsTest extends SiteFixture {
   }
 
   @Test
+  void concurrentTerminalRefundsCannotExceedTheTopUpTogether() throws Exception {
+    terminalRefund();
+    bookWithdrawal(WALLET, 1, "USD", 3_00, PICKUP);
+    bookWithdrawal(WALLET, 2, "USD", 1, PICKUP);
+    onLedgerCheck =
+        () -> {
+          onLedgerCheck = () -> {};
+          call(BEN, onTerminal(1, 3_00));
+        };
+
+    assertEquals(
+        "NOT_REFUNDABLE",
+        assertThrows(SiteRefusal.class, () -> call(ANNA, onTerminal(2, 1))).code());
+    assertEquals(10_00, CashFlow.read(ledger(), "USD").terminalRefundUnits());
+  }
+
+  @Test
+  void aRefusedTerminalRefundTakesNothingOffACard() throws Exception {
+    hasTerminal = true;
+    start();
+    mesh.add(CARD.account(), 7_00);
+
+    assertRefused(
+        "NOT_REFUNDABLE",
+        ANNA,
+        new CashOut(
+            key(), CARD.account(), 1, 0, "", CARD.digits(), CARD.serial(), null, null, null, true));
+  }
+
+  @Test
+  void aLedgerThatMayHaveLostEntriesReversesNothing() throws Exception {
+    CashOut refund = terminalRefund();
+    onLedgerCheck =
+        () -> {
+          throw new IOException("the ledger is behind the mesh");
+        };
+
+    assertFails(IOException.class, () -> call(ANNA, reversal(refund)));
+  }
+
+  @Test
   void aCashOutIsReversedOnceAndOutsideTheLimit() throws Exception {
     CashOut refund = terminalRefund();
     call(ANNA, topUp(90_00));
@@ -541,10 +582,13 @@ final class DeskGuardsTest extends SiteFixture {
     start();
     call(ANNA, terminalTopUp(10_00));
     bookWithdrawal(WALLET, 0, "USD", 7_00, PICKUP);
-    CashOut refund =
-        new CashOut(key(), WALLET, 7_00, 0, SECRET, null, null, null, null, null, true);
+    CashOut refund = onTerminal(0, 7_00);
     call(ANNA, refund);
     return refund;
+  }
+
+  private CashOut onTerminal(long number, long units) {
+    return new CashOut(key(), WALLET, units, number, SECRET, null, null, null, null, null, true);
   }
 
   /**
