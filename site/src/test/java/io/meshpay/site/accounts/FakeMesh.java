@@ -82,6 +82,12 @@ public final class FakeMesh implements CommitteeFlows {
     balances.merge(account, units, Long::sum);
   }
 
+  /** Funds and executes a wallet's payment, which the site has not signed. */
+  public void payFromWallet(TransferOrder order) {
+    add(order.payer(), order.amount());
+    execute(COMMITTEE.certificate(order, 0));
+  }
+
   public long balance(PublicKey account) {
     return balances.getOrDefault(account, 0L);
   }

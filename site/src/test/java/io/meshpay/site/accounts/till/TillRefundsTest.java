@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.site.accounts.FakeMesh;
 import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.accounts.sales.index.SaleId;
 import io.meshpay.site.contract.PayoutRequest;
@@ -13,6 +15,7 @@ import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.contract.TillRequest.Refund;
 import io.meshpay.site.contract.TillRequest.Refunded;
+import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -204,6 +207,75 @@ final class TillRefundsTest extends SiteFixture {
     assertFails(IllegalArgumentException.class, () -> call(BAR, refund(1, 3_00, teas(1))));
     call(BAR, refund(1, 5_00, teas(1)));
     assertRefused("NOT_IN_SALE", BAR, refund(2, 5_00, teas(1)));
+  }
+
+  @Test
+  void aSaleListsItsItemsUntilItIsRefundedInFull() throws Exception {
+    UUID sale = sellTeas(3, 1).orderId();
+    assertEquals(teas(3), call(BAR, new TillRequest.RefundableItems(sale, 13_00)).lines());
+    call(BAR, refund(1, 10_00));
+    nowMillis += TimeUnit.DAYS.toMillis(1);
+    call(BAR, refund(2, 3_00));
+
+    assertEquals(List.of(), call(BAR, new TillRequest.RefundableItems(sale, 13_00)).lines());
+  }
+
+  @Test
+  void aSaleWithoutABasketIsRefundedOnlyByAmountAndWithoutAnEntry() throws Exception {
+    listTea();
+    sell(5_00);
+
+    assertRefused("NOT_IN_SALE", BAR, refund(1, 5_00, teas(1)));
+    assertEquals(5_00, call(BAR, refund(1, 5_00, List.of())).units());
+    assertEquals(0, itemEntries());
+  }
+
+  @Test
+  void noItemsAreRecordedBeforeARestoreIsConfirmed() throws Exception {
+    sellTeas(3, 0);
+    custody().actions().suspectRollback();
+
+    assertRefused("RESTORE_UNCONFIRMED", BAR, refund(1, 5_00, teas(1)));
+    assertEquals(0, itemEntries());
+  }
+
+  @Test
+  void aSaleThatIsPaidTwiceHasNoRefundableItems() throws Exception {
+    UUID sale = sellTeas(1, 0).orderId();
+    TransferOrder first = (TransferOrder) mesh.orders().getFirst();
+    mesh.payFromWallet(
+        TransferOrder.sign(
+            TestCommittee.key(20),
+            FakeMesh.COMMITTEE.context(),
+            sale,
+            first.recipient(),
+            first.token(),
+            5_00,
+            0,
+            TimeUnit.MILLISECONDS.toMicros(nowMillis)));
+
+    assertEquals(List.of(), call(BAR, new TillRequest.RefundableItems(sale, 5_00)).lines());
+    assertRefused("NOT_IN_SALE", BAR, refund(1, 5_00, teas(1)));
+  }
+
+  @Test
+  void itemsWaitForTheSalesIndexUnlessItDiffersForGood() throws Exception {
+    TillRequest.RefundableItems items =
+        new TillRequest.RefundableItems(sellTeas(1, 0).orderId(), 5_00);
+    mesh.add(((TransferOrder) mesh.orders().getFirst()).recipient(), 1);
+    assertFails(IOException.class, () -> call(BAR, items));
+    for (int round = 0; round < 30; round++) {
+      nowMillis += TimeUnit.MINUTES.toMillis(1);
+      indexSales();
+    }
+
+    assertEquals(teas(1), call(BAR, items).lines());
+  }
+
+  private long itemEntries() throws Exception {
+    return ledger()
+        .transactions()
+        .number("SELECT COUNT(*) FROM site_action WHERE action = 'refund-items'");
   }
 
   @Test
