@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -75,16 +75,14 @@ function serviceWorker(): Plugin {
   };
 }
 
-/** Writes NAME.gz beside every file, and fails the build if a page exceeds its size budget. */
-function precompress(): Plugin {
+/** Fails the build if a page exceeds its size budget, when compressed as the web node does. */
+function sizeBudget(): Plugin {
   return {
-    name: 'meshpay-precompress',
+    name: 'meshpay-size-budget',
     writeBundle({ dir = '' }, bundle) {
       const sizes = new Map<string, number>();
       for (const output of Object.values(bundle)) {
-        const compressed = gzip(content(output));
-        writeFileSync(join(dir, `${output.fileName}.gz`), compressed);
-        sizes.set(output.fileName, compressed.length);
+        sizes.set(output.fileName, gzip(content(output)).length);
       }
       for (const file of Object.keys(bundle).filter((name) => name.endsWith('.html'))) {
         // Vite lists every static import of a page in its HTML, as a script or a modulepreload.
@@ -104,7 +102,7 @@ export default defineConfig({
   root: path('pages'),
   cacheDir: path('target/vite'),
   resolve: { alias: [{ find: /^@meshpay\/client$/, replacement: path('client/src/index.ts') }] },
-  plugins: [languageName(), sharedBody(), serviceWorker(), precompress()],
+  plugins: [languageName(), sharedBody(), serviceWorker(), sizeBudget()],
   build: {
     outDir: path('target/pages'),
     emptyOutDir: true,
