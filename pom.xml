@@ -55,9 +55,12 @@
     <!-- Test classes run in parallel, and the methods of each class sequentially. Use @Isolated for classes that change global
          state, such as a system property. -->
     <tests.concurrent>true</tests.concurrent>
-    <tests.timed>false</tests.timed>
+    <!-- The JUnit extensions of protocol/src/testing that apply to every test. -->
+    <tests.extensions>io.meshpay.testing.CheapPassphrases</tests.extensions>
+    <tests.timer>None</tests.timer>
     <tests.order>
-      junit.jupiter.extensions.autodetection.enabled = ${tests.timed}
+      junit.jupiter.extensions.autodetection.enabled = true
+      junit.jupiter.extensions.autodetection.include = ${tests.extensions},${tests.timer}
       junit.jupiter.execution.parallel.enabled = ${tests.concurrent}
       junit.jupiter.execution.parallel.mode.default = same_thread
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -952,7 +955,7 @@
         </property>
       </activation>
       <properties>
-        <tests.timed>true</tests.timed>
+        <tests.timer>io.meshpay.testing.CpuTimeRecorder</tests.timer>
         <tests.concurrent>false</tests.concurrent>
       </properties>
     </profile>

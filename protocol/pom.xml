@@ -13,6 +13,11 @@
   <artifactId>protocol</artifactId>
   <description>Wire messages, committee, votes and certificates, keys. No I/O, no threads, no clock.</description>
 
+  <properties>
+    <!-- These tests check the real costs of a passphrase. -->
+    <tests.extensions>None</tests.extensions>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.agrona</groupId>

@@ -30,7 +30,6 @@ final class PassphraseKdf {
   static final int PARALLELISM_MAX = 4;
 
   private static final String NAME = "argon2id";
-  private static final int MEMORY_KIBIBYTES = 64 * 1024;
   private static final int ITERATIONS = 3;
   private static final int SALT_BYTES = 16;
   private static final int SALT_BYTES_MAX = 64;
@@ -41,6 +40,9 @@ final class PassphraseKdf {
   private static final int KEY_BYTES = 32;
   private static final int IV_BYTES = 12;
   private static final int TAG_BYTES = 16;
+
+  /** Not final only because the test extension {@code CheapPassphrases} lowers it. */
+  private static volatile int newFileMemoryKibibytes = 64 * 1024;
 
   private final int memoryKibibytes;
   private final int iterations;
@@ -56,7 +58,7 @@ final class PassphraseKdf {
 
   /** Returns parameters for a new key file: the default costs and a random salt from Tink. */
   static PassphraseKdf withRandomSalt() {
-    return new PassphraseKdf(MEMORY_KIBIBYTES, ITERATIONS, 1, Random.randBytes(SALT_BYTES));
+    return new PassphraseKdf(newFileMemoryKibibytes, ITERATIONS, 1, Random.randBytes(SALT_BYTES));
   }
 
   /**
