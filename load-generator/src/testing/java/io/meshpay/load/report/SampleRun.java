@@ -23,12 +23,16 @@ public final class SampleRun {
 
   private static final Map<String, Long> FAILURES = Map.of("TIMEOUT", 60L, "CONNECTION_LOST", 40L);
 
+  /** Shared by the documents, because drawing its 860,000 latencies takes up to half a second. */
+  private static final LoadResult RESULT = result();
+
   private SampleRun() {}
 
   /** Returns the sample's JSON document, produced by the same writer as real runs. */
-  public static String json(String label) {
+  public static synchronized String json(String label) {
+    // HdrHistogram's queries reuse iterators, so even reading needs the lock.
     return LoadJson.write(
-        result(), new RunMetadata(label, Instant.parse("2026-11-21T18:00:00Z"), "0.1.0-test"));
+        RESULT, new RunMetadata(label, Instant.parse("2026-11-21T18:00:00Z"), "0.1.0-test"));
   }
 
   static LoadResult result() {
