@@ -103,7 +103,7 @@ stop_lanes() {
 }
 
 # Each argument is a lane: stages that run one after another. The lanes run side by side, and the first failure ends the whole run.
-# The word "idle" gives the rest of a lane the lowest priority.
+# The word "idle" gives the rest of a lane the lowest priority, SCHED_IDLE (sched(7)).
 run_lanes() {
   local lane stage
   # Job control gives each lane a process group. Without it, background commands would also ignore SIGINT, which some tests send.
@@ -113,7 +113,7 @@ run_lanes() {
       # With a trap, the lane waits until its stage has ended.
       trap 'exit 143' TERM
       for stage in $lane; do
-        if [ "$stage" = idle ]; then renice -n 19 -p $BASHPID >/dev/null; else run_stage "$stage"; fi
+        if [ "$stage" = idle ]; then chrt --idle --pid 0 $BASHPID; else run_stage "$stage"; fi
       done
     ) </dev/null 8>&- &
     lanes+=($!)
