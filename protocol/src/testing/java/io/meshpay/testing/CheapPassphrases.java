@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Makes the test JVM encrypt new files with 1 MiB of Argon2 memory instead of 64 MiB, which takes a
  * second without the optimising compiler. Stored files keep their own costs. The tests of the
- * module {@code protocol} and all child processes use the real ones.
+ * module {@code protocol} and all child processes encrypt with the real ones.
  */
 public final class CheapPassphrases implements BeforeAllCallback {
   @Override

@@ -64,6 +64,12 @@ final class KeyDocumentTest {
   }
 
   @Test
+  void newDocumentHasTheFullCosts() {
+    assertTrue(ENCRYPTED.contains("\"memoryKibibytes\" : 65536,"), ENCRYPTED);
+    assertTrue(ENCRYPTED.contains("\"iterations\" : 3,"), ENCRYPTED);
+  }
+
+  @Test
   void everyEncryptedDocumentHasItsOwnSalt() {
     String again = KeyDocument.write(KEY, PASSPHRASE);
     assertNotEquals(field(ENCRYPTED, "salt"), field(again, "salt"));
