@@ -70,8 +70,6 @@
     </tests.order>
     <!-- Additional JVM flags for a module's tests, such as @${root.dir}/.mvn/short-tests.jvmargs -->
     <tests.jvm/>
-    <!-- The limit for all tests of a module: long enough for a slow machine, and identifies a test that hangs. -->
-    <tests.timeout.seconds>1800</tests.timeout.seconds>
     <build.folder>target</build.folder>
 
     <!-- If Maven runs on an older JDK, a toolchain supplies javac, java and jlink. The profile "maven-on-jdk-25" needs none. -->
@@ -589,7 +587,8 @@
           <version>3.5.5</version>
           <configuration>
             <argLine>@${root.dir}/.mvn/meshpay.jvmargs -Xmx2g ${tests.jvm}</argLine>
-            <forkedProcessTimeoutInSeconds>${tests.timeout.seconds}</forkedProcessTimeoutInSeconds>
+            <!-- Timeout for all tests of a module: long enough for a slow machine, and identifies a test that hangs. -->
+            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <additionalClasspathElements>${root.dir}/protocol/src/testing/resources</additionalClasspathElements>
             <properties>
