@@ -132,6 +132,7 @@ test('a bar sells two products in three taps, and takes cups back @https', async
       .toMatchObject({ total: { depositUnits: '200', refundUnits: '0' } });
     await button(page, 'Back').click();
     await expectScreen(page, 'Find a sale to refund');
+    await expect(row(page, 'from the sale of')).toHaveText([/^Refund.*2× Beer.*6\.50/]);
     await button(page, 'Back').click();
   });
 

@@ -17,6 +17,7 @@ import {
 } from '../common/index.js';
 import { Workbook } from '../common/workbook.js';
 import { SearchField } from './SearchField.js';
+import type { Sale } from './ledger.js';
 import { type Search, searchPayments } from './search.js';
 import type { TillSession } from './session.js';
 import { useTakingsText } from './takings-text.js';
@@ -93,6 +94,12 @@ export function TakingsScreen(props: {
   const fileName = `takings-${day}${completeness === 'complete' ? '' : '-incomplete'}`;
   const exportXlsx = (): Promise<void> => new Workbook().add(toCells(lines)).save(fileName);
   const exportCsv = (): void => download(`${fileName}.csv`, toCsv(lines), 'text/csv;charset=utf-8');
+
+  // A refund may cover only some of its sale's items.
+  function itemsOf(kind: Line['kind'], sale: Sale | undefined): string | undefined {
+    const items = sale?.request.reference;
+    return items && kind === 'refund' ? t.fromSale(items) : items;
+  }
 
   const dayButton = (label: string, target: string | undefined): VNode => (
     <Button kind="quiet" disabled={!target} onClick={() => target && props.onDay(target)}>
@@ -188,7 +195,7 @@ export function TakingsScreen(props: {
           <Row
             key={entry.key}
             title={t[TITLES[kind]]}
-            detail={[(search ? f.dateTime : f.time)(millis), payment?.sale?.request.reference]
+            detail={[(search ? f.dateTime : f.time)(millis), itemsOf(kind, payment?.sale)]
               .filter(Boolean)
               .join(' · ')}
             end={<Money amount={amount} token={entry.token} signed />}

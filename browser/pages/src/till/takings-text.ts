@@ -9,6 +9,7 @@ export const useTakingsText = defineText(
       'The till cannot confirm that it has seen every payment. Check again when the network is back.',
     paymentCount: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
     refunds: 'Refunds',
+    fromSale: (items: string) => `from the sale of ${items}`,
     backdated: (amount: string) =>
       `This terminal first saw another ${amount} on this day. It is listed under earlier days, by the customers’ clocks, which can be wrong.`,
     otherDays: 'Takings on other days',
@@ -37,6 +38,7 @@ export const useTakingsText = defineText(
       'Die Kasse kann nicht bestätigen, dass sie alle Zahlungen kennt. Prüfen Sie erneut, wenn das Netz wieder da ist.',
     paymentCount: (count) => (count === 1 ? '1 Zahlung' : `${count} Zahlungen`),
     refunds: 'Erstattungen',
+    fromSale: (items) => `aus dem Verkauf von ${items}`,
     backdated: (amount) =>
       `Weitere ${amount} hat dieses Terminal an diesem Tag erstmals gesehen. Sie stehen unter früheren Tagen, nach den Uhren der Kundschaft, die falsch gehen können.`,
     otherDays: 'Einnahmen anderer Tage',
