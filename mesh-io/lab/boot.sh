@@ -15,15 +15,19 @@ for tool in iw ip ping ethtool; do
   }
 done
 
-rm -f "$dir/result"
+rm -f "$dir/result" "$dir/booted"
 # Each guest system call switches between two host processes, which is a quarter faster on one core. Pin both to the current core.
 core=$(awk '{ print $39 }' /proc/self/stat)
 # Unknown kernel parameters become init's environment. Guest memory is a file that the kernel creates in TMPDIR and unlinks.
 taskset -c "$core" "$kernel" mem="${MESHPAY_LAB_MEMORY:-4G}" root=/dev/root rootfstype=hostfs rootflags=/ ro init="$here/init.sh" \
   mac80211_hwsim.radios="$radios" quiet loglevel=2 con=null con0=fd:0,fd:1 ssl=null \
   lab_folder="$dir" lab_scenario="$scenario" lab_radios="$radios" lab_java="${MESHPAY_JAVA_HOME:-}" || true
+[ -e "$dir/booted" ] || {
+  echo "meshpay lab: the lab kernel did not boot" >&2
+  exit 2
+}
 [ -r "$dir/result" ] || {
   echo "meshpay lab: the lab kernel exited before the scenario finished" >&2
-  exit 2
+  exit 1
 }
 exit "$(<"$dir/result")"

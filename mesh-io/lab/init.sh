@@ -13,6 +13,7 @@ mount -t tmpfs tmpfs /dev/shm
 mount -t tmpfs tmpfs /run
 mkdir -p /run/netns /run/lock /run/tmp /run/home /run/lab
 mount -t hostfs -o "$lab_folder" none /run/lab
+: >/run/lab/booted
 ln -s /proc/self/fd /dev/fd
 set -a
 # shellcheck source=/dev/null
