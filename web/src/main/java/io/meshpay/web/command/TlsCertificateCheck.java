@@ -67,8 +67,16 @@ final class TlsCertificateCheck {
   private static Finding chain(List<X509Certificate> chain, @Nullable Path roots)
       throws OperatorException, IOException {
     try {
+      X509TrustManager trust = trustManager(roots);
+      // Without a root, PKIXValidator throws a RuntimeException.
+      if (trust.getAcceptedIssuers().length == 0) {
+        return Finding.error(
+            "chain",
+            "it cannot be checked, because Java trusts no root certificate; name a file of them"
+                + " with --roots");
+      }
       // "UNKNOWN" is the key exchange of TLS 1.3 (sun.security.validator.EndEntityChecker).
-      trustManager(roots).checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+      trust.checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
       return Finding.ok("chain", "it leads to a trusted root");
     } catch (GeneralSecurityException e) {
       return Finding.error(

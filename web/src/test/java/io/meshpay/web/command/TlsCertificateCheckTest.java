@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("sets the JVM's trust store")
 final class TlsCertificateCheckTest {
   private static final String HOST = "pay.example.org";
 
@@ -57,6 +59,16 @@ final class TlsCertificateCheckTest {
   void failsWithoutTheIntermediateOrATrustedRoot() throws Exception {
     assertEquals("certificate ok, expiry ok, chain error", check(HOST, "leaf.pem", root, 0));
     assertEquals("certificate ok, expiry ok, chain error", check(HOST, "fullchain.pem", null, 0));
+  }
+
+  @Test
+  void failsIfJavaTrustsNoRoot() throws Exception {
+    System.setProperty("javax.net.ssl.trustStore", "NONE");
+    try {
+      assertEquals("certificate ok, expiry ok, chain error", check(HOST, "fullchain.pem", null, 0));
+    } finally {
+      System.clearProperty("javax.net.ssl.trustStore");
+    }
   }
 
   @Test
