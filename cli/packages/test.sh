@@ -62,7 +62,7 @@ in_chroot bash -ic 'source /usr/share/bash-completion/completions/meshpay && com
 
 log 'upgrade, removal and purge'
 in_chroot install -o meshpay -m 600 /dev/null /etc/meshpay/passphrase
-state() { in_chroot sh -c 'find /var/lib/meshpay /etc/meshpay -type f -exec sha256sum {} + | sort; stat -c "%U %a %n" /var/lib/meshpay /etc/meshpay/*'; }
+state() { in_chroot sh -c 'find /var/lib/meshpay /etc/meshpay -type f -exec cksum {} + | sort; stat -c "%U %a %n" /var/lib/meshpay /etc/meshpay/*'; }
 before=$(state)
 for step in '--install /srv/install/*.deb' '--remove meshpay' '--purge meshpay'; do
   in_chroot sh -c "dpkg $step"
