@@ -27,8 +27,10 @@ import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -49,6 +51,9 @@ public final class TestCommittee {
   public static final long NOW_MICROS = 1_800_000_000_000_000L;
 
   private static final int UNUSED_PORT = 1;
+
+  /** Deriving a key pair takes many times as long as signing with it. */
+  private static final Map<Integer, SigningKey> DERIVED_KEYS = new ConcurrentHashMap<>();
 
   private final List<SigningKey> keys;
   private final Committee committee;
@@ -171,6 +176,10 @@ public final class TestCommittee {
 
   /** Returns the deterministic key with this number. Numbers from 100 up are the members' keys. */
   public static SigningKey key(int number) {
+    return DERIVED_KEYS.computeIfAbsent(number, TestCommittee::deriveKey);
+  }
+
+  private static SigningKey deriveKey(int number) {
     byte[] seed = new byte[SigningKey.SEED_BYTES];
     seed[0] = (byte) number;
     seed[1] = (byte) (number >> 8);
