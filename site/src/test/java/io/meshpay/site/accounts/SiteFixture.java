@@ -86,6 +86,9 @@ public abstract class SiteFixture {
   protected long balanceCapUnits;
   protected TillRequest.RefundTerms refundTerms = TillRequest.RefundTerms.NONE;
 
+  /** The keys of the next start, which must have the secret of {@link #KEYS}. */
+  protected CustodialKeys siteKeys = KEYS;
+
   /** Makes commits and reads fail after they have taken effect, as an unreachable log does. */
   protected boolean isLogDown;
 
@@ -147,7 +150,7 @@ public abstract class SiteFixture {
     Faults faults = new Faults();
     site =
         SiteAccounts.assemble(
-            new SiteFiles(plan(), KEYS, Path.of("site.secret"), null, logCopy),
+            new SiteFiles(plan(), siteKeys, Path.of("site.secret"), null, logCopy),
             new SiteAccounts.Environment(
                 SiteLedger.of(
                     database.open(this::assertConnectionFree, () -> {}).behind(faults),

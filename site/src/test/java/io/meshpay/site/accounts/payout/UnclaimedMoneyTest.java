@@ -7,9 +7,15 @@ import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.accounts.key.CardCode;
+import io.meshpay.site.accounts.key.CrewRange;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.LeftoverRequest;
 import io.meshpay.site.contract.LeftoverRequest.BookUnclaimed;
@@ -20,15 +26,43 @@ import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class UnclaimedMoneyTest extends SiteFixture {
+  private static final int LAST_CREW_CARD = 40;
+  private static final CustodialKeys QUICK_KEYS = withPlaceholdersForUnusedCrewCards();
+
+  /** An account that has only an address, which is its seed. */
+  private record Placeholder(PublicKey publicKey) implements Signer {
+    @Override
+    public Signature sign(byte[] message) {
+      throw new AssertionError("an unused crew card signs");
+    }
+  }
+
+  /** The search for a lost funding visits every crew card, and real keys are slow to derive. */
+  private static CustodialKeys withPlaceholdersForUnusedCrewCards() {
+    Set<PublicKey> unused =
+        new CrewRange(LAST_CREW_CARD + 1, CrewRange.NUMBER_MAX)
+            .cards(KEYS.signingWith(seed -> new Placeholder(PublicKey.of(seed))))
+            .map(CardCode::account)
+            .collect(Collectors.toSet());
+    return KEYS.signingWith(
+        seed ->
+            unused.contains(PublicKey.of(seed))
+                ? new Placeholder(PublicKey.of(seed))
+                : SigningKey.fromSeed(seed));
+  }
+
   @BeforeEach
   void leaveMoneyOnACardUntilTheDeadlineHasPassed() throws Exception {
     refundTerms = new TillRequest.RefundTerms("", "2099-08-31", "");
     nowMillis = Instant.parse("2099-09-01T00:00:00Z").toEpochMilli();
+    siteKeys = QUICK_KEYS;
     start();
     ledger().book(List.of(new Credit("c", Address.format(CARD.account()), "USD", 7_00, "")));
     payCredits();
@@ -101,7 +135,7 @@ final class UnclaimedMoneyTest extends SiteFixture {
 
   @Test
   void aCrewCardMustBeEmptyEvenIfOnlyTheMeshRemembersItsFunding() throws Exception {
-    String account = Address.format(CardCode.crew(KEYS, 40).account());
+    String account = Address.format(CardCode.crew(KEYS, LAST_CREW_CARD).account());
     ledger()
         .book(
             List.of(new Credit("lost", account, "USD", 1_00, "")),
@@ -116,7 +150,7 @@ final class UnclaimedMoneyTest extends SiteFixture {
             account);
     assertRefused("CREW_NOT_EMPTY", ORGANISER, booking(8_00));
 
-    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, 40));
+    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, LAST_CREW_CARD));
     call(ORGANISER, booking(7_00));
     assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
   }
