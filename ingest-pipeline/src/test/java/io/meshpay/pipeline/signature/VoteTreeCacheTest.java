@@ -36,7 +36,7 @@ final class VoteTreeCacheTest {
 
   private final Random random = Seed.random();
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
-  private final SignatureVerifier verifier = SignatureVerifiers.byName("jdk");
+  private final SignatureVerifier verifier = SignatureVerifiers.best();
   private final PipelineCounters counters = new PipelineCounters();
   private final SignatureBatcher checks =
       new SignatureBatcher(committee.committee(), verifier, counters);

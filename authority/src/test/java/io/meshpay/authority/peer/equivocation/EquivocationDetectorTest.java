@@ -54,7 +54,7 @@ final class EquivocationDetectorTest {
       new EquivocationDetector(
           committee.committee(),
           0,
-          SignatureVerifiers.ready(),
+          SignatureVerifiers.best(),
           new Own(),
           LOOK,
           authority -> isAnybodyHeard,

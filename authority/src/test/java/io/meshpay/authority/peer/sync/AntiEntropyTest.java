@@ -74,7 +74,7 @@ final class AntiEntropyTest {
         committee.committee(),
         index,
         committee.memberKey(index),
-        SignatureVerifiers.ready(),
+        SignatureVerifiers.best(),
         new Own(),
         settings,
         around);

@@ -79,7 +79,7 @@ final class CatchUpTest {
         committee.committee(),
         0,
         committee.memberKey(0),
-        SignatureVerifiers.ready(),
+        SignatureVerifiers.best(),
         new Own(),
         PeerSettings.of(BEAT, false),
         around);
