@@ -5,6 +5,8 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,7 +39,7 @@ final class CommandLineHarness {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine commandLine =
-        new CommandLine(new WalletCommand())
+        commandLineFor(arguments[0].toString())
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true));
     List<String> texts = new ArrayList<>();
@@ -46,5 +48,17 @@ final class CommandLineHarness {
     }
     int exitCode = commandLine.execute(texts.toArray(String[]::new));
     return new Result(exitCode, out.toString(), err.toString());
+  }
+
+  /** Like the launcher, builds only the named subcommand, because all of them take much longer. */
+  private static CommandLine commandLineFor(String name) {
+    for (Class<?> subcommand : WalletCommand.class.getAnnotation(Command.class).subcommands()) {
+      if (subcommand.getAnnotation(Command.class).name().equals(name)) {
+        return new CommandLine(CommandSpec.create())
+            .setCommandName("wallet")
+            .addSubcommand(subcommand);
+      }
+    }
+    return new CommandLine(new WalletCommand());
   }
 }
