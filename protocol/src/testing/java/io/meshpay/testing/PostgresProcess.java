@@ -147,10 +147,19 @@ public final class PostgresProcess implements AutoCloseable {
 
   /** Creates a database and returns its URL. */
   public String newDatabase() throws SQLException {
+    return createDatabase("");
+  }
+
+  /** Copies the database at a URL, to which nobody may be connected, and returns the copy's URL. */
+  public String copyDatabase(String url) throws SQLException {
+    return createDatabase(" TEMPLATE " + url.substring(url.lastIndexOf('/') + 1));
+  }
+
+  private String createDatabase(String options) throws SQLException {
     String name = "books" + ++databases;
     try (Connection connection = connect(USER);
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + name);
+      statement.execute("CREATE DATABASE " + name + options);
     }
     return url(name);
   }

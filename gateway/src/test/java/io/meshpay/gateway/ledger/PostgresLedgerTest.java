@@ -53,7 +53,7 @@ final class PostgresLedgerTest extends PrimaryLedgerContract {
   @BeforeEach
   @Override
   void setUp() throws Exception {
-    url = server().newDatabase();
+    url = server().newLedger();
     super.setUp();
   }
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A temporary PostgreSQL server in which tests create ledgers. */
 final class PostgresServer implements AutoCloseable {
   private final PostgresProcess process;
+  private @Nullable String template;
 
   private PostgresServer(PostgresProcess process) {
     this.process = process;
@@ -24,6 +25,16 @@ final class PostgresServer implements AutoCloseable {
   /** Creates a database and returns its URL. */
   String newDatabase() throws SQLException {
     return process.newDatabase();
+  }
+
+  /** Creates a database as a copy of an empty ledger that is migrated once, and returns its URL. */
+  String newLedger() throws SQLException, LedgerException {
+    if (template == null) {
+      String url = newDatabase();
+      open(url, () -> 0).close();
+      template = url;
+    }
+    return process.copyDatabase(template);
   }
 
   PrimaryLedger open(String url, LongSupplier clockMillis) throws LedgerException {
