@@ -15,7 +15,7 @@ import io.meshpay.gateway.credit.CreditWorker;
 import io.meshpay.gateway.credit.FakeIssuerAccount;
 import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
@@ -90,7 +90,7 @@ final class HttpApiTest {
   @BeforeEach
   void open() throws Exception {
     ledger =
-        LedgerDatabase.openFile(folder.resolve("bank.books"), System::currentTimeMillis, registry);
+        LedgerTemplate.openFile(folder.resolve("bank.books"), System::currentTimeMillis, registry);
     worker =
         CreditWorker.start(
             new CreditIssuer(ledger, issuance, committee::committee, this::guard),

@@ -40,7 +40,7 @@ final class BankFilesPropertyTest {
   @Test
   void invariantsHoldInSqlite(@TempDir Path folder) throws Exception {
     for (int round = 0; round < Seed.rounds(4, 10); round++) {
-      run(() -> LedgerDatabase.openFile(folder.resolve("ledger" + ledgers++), () -> 0));
+      run(() -> LedgerTemplate.openFile(folder.resolve("ledger" + ledgers++), () -> 0));
     }
   }
 

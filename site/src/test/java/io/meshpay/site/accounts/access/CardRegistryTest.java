@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.session.Waiting;
-import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -39,12 +39,12 @@ final class CardRegistryTest {
 
   @Test
   void aSecondCardWithARegisteredSerialIsRefusedEvenAfterARestore() throws Exception {
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("lost"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("lost"), () -> 0)) {
       CardRegistry cards = new CardRegistry(KEYS, log(ledger));
       assertTrue(cards.scanned(TWIN.digits()).isBlank());
       var _ = cards.register(FIRST.digits());
     }
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("restored"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("restored"), () -> 0)) {
       ActionLog log = log(ledger);
       CardRegistry cards = new CardRegistry(KEYS, log);
       List<SiteAction> before = log.before(Long.MAX_VALUE, 10);
@@ -63,7 +63,7 @@ final class CardRegistryTest {
 
   @Test
   void aRefusedReplacementRegistersNothing() throws Exception {
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("ledger"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("ledger"), () -> 0)) {
       CardRegistry cards = new CardRegistry(KEYS, log(ledger));
 
       assertRefused(
@@ -77,7 +77,7 @@ final class CardRegistryTest {
 
   @Test
   void theStubOfASecondCardProvesNothingOnceTheFirstIsRegistered() throws Exception {
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("ledger"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("ledger"), () -> 0)) {
       CardRegistry cards = new CardRegistry(KEYS, log(ledger));
       CustodialCard card = cards.card(FIRST.serial());
       cards.checkStubCode(card, "Ann", FIRST.stubCode());
@@ -97,14 +97,14 @@ final class CardRegistryTest {
   void aLockOutEndsAfterARestoreWithAnEarlierDate() throws Exception {
     AtomicLong wallMillis = new AtomicLong(TimeUnit.DAYS.toMillis(365));
     CustodialCard card = CustodialCard.blank(FIRST.serial());
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("lost"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("lost"), () -> 0)) {
       CardRegistry cards = new CardRegistry(KEYS, log(ledger, wallMillis::get));
       for (int guess = 0; guess < 5; guess++) {
         assertRefused("WRONG_STUB_CODE", () -> cards.checkStubCode(card, "Ann", "0000000000"));
       }
     }
     wallMillis.set(0);
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("restored"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("restored"), () -> 0)) {
       CardRegistry cards = new CardRegistry(KEYS, log(ledger, wallMillis::get));
       assertRefused("STUB_CODE_LOCKED", () -> cards.checkStubCode(card, "Ann", FIRST.stubCode()));
 
@@ -141,7 +141,7 @@ final class CardRegistryTest {
               .toList());
     }
     for (String name : List.of("first", "second")) {
-      try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve(name), () -> 0)) {
+      try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve(name), () -> 0)) {
         var _ =
             ActionLog.open(SiteLedger.of(ledger, () -> 0, () -> 0, Waiting.ASLEEP), copy, "site");
         Files.delete(copy.file());

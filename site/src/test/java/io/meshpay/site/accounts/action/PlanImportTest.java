@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.mesh.FreePorts;
@@ -37,7 +38,7 @@ final class PlanImportTest {
 
   @BeforeEach
   void openLedger() throws Exception {
-    ledger = LedgerDatabase.openFile(folder.resolve("books"), () -> 0);
+    ledger = LedgerTemplate.openFile(folder.resolve("books"), () -> 0);
   }
 
   @AfterEach
@@ -142,7 +143,7 @@ final class PlanImportTest {
     String text = Files.readString(copy);
     Files.writeString(copy, text.substring(0, text.length() - 9).replace("add-stall", "add-st4ll"));
     assertEquals(all, actions(open(ledger, "site")));
-    try (PrimaryLedger empty = LedgerDatabase.openFile(folder.resolve("empty"), () -> 0)) {
+    try (PrimaryLedger empty = LedgerTemplate.openFile(folder.resolve("empty"), () -> 0)) {
       assertEquals(all, actions(open(empty, "site")));
     }
   }
@@ -171,7 +172,7 @@ final class PlanImportTest {
   @Test
   void anotherSiteIsRefusedAndChangesNothing() throws Exception {
     List<SiteAction> before = actions(start(stall("coffee", COFFEE)));
-    try (PrimaryLedger empty = LedgerDatabase.openFile(folder.resolve("empty"), () -> 0)) {
+    try (PrimaryLedger empty = LedgerTemplate.openFile(folder.resolve("empty"), () -> 0)) {
       assertThrows(IllegalArgumentException.class, () -> open(ledger, "other"));
       assertThrows(IllegalArgumentException.class, () -> open(empty, "other"));
       assertTrue(empty.transactions().query("SELECT 1 FROM site_action", _ -> 1).isEmpty());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.session.Waiting;
-import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteLedger;
@@ -46,7 +46,7 @@ final class PriceListsTest {
 
   @BeforeEach
   void open() throws Exception {
-    ledger = LedgerDatabase.openFile(folder.resolve("books"), () -> 0);
+    ledger = LedgerTemplate.openFile(folder.resolve("books"), () -> 0);
     prices = start(ledger);
     plan(BEER, TEA);
   }
@@ -122,7 +122,7 @@ final class PriceListsTest {
     assertEquals(1, reader.current("bar").revision());
     PriceList edited = edit(BEER, DEARER);
     assertEquals(edited, reader.current("bar"));
-    try (PrimaryLedger empty = LedgerDatabase.openFile(folder.resolve("empty"), () -> 0)) {
+    try (PrimaryLedger empty = LedgerTemplate.openFile(folder.resolve("empty"), () -> 0)) {
       PriceLists restored = start(empty);
       assertEquals(edited, restored.current("bar"));
       assertEquals(Set.of(BEER, DEARER, TEA), restored.everListed("bar"));

@@ -12,7 +12,7 @@ import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Channel;
-import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -100,7 +100,7 @@ final class DeskTest {
     if (ledger != null) {
       ledger.close();
     }
-    ledger = LedgerDatabase.openFile(folder.resolve(name), wallMillis::get);
+    ledger = LedgerTemplate.openFile(folder.resolve(name), wallMillis::get);
     // Nothing pays the credits here, so the wait for one only passes time.
     Waiting waiting =
         (outcome, millis) -> {

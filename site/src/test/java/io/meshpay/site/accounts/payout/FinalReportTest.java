@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.ledger.CashFlow;
-import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.protocol.committee.Token;
@@ -46,7 +46,7 @@ final class FinalReportTest {
   }
 
   private JsonNode report(Status status, Code code, long stallDepositsUnits) throws Exception {
-    try (PrimaryLedger ledger = LedgerDatabase.openFile(directory.resolve("books"), () -> 0)) {
+    try (PrimaryLedger ledger = LedgerTemplate.openFile(directory.resolve("books"), () -> 0)) {
       List<Reason> reasons = List.of(new Reason(code, 500, null));
       MoneySummary money =
           new MoneySummary(status, CashFlow.read(ledger, "EUR"), 0, 0, 0, 0, 0L, reasons);

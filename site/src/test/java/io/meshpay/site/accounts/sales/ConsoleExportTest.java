@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.Credit;
-import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteJson;
@@ -45,7 +45,7 @@ final class ConsoleExportTest {
 
   @BeforeEach
   void open(@TempDir Path folder) throws Exception {
-    ledger = LedgerDatabase.openFile(folder.resolve("ledger.db"), () -> NIGHT_MILLIS);
+    ledger = LedgerTemplate.openFile(folder.resolve("ledger.db"), () -> NIGHT_MILLIS);
   }
 
   @AfterEach

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.ledger;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +19,17 @@ public final class LedgerTemplate {
   /** Opens the ledger in a file, which is copied from the template if it does not exist. */
   public static PrimaryLedger openFile(Path file, LongSupplier clockMillis)
       throws IOException, LedgerException {
+    return openFile(file, clockMillis, null);
+  }
+
+  /** Like {@link #openFile(Path, LongSupplier)}, with metrics unless the registry is null. */
+  public static PrimaryLedger openFile(
+      Path file, LongSupplier clockMillis, @Nullable MeterRegistry registry)
+      throws IOException, LedgerException {
     if (!Files.exists(file)) {
       create(file);
     }
-    return LedgerDatabase.openFile(file, clockMillis);
+    return LedgerDatabase.openFile(file, clockMillis, registry);
   }
 
   private static synchronized void create(Path file) throws IOException, LedgerException {
