@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,13 +26,14 @@ import tools.jackson.databind.JsonNode;
 final class AuditArchiveTest {
   private static final long SELDOM_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  @TempDir Path temporary;
-  private AuditFixture audit;
-  private Path archive;
-  private int paid;
+  @TempDir private static Path temporary;
+  @TempDir private static Path saved;
+  private static AuditFixture audit;
+  private static Path archive;
+  private static int paid;
 
-  @BeforeEach
-  void payUntilTheFirstSegmentIsArchived() throws Exception {
+  @BeforeAll
+  static void payUntilTheFirstSegmentIsArchived() throws Exception {
     AuthorityFixture folder = new AuthorityFixture(temporary);
     audit = new AuditFixture(folder);
     archive = Files.createDirectory(temporary.resolve("archive"));
@@ -54,6 +56,12 @@ final class AuditArchiveTest {
       }
     }
     assertTrue(authority.stop());
+    ChangingCommittee.copy(temporary, saved.resolve("files"));
+  }
+
+  @BeforeEach
+  void undoTheDamageOfEarlierTests() throws Exception {
+    ChangingCommittee.restore(saved.resolve("files"), temporary);
   }
 
   private Outcome both(String command, String... more) {
