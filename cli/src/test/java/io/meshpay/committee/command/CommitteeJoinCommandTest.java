@@ -15,6 +15,7 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
 import io.meshpay.command.file.OwnerOnlyFiles;
+import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.committee.setup.MemberFile;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.file.DirectoryLock;
@@ -30,12 +31,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,11 +57,12 @@ final class CommitteeJoinCommandTest {
           .map(name -> "~/%s/%1$s.member.json".formatted(name))
           .collect(Collectors.joining(" "));
 
-  @TempDir private Path root;
-  private String fingerprint;
+  @TempDir private static Path root;
+  @TempDir private static Path saved;
+  private static String fingerprint;
 
-  @BeforeEach
-  void assemble() throws IOException {
+  @BeforeAll
+  static void assemble() throws IOException {
     List<Integer> ports = FreePorts.onLoopback(NAMES.size());
     for (String name : NAMES) {
       run(
@@ -68,6 +72,22 @@ final class CommitteeJoinCommandTest {
                   name, ports.get(NAMES.indexOf(name)), name.equals("desk") ? " --gateway" : ""));
     }
     fingerprint = assemble("public", "--balance " + ACCOUNT + "=10 " + MEMBERS);
+    replace(saved, root);
+  }
+
+  @BeforeEach
+  void undoTheChangesOfEarlierTests() throws IOException {
+    replace(root, saved);
+  }
+
+  private static void replace(Path directory, Path original) throws IOException {
+    StagedDirectory.deleteTree(directory);
+    try (Stream<Path> paths = Files.walk(original)) {
+      for (Path path : paths.toList()) {
+        Files.copy(
+            path, directory.resolve(original.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
   }
 
   @Test
@@ -295,7 +315,7 @@ final class CommitteeJoinCommandTest {
     }
   }
 
-  private String assemble(String directory, String options) {
+  private static String assemble(String directory, String options) {
     return field("fingerprint", "committee assemble --dir ~/" + directory + " " + options);
   }
 
@@ -312,17 +332,17 @@ final class CommitteeJoinCommandTest {
     assertEquals(before, files());
   }
 
-  private String field(String name, String command) {
+  private static String field(String name, String command) {
     return CommandRun.runJson(0, words(command)).path(name).asString();
   }
 
-  private CommandRun run(int exitCode, String command) {
+  private static CommandRun run(int exitCode, String command) {
     CommandRun run = CommandRun.of(words(command));
     assertEquals(exitCode, run.exitCode(), command + ": " + run.err());
     return run;
   }
 
-  private String[] words(String command) {
+  private static String[] words(String command) {
     return Stream.of(command.split(" ", -1))
         .map(word -> word.replace("~", root.toString()))
         .toArray(String[]::new);
