@@ -1,14 +1,20 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Page, expect } from '@playwright/test';
 
+const AXE_FILE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+
 /** Fails if axe finds a serious or critical violation on the page's current screen. */
 export async function expectAccessible(page: Page): Promise<void> {
-  // By default, each call compiles axe twice, once in a new tab that merges the results of frames.
-  // The pages have no frames.
-  const axeSource = (await page.evaluate(() => 'axe' in window)) ? '// already loaded' : undefined;
-  const { violations } = await new AxeBuilder({ page, axeSource })
+  // AxeBuilder evaluates its source twice for each call (`analyze` and `inject`), so it gets none.
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(readFileSync(AXE_FILE, 'utf8'));
+  const { violations } = await new AxeBuilder({ page, axeSource: '// already loaded' })
+    // The default mode opens a new tab to merge the results of frames. The pages have no frames.
     .setLegacyMode()
-    .options({ resultTypes: ['violations'] })
+    // All rules run, but only violations are sent to Node (`noPassesReporter` in axe.js).
+    .options({ reporter: 'no-passes' })
     .analyze();
   const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
   expect(serious.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
