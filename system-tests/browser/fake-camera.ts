@@ -1,10 +1,12 @@
-import { writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { type Page, expect } from '@playwright/test';
 import { encodeQR } from 'qr';
 
-const WIDTH = 640;
-const HEIGHT = 480;
-export const CAMERA_SIZE = [WIDTH, HEIGHT] as const;
+type Size = readonly [width: number, height: number];
+
+export const CAMERA_SIZE: Size = [640, 480];
+/** A till reads ten frames a second. At full size, blank ones alone take about a sixth of a core. */
+const BLANK_SIZE: Size = [64, 48];
 const [BLACK, WHITE, NO_COLOR] = [16, 235, 128];
 
 /**
@@ -13,20 +15,24 @@ const [BLACK, WHITE, NO_COLOR] = [16, 235, 128];
  * text, the video is blank.
  */
 export function writeCameraFile(path: string, text: string | undefined): void {
+  const [[width, height], framesPerSecond] =
+    text === undefined ? [BLANK_SIZE, 2] : [CAMERA_SIZE, 10];
   const modules = text === undefined ? [[false]] : encodeQR(text, 'raw', { border: 4 });
-  const scale = Math.floor((0.8 * HEIGHT) / modules.length);
+  const scale = Math.floor((0.8 * height) / modules.length);
   const size = scale * modules.length;
-  const [left, top] = [(WIDTH - size) >> 1, (HEIGHT - size) >> 1];
-  const luma = Buffer.alloc(WIDTH * HEIGHT, WHITE);
+  const [left, top] = [(width - size) >> 1, (height - size) >> 1];
+  const luma = Buffer.alloc(width * height, WHITE);
   for (let y = 0; y < size; y++) {
     for (let x = 0; x < size; x++) {
       const isDark = modules[Math.floor(y / scale)]?.[Math.floor(x / scale)];
-      if (isDark) luma[(top + y) * WIDTH + left + x] = BLACK;
+      if (isDark) luma[(top + y) * width + left + x] = BLACK;
     }
   }
-  const header = Buffer.from(`YUV4MPEG2 W${WIDTH} H${HEIGHT} F10:1 Ip A1:1 C420jpeg\nFRAME\n`);
-  const chroma = Buffer.alloc((WIDTH * HEIGHT) / 2, NO_COLOR);
-  writeFileSync(path, Buffer.concat([header, luma, chroma]));
+  const header = `YUV4MPEG2 W${width} H${height} F${framesPerSecond}:1 Ip A1:1 C420jpeg\nFRAME\n`;
+  const chroma = Buffer.alloc((width * height) / 2, NO_COLOR);
+  // A camera that is still open must keep its file, whose frames may have another size.
+  writeFileSync(`${path}.new`, Buffer.concat([Buffer.from(header), luma, chroma]));
+  renameSync(`${path}.new`, path);
 }
 
 /** Properties of `window`. In Firefox, each WebDriver script has its own `globalThis`. */
