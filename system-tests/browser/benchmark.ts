@@ -3,6 +3,7 @@
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import type { CDPSession, Page } from '@playwright/test';
 import { formatOrderCode, signTransfer } from '../../browser/client/src/index.js';
+import { CAMERA_SIZE, installCamera } from './fake-camera.js';
 import { test } from './sales.js';
 import { charge, heading, openTill } from './till-page.js';
 import { button, goHome, openFundedWallet, payButton, preparePayment } from './wallet-page.js';
@@ -131,6 +132,8 @@ for (const way of ['an offline code', 'a card']) {
   test(`from the scan of ${way} to "Paid"`, async ({ site, customers, openCustodialTill }) => {
     const till = await openCustodialTill();
     const { page, camera } = till;
+    // Unlike the tests' camera, a real one does not shrink its blank frames.
+    await page.addInitScript(installCamera, CAMERA_SIZE);
     await page.addInitScript(stampWhenScanned);
     await page.reload();
     const session = await throttle(page);

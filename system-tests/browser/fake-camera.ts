@@ -51,8 +51,15 @@ export function showPicture(picture: string[]): void {
   (window as unknown as CameraGlobals).cameraPicture = picture;
 }
 
-/** Runs in the page: replaces its camera with a canvas that shows `cameraPicture`. */
-export function installCamera([width, height]: readonly [number, number]): void {
+/**
+ * Runs in the page: replaces its camera with a canvas that shows `cameraPicture`. The optional
+ * second size applies while the picture is empty.
+ */
+export function installCamera([width, height, blankWidth = width, blankHeight = height]: readonly [
+  ...Size,
+  number?,
+  number?,
+]): void {
   const globals = window as unknown as CameraGlobals;
   if (!navigator.mediaDevices) return;
   localStorage.setItem('meshpay.camera', localStorage.getItem('meshpay.camera') ?? 'on');
@@ -70,6 +77,9 @@ export function installCamera([width, height]: readonly [number, number]): void 
       // A canvas sends a frame only when it is drawn on, and a busy browser may drop a frame.
       if (drawn === globals.cameraPicture && ++ticks % 25 !== 0) return;
       drawn = globals.cameraPicture;
+      const size =
+        drawn.length > 0 ? { width, height } : { width: blankWidth, height: blankHeight };
+      if (canvas.width !== size.width) Object.assign(canvas, size);
       context.fillStyle = '#fff';
       context.fillRect(0, 0, width, height);
       context.fillStyle = '#000';
@@ -94,7 +104,7 @@ export class FakeCamera {
   static async attach(page: Page): Promise<FakeCamera> {
     const camera = new FakeCamera(page);
     await page.exposeFunction('lastCameraPicture', () => camera.picture);
-    await page.addInitScript(installCamera, CAMERA_SIZE);
+    await page.addInitScript(installCamera, [...CAMERA_SIZE, ...BLANK_SIZE] as const);
     return camera;
   }
 
