@@ -19,6 +19,8 @@ export default defineConfig<SiteOptions>({
   use: {
     viewport: { width: 390, height: 844 },
     locale: 'en-US',
+    // Spinners are drawn in software. touch.spec.ts and the story run with the animations.
+    reducedMotion: 'reduce',
     actionTimeout: 30_000,
     screenshot: 'only-on-failure',
     launchOptions: { executablePath: CHROMIUM.toString().trim() },

@@ -23,5 +23,5 @@ export default defineConfig<SiteOptions>({
   ],
   outputDir: '../target/browser-scripts',
   timeout: 900_000,
-  projects: [{ name: 'scripts' }],
+  projects: [{ name: 'scripts', use: { reducedMotion: 'no-preference' } }],
 });

@@ -33,7 +33,7 @@ import {
   withdrawCash,
 } from './wallet-page.js';
 
-test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
+test.use({ hasTouch: true, viewport: { width: 390, height: 664 }, reducedMotion: 'no-preference' });
 
 /** Taps a button, and taps the same spot again as soon as the next screen has appeared. */
 async function tapTwice(page: Page, target: Locator, nextTitle: string): Promise<void> {
