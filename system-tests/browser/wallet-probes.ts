@@ -98,30 +98,44 @@ export async function expectAccount(
   { key }: TestWallet,
   facts: AccountFacts,
 ): Promise<void> {
-  for (const [node, authority] of site.authorities.entries()) {
-    if (!authority.isRunning) continue;
-    await expect.poll(() => readAccount(site, node, key)).toEqual({ ...facts, isPending: false });
-  }
+  await withReader(site, key, async (read) => {
+    for (const [node, authority] of site.authorities.entries()) {
+      if (!authority.isRunning) continue;
+      await expect.poll(() => read(node)).toEqual({ ...facts, isPending: false });
+    }
+  });
 }
 
-export async function readAccount(site: Site, node: number, key: SigningKey): Promise<unknown> {
+export function readAccount(site: Site, node: number, key: SigningKey): Promise<unknown> {
+  return withReader(site, key, (read) => read(node));
+}
+
+/** The reads share a connection, because each one costs a TLS handshake and a proof of the key. */
+async function withReader<T>(
+  site: Site,
+  key: SigningKey,
+  use: (read: (node: number) => Promise<unknown>) => Promise<T>,
+): Promise<T> {
   const committee = Committee.parse(site.committeeJson);
+  const [readKey, token] = [ReadKey.of(committee, key), usd(site)];
   const relay = Relay.connect(site.relayUrl, { WebSocket: site.WebSocket });
-  try {
+  async function read(node: number): Promise<unknown> {
     const message = await relay.request(
       nodeAddress(committee, node),
       { type: 'accountInfoRequest', account: key.publicKey },
       relay.deadline(4_000),
-      ReadKey.of(committee, key),
+      readKey,
     );
     if (message?.type !== 'accountInfoResponse') return message;
     const { balances, nextSequenceNumber, pendingOrder } = message.info;
-    const token = usd(site);
     return {
       balance: formatAmount(balances.find((each) => each.token === token.id)?.balance ?? 0n, token),
       orders: Number(nextSequenceNumber),
       isPending: pendingOrder !== undefined,
     };
+  }
+  try {
+    return await use(read);
   } finally {
     relay.close();
   }
