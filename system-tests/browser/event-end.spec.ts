@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { formatLink } from '../../browser/client/src/index.js';
 import { line } from './console-page.js';
 import { typeCode } from './fake-camera.js';
+import { saveScreenshot } from './layout.js';
 import { expect, expectAccessible } from './site.js';
 import { logIn, product, sell, test } from './till-page.js';
 import {
@@ -34,7 +35,7 @@ async function press(page: Page, ...labels: (string | RegExp)[]): Promise<void> 
 
 async function inspect(page: Page, name: string): Promise<void> {
   await expectAccessible(page);
-  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+  await saveScreenshot(page, name);
 }
 
 async function enterAccount(page: Page, iban: string): Promise<void> {
@@ -182,12 +183,12 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
     await inspect(office, 'payouts');
     await press(office, 'Final report');
     await expect(office.getByText(/“Stalls” includes 4\.00.* of your cup deposits/)).toBeVisible();
-    await office.screenshot({ path: test.info().outputPath('unsettled.png'), fullPage: true });
+    await saveScreenshot(office, 'unsettled', { fullPage: true });
     await press(office, 'Back', 'Settle all stalls', 'Settle now', 'Done', 'Final report');
     await expect(line(office, 'Cup deposits kept')).toContainText('2.00');
     await expect(line(office, 'Donations')).toContainText('1.20');
     await expect(office.getByText('Everything adds up')).toBeVisible();
-    await office.screenshot({ path: test.info().outputPath('report.png'), fullPage: true });
+    await saveScreenshot(office, 'report', { fullPage: true });
     expect(await site.gatewayApi('/console/products', {})).toMatchObject({
       products: [{ name: 'Beer', quantity: 2 }],
       total: { otherUnits: '-250' },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { AxeBuilder } from '@axe-core/playwright';
-import { type Page, expect } from '@playwright/test';
+import { type Page, expect, test } from '@playwright/test';
 
 const AXE_FILE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
@@ -18,6 +18,16 @@ export async function expectAccessible(page: Page): Promise<void> {
     .analyze();
   const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
   expect(serious.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
+}
+
+/** If MESHPAY_SCREENSHOTS is set, saves a picture for review. No test compares it. */
+export async function saveScreenshot(
+  page: Page,
+  name: string,
+  options?: { fullPage: true },
+): Promise<void> {
+  if (process.env.MESHPAY_SCREENSHOTS)
+    await page.screenshot({ path: test.info().outputPath(`${name}.png`), ...options });
 }
 
 /** Phones and a tablet in both orientations. The last one is a phone at 200 % zoom. */

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../browser/client/src/index.js';
 import { line } from './console-page.js';
+import { saveScreenshot } from './layout.js';
 import { expect, expectAccessible, test } from './site.js';
 import { button, expectScreen, newAccount, openWallet, withdrawCash } from './wallet-page.js';
 
@@ -26,7 +27,7 @@ async function press(page: Page, ...labels: (string | RegExp)[]): Promise<void> 
 async function inspect(page: Page, name: string): Promise<void> {
   await expectAccessible(page);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
-  await page.screenshot({ path: test.info().outputPath(`${name}.png`), fullPage: true });
+  await saveScreenshot(page, name, { fullPage: true });
 }
 
 const signed = (dollars: number): string =>
