@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs short load tests against real authority processes. */
+/** Runs short load tests against real authorities. */
 @Order(2) // One of the longest tests: start it early, so that no core idles at the end.
 final class AuthorityBenchIT {
   @TempDir private Path folder;
@@ -41,6 +41,15 @@ final class AuthorityBenchIT {
 
   private static CommandRun bench(String options, Object... more) {
     return Commands.run("bench --target=authority --accounts=300 --connections=8 " + options, more);
+  }
+
+  private CommandRun benchEmbedded(int accounts, String... options) throws Exception {
+    try (EmbeddedTarget target = new EmbeddedTarget(folder, accounts)) {
+      return Commands.run(
+          "bench --target=authority " + String.join(" ", options),
+          "--accounts=" + accounts,
+          "--remote=" + target.address());
+    }
   }
 
   private static JsonNode json(CommandRun run) {
@@ -171,11 +180,12 @@ final class AuthorityBenchIT {
   }
 
   @Test
-  void hostileMessagesGetCorrectResponses() {
+  void hostileMessagesGetCorrectResponses() throws Exception {
     JsonNode json =
         json(
-            bench(
-                "--in-flight=32 --duration=2 --warmup=0.5 --chains=20 --json=-",
+            benchEmbedded(
+                300,
+                "--connections=8 --in-flight=32 --duration=2 --warmup=0.5 --chains=20 --json=-",
                 "--hostile=bad-signature=20,double-spend=20,replay=20,stale=20,garbage=20"));
     for (String kind : List.of("bad-signature", "double-spend", "replay", "stale", "garbage")) {
       JsonNode attacks = json.path("hostile").path(kind);
@@ -185,13 +195,13 @@ final class AuthorityBenchIT {
   }
 
   @Test
-  void batchesPassStateCheckBesideHostileMessages() {
+  void batchesPassStateCheckBesideHostileMessages() throws Exception {
     JsonNode json =
         json(
-            Commands.run(
-                "bench --target=authority --accounts=10000 --in-flight=256 --duration=2 --warmup=1 --json=-"
-                    + " --hostile=double-spend=5,replay=20,stale=5",
-                CommitteeBuilder.BENCH_TUNING));
+            benchEmbedded(
+                10_000,
+                "--in-flight=256 --duration=2 --warmup=1 --json=-",
+                "--hostile=double-spend=5,replay=20,stale=5"));
     assertTrue(json.path("batched").asLong() > 0, json.toString());
     assertEquals(10_000, json.at("/check/accountsRead").asInt());
     // Replays keep their share, except for rounding. Any wrong response fails the command.
@@ -201,11 +211,12 @@ final class AuthorityBenchIT {
 
   /** Runs both at once; payments must be unaffected. */
   @Test
-  void slowReadersAndChurnDoNotAffectPayments() {
+  void slowReadersAndChurnDoNotAffectPayments() throws Exception {
     JsonNode json =
         json(
-            bench(
-                "--rate=100 --no-thresholds --duration=8 --warmup=0.5",
+            benchEmbedded(
+                300,
+                "--connections=8 --rate=100 --no-thresholds --duration=8 --warmup=0.5",
                 "--slow-readers=1",
                 "--churn=50",
                 "--json=-"));

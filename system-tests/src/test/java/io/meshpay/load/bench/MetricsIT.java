@@ -4,7 +4,6 @@ import static io.meshpay.node.http.StatusClient.UNDER_LOAD_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.load.corpus.AccountDistribution;
 import io.meshpay.load.corpus.CorpusPlan;
 import io.meshpay.load.hostile.HostileConnectionPlan;
@@ -18,17 +17,16 @@ import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.RunMetadata;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.system.harness.Commands;
-import io.meshpay.system.harness.CommitteeBuilder;
-import io.meshpay.system.harness.Launcher;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,17 +38,13 @@ final class MetricsIT {
   private static final String[] DONE = {"phase=\"measurement\"", "outcome=\"DONE\""};
   private static final String[] PAYMENT = {"phase=\"measurement\"", "round=\"payment\""};
 
-  @BeforeAll
-  static void launch() {
-    Launcher.emulate();
-  }
+  @TempDir private Path folder;
 
-  private static AuthorityBenchPlan plan() {
+  private static AuthorityBenchPlan plan(EmbeddedTarget target) {
     AccountDistribution uniform = new AccountDistribution.Uniform();
     return new AuthorityBenchPlan(
-        new TargetSettings(
-            4, 300, 1, CommitteeBuilder.TUNING, JavaCommand.SMALL_PROCESS, null, null),
-        null,
+        target.settings(),
+        target.address(),
         new CorpusPlan(uniform, uniform, 0, 1),
         new LoadPlan(
             new LoadSpec.Rate(200, 1_000),
@@ -73,21 +67,23 @@ final class MetricsIT {
   @Test
   void metricsMatchReport() throws Exception {
     LoadStatistics statistics = new LoadStatistics();
-    try (MetricsServer server =
+    try (EmbeddedTarget target = new EmbeddedTarget(folder, 300);
+        MetricsServer server =
             MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
         StatusClient http = new StatusClient("127.0.0.1", server.address().getPort())) {
+      PrometheusScrape before = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
+      assertEquals(0, ScrapeAssertions.value(before, "meshpay_load_payments_finished_total", DONE));
+      AuthorityBenchPlan plan = plan(target);
       CompletableFuture<LoadResult> run =
           CompletableFuture.supplyAsync(
               () -> {
                 try {
-                  return new AuthorityBench(plan(), statistics, new Interruption(), Commands.SILENT)
+                  return new AuthorityBench(plan, statistics, new Interruption(), Commands.SILENT)
                       .run();
                 } catch (Exception e) {
                   throw new IllegalStateException(e);
                 }
               });
-      PrometheusScrape before = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
-      assertEquals(0, ScrapeAssertions.value(before, "meshpay_load_payments_finished_total", DONE));
       PrometheusScrape during = awaitPayments(http, run);
       assertEquals(200, ScrapeAssertions.value(during, "meshpay_load_target_rate"));
       assertTrue(ScrapeAssertions.value(during, "meshpay_load_generator_cpu_seconds_total") > 0);
