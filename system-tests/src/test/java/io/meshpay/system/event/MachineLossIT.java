@@ -50,13 +50,14 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Card holders top up, buy and cash out while one machine after another is killed, paused, wiped or
- * cut off. The gateway and the witnesses are processes, and in the long run, which needs root, the
- * authorities too.
+ * cut off. The gateway and the witnesses are processes if a fault strikes them. In the long run,
+ * which needs root, they all are, and the authorities too.
  */
 @SuppressWarnings("NullAway.Init") // The one test sets the fields.
 final class MachineLossIT {
   private static final boolean IS_LONG = Boolean.getBoolean("meshpay.long");
   private static final int ROUNDS = Integer.getInteger("meshpay.machineFaults", IS_LONG ? 100 : 3);
+  private static final boolean IS_SHORT = !IS_LONG && ROUNDS == 3;
   private static final int HOLDERS = 3;
   private static final List<String> MACHINES = List.of("north", "east", "south", "west");
   private static final String EVENT =
@@ -112,11 +113,14 @@ final class MachineLossIT {
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)
   void losesNoConfirmedOperationAndPaysNothingTwice() throws Exception {
+    List<String> victims = random.ints(ROUNDS, 0, MACHINES.size()).mapToObj(MACHINES::get).toList();
+    // The first fault strikes the desk, which has no witness.
+    List<String> struck = IS_SHORT ? victims.stream().skip(1).distinct().toList() : MACHINES;
     try (TestSite event = TestSite.event(directory, EVENT, MACHINES.toArray(String[]::new));
         WitnessProcesses processes =
             new WitnessProcesses(
                 directory,
-                MACHINES,
+                struck,
                 (machine, words) ->
                     IS_LONG
                         ? LoopbackFirewall.command(MACHINES.indexOf(machine) + 1, words)
@@ -124,6 +128,8 @@ final class MachineLossIT {
         ExecutorService threads = Executors.newCachedThreadPool()) {
       site = event;
       witnesses = processes;
+      site.launchWitnesses(
+          MACHINES.stream().filter(each -> !struck.contains(each)).toArray(String[]::new));
       site.gateway().asProcess();
       if (IS_LONG) {
         site.gateway().runBehindFirewall(0);
@@ -149,7 +155,7 @@ final class MachineLossIT {
               Fault.values()[
                   round < Fault.values().length ? round : random.nextInt(Fault.values().length)];
           long startNanos = System.nanoTime();
-          strike(fault, random.nextInt(MACHINES.size()));
+          strike(fault, MACHINES.indexOf(victims.get(round)));
           awaitCopies();
           System.out.printf(
               "round %d: %s, %d s, %d operations%n",
@@ -166,6 +172,9 @@ final class MachineLossIT {
       }
       recreateVouchers(batch);
       closeToTheCent();
+      if (IS_SHORT) {
+        site.gateway().stop(); // Its witnesses still have a quorum.
+      }
     }
   }
 
@@ -278,6 +287,9 @@ final class MachineLossIT {
       case KILL_DESK -> site.gateway().kill();
       case WIPE_DESK, ROLL_BACK_DESK -> {
         site.gateway().kill();
+        if (IS_SHORT) {
+          site.gateway().embed(); // No later fault strikes it.
+        }
         site.web().stop();
         StagedDirectory.deleteTree(directory.resolve("desk"));
         if (fault == Fault.ROLL_BACK_DESK) {
