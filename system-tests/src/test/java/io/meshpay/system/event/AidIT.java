@@ -290,6 +290,7 @@ final class AidIT {
             () -> Commands.run("site cards", listOptions(period), "--pay"));
     Poll.until(() -> call("/console/aid-periods", Map.of()).path("periods").size() == 3);
     gateway.kill();
+    gateway.embed();
     assertTrue(Set.of(0, 3).contains(killed.join().exitCode()), killed.join()::toString);
     start();
 
