@@ -112,6 +112,9 @@ final class TwoDayEventIT {
     // Friday night: a till is stolen, and an authority loses its power. The bars stay open.
     aTillIsStolen(stalls.get(1));
     site.authority(2).kill();
+    if (!LongRun.IS_ON) {
+      site.authority(2).embed(); // It is not killed again.
+    }
     turnClockTo(SATURDAY + "T01:30");
     visitorsBuy();
     cupsGoRound();
