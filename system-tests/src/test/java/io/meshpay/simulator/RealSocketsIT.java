@@ -65,7 +65,7 @@ final class RealSocketsIT {
   }
 
   @Test
-  void realProcessesReachSimulatedState() throws Exception {
+  void realAuthoritiesReachSimulatedState() throws Exception {
     long seed = Seed.printed();
     TestSite site =
         TestSite.committee(folder).wallets(SCENARIO.wallets()).asProcesses(LongRun.IS_ON).create();
@@ -76,7 +76,7 @@ final class RealSocketsIT {
     }
     requireFunds(founding.genesis());
 
-    Server restarted = site.authority(1 + Math.floorMod(seed, SCENARIO.authorities())).asProcess();
+    Server restarted = site.authority(1 + Math.floorMod(seed, SCENARIO.authorities()));
     try (site) {
       site.start();
       for (int i = 1; i <= SCENARIO.wallets(); i++) {
