@@ -66,10 +66,10 @@ final class CommitteeStatusCommandTest {
       var _ = await(0, one);
       assertEquals(3, Commands.run("committee status", Arrays.copyOf(one, 4)).exitCode());
 
-      for (int member : List.of(3, 4)) {
-        site.authority(member).stop();
-        site.authority(member).asProcess().launch("--read-only");
-      }
+      site.stop(site.machines(3, 4));
+      // Only a process gets the option through the command "authority run".
+      site.authority(3).asProcess().launch("--read-only");
+      site.authority(4).launch("--read-only");
 
       for (Object[] options : List.of(all, one)) {
         List<String> expected = List.of("VOTING", "VOTING", "RECOVERING", "RECOVERING");
