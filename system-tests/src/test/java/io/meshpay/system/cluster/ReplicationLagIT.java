@@ -8,6 +8,7 @@ import io.meshpay.committee.local.ReplicationLag;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.system.harness.Commands;
+import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.TestSite;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,9 +33,12 @@ final class ReplicationLagIT {
   /** Waits until the fourth authority has caught up through anti-entropy. */
   private void awaitInSync() throws Exception {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SYNC_TIMEOUT_SECONDS);
-    for (List<String> gaps = compare().gaps(); !gaps.isEmpty(); gaps = compare().gaps()) {
-      assertTrue(System.nanoTime() - deadlineNanos < 0, gaps.toString());
-    }
+    Poll.until(
+        () -> {
+          List<String> gaps = compare().gaps();
+          assertTrue(gaps.isEmpty() || System.nanoTime() - deadlineNanos < 0, gaps.toString());
+          return gaps.isEmpty();
+        });
   }
 
   @BeforeEach
