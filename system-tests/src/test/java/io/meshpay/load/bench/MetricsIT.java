@@ -68,8 +68,7 @@ final class MetricsIT {
   void metricsMatchReport() throws Exception {
     LoadStatistics statistics = new LoadStatistics();
     try (EmbeddedTarget target = new EmbeddedTarget(folder, 300);
-        MetricsServer server =
-            MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
+        MetricsServer server = MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
         StatusClient http = new StatusClient("127.0.0.1", server.address().getPort())) {
       PrometheusScrape before = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
       assertEquals(0, ScrapeAssertions.value(before, "meshpay_load_payments_finished_total", DONE));
