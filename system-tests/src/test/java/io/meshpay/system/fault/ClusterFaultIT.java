@@ -111,17 +111,15 @@ final class ClusterFaultIT {
   }
 
   private static TestSite create(Path folder, NamespaceNetwork network) throws Exception {
-    // The long runs have the machine to themselves, and time failovers as in production.
-    boolean isTimed = System.getProperty("meshpay.clusterFaults") != null;
     TestSite site =
         TestSite.committee(folder)
             .wallets(WALLETS)
             .openingCents(OPENING)
             .on(network)
-            .embedOtherMembers(!isTimed)
             .clusters(new ClusterShape(MACHINES.size(), SHARDS, MACHINES.size()))
             .create();
-    if (isTimed) {
+    // The long runs have the machine to themselves, and time failovers as in production.
+    if (System.getProperty("meshpay.clusterFaults") != null) {
       for (Server machine : site.machines(1)) {
         machine.set("segmentBytes", 32 << 20);
         FileTrees.set(

@@ -62,7 +62,6 @@ public final class CommitteeBuilder {
   private boolean areProcesses;
   private @Nullable NamespaceNetwork network;
   private boolean usesDiscovery;
-  private boolean embedsOtherMembers;
 
   CommitteeBuilder(Path directory) {
     this.directory = directory;
@@ -116,12 +115,6 @@ public final class CommitteeBuilder {
     return this;
   }
 
-  /** Keeps all members but the first in the test's JVM, on machine 0, if the condition holds. */
-  public CommitteeBuilder embedOtherMembers(boolean condition) {
-    embedsOtherMembers = condition;
-    return this;
-  }
-
   /** Gives the members on a network no addresses, so that they must be discovered, as on a mesh. */
   public CommitteeBuilder withDiscovery() {
     usesDiscovery = true;
@@ -170,7 +163,7 @@ public final class CommitteeBuilder {
       site.servers().forEach(Server::asProcess);
     }
     if (network != null) {
-      for (int member = 1; member <= (embedsOtherMembers ? 1 : MEMBERS); member++) {
+      for (int member = 1; member <= MEMBERS; member++) {
         for (int i = 0; i < site.machines(member).size(); i++) {
           site.machines(member).get(i).runOn(network, host(member, i));
         }
@@ -182,7 +175,7 @@ public final class CommitteeBuilder {
   private CommitteePlan plan() throws IOException {
     List<AuthorityAddresses> members = new ArrayList<>();
     for (int member = 1; member <= MEMBERS; member++) {
-      members.add(addresses(embedsOtherMembers && member > 1 ? 0 : member));
+      members.add(addresses(member));
     }
     String here = network == null ? LOOPBACK : NamespaceNetwork.address(0);
     CommitteePlan plan =
@@ -207,13 +200,11 @@ public final class CommitteeBuilder {
           LOOPBACK, new AuthorityPorts(TestSite.freePort(), TestSite.freePort()));
     }
     String address = usesDiscovery ? "::" : NamespaceNetwork.address(host);
-    AuthorityPorts ports =
-        host == 0 ? new AuthorityPorts(TestSite.freePort(), TestSite.freePort()) : OWN_PORTS;
     return new AuthorityAddresses(
-        new Endpoint(address, ports.mesh()),
+        new Endpoint(address, OWN_PORTS.mesh()),
         address,
         NamespaceNetwork.monitoringAddress(host),
-        ports.http(),
+        OWN_PORTS.http(),
         usesDiscovery ? NamespaceNetwork.device(host) : null);
   }
 
