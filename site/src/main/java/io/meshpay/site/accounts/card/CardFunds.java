@@ -12,6 +12,8 @@ import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.Custody;
 import java.io.IOException;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,16 +96,22 @@ record CardFunds(Custody site) {
       return Candidate.UNUSED;
     }
     PublicKey account = site.cards().account(card.serial());
-    return site.accounts().withCard(old.serial(), each -> hasForwarded(each, account))
+    return forwardedTo(old.serial()).contains(account)
         ? Candidate.FORMER_SUCCESSOR
         : Candidate.IN_USE;
   }
 
-  private static boolean hasForwarded(CustodialAccount old, PublicKey successor)
-      throws LedgerException {
+  /** Returns the accounts that have got a card's balance in a replacement, even in a lost one. */
+  Set<PublicKey> forwardedTo(String serial) throws SiteRefusal, LedgerException, IOException {
+    return site.accounts().withCard(serial, CardFunds::successors);
+  }
+
+  private static Set<PublicKey> successors(CustodialAccount old) throws LedgerException {
     return old.sent().stream()
         .filter(each -> each.orderId().equals(old.orderId(FORWARD + each.sequenceNumber())))
-        .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
+        .filter(TransferOrder.class::isInstance)
+        .map(each -> ((TransferOrder) each).recipient())
+        .collect(Collectors.toSet());
   }
 
   void requireBalance(CustodialAccount account, long units) throws SiteRefusal {

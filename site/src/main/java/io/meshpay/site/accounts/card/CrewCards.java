@@ -15,6 +15,7 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
@@ -28,6 +29,7 @@ import io.meshpay.site.contract.LeftoverRequest.EmptyCrew;
 import io.meshpay.site.contract.LeftoverRequest.FundCrew;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -217,14 +219,32 @@ public record CrewCards(
             });
   }
 
-  /** Returns whether a quorum shows money on any crew card up to the last funded one. */
-  public boolean haveMoney() throws LedgerException, IOException {
-    for (int number = Math.max(lastFunded(), lastRecovered()); number > 0; number--) {
-      if (heldUnits(CardCode.crew(site.keys(), number).serial()) > 0) {
+  /** Returns whether a quorum shows money on any crew card up to the last funded or used spare. */
+  public boolean haveMoney() throws SiteRefusal, LedgerException, IOException {
+    int last = Math.max(lastFunded(), lastRecovered());
+    for (int number = 1; number <= last; number++) {
+      String serial = CardCode.crew(site.keys(), number).serial();
+      if (heldUnits(serial) > 0) {
         return true;
+      }
+      if (site.state().restores() > 0) {
+        last = Math.max(last, lastSpare(serial));
       }
     }
     return false;
+  }
+
+  /**
+   * Returns the last card that has got this one's balance, or 0. It asks the mesh, because a
+   * restore may have lost the replacement.
+   */
+  private int lastSpare(String serial) throws SiteRefusal, LedgerException, IOException {
+    Set<PublicKey> spares = new HashSet<>(new CardFunds(site).forwardedTo(serial));
+    int number = 0;
+    while (!spares.isEmpty() && number < CrewRange.NUMBER_MAX) {
+      spares.remove(CardCode.crew(site.keys(), ++number).account());
+    }
+    return number;
   }
 
   /** Requests take turns, so that two cannot exceed the balance cap together. */

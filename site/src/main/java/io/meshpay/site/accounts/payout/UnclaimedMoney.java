@@ -90,7 +90,8 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
     requireBookable(money);
     if (hasCrewMoney) {
       throw new SiteRefusal(
-          "CREW_NOT_EMPTY", "crew cards still hold money of your own; take that back first");
+          "CREW_NOT_EMPTY",
+          "crew cards still hold money of your own; take that back first, from the spares too");
     }
     if (units != money.visitorsUnits()) {
       throw new SiteRefusal(

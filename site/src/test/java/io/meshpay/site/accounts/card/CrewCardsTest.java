@@ -2,6 +2,8 @@ package io.meshpay.site.accounts.card;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
@@ -202,6 +204,23 @@ final class CrewCardsTest extends SiteFixture {
 
     assertEquals(List.of(), custody().cards().predecessors(custody().cards().card(SPARE.serial())));
     assertEquals(new CrewTotals(5, 24_00, 0), call(ORGANISER, new Crew()));
+  }
+
+  @Test
+  void moneyOnASpareIsFoundEvenIfItsReplacementsAreLost() throws Exception {
+    call(ORGANISER, new CardReplace(CREW.serial(), SPARE.digits()));
+    call(ORGANISER, new CardReplace(SPARE.serial(), CardCode.crew(KEYS, 9).digits()));
+    damageLogCopy(SPARE.serial());
+    loseLedger();
+    custody().actions().suspectRollback();
+    call(ORGANISER, new StallRequest.ConfirmRestore(null));
+    CrewCards crew = new CrewCards(custody(), () -> {}, () -> {});
+
+    assertEquals(new CrewChange(1, 10_00), call(ORGANISER, new EmptyCrew(key(), 1, 8)));
+    assertTrue(crew.haveMoney());
+
+    assertEquals(new CrewChange(1, 10_00), call(ORGANISER, new EmptyCrew(key(), 9, 9)));
+    assertFalse(crew.haveMoney());
   }
 
   @Test
