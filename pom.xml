@@ -692,6 +692,19 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>programs for 376f1b3e would break, so keep the old name, deprecated</id>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/test/resources/released/376f1b3e/public-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>

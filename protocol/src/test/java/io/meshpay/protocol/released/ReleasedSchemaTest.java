@@ -115,7 +115,7 @@ final class ReleasedSchemaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"8e50caa", "a68d1f16", "7f9eca79", "47f45ad7", "d4a085c2"})
+  @ValueSource(strings = {"8e50caa", "a68d1f16", "7f9eca79", "47f45ad7", "d4a085c2", "376f1b3e"})
   void itHasOnlyGrown(String version) throws Exception {
     check(released(version), Files.readString(ROOT.resolve("protocol/src/main/sbe/meshpay.xml")));
   }

@@ -6,7 +6,6 @@ import static io.meshpay.system.cluster.RecordedVotes.epoch;
 import static io.meshpay.system.cluster.RecordedVotes.key;
 import static io.meshpay.system.cluster.RecordedVotes.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -53,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -78,8 +77,8 @@ final class ReleasedClusterIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7f9eca79", "47f45ad7", "d4a085c2"})
-  void opensWholeAndDoesNotVoteTwice(String version) throws Exception {
+  @CsvSource({"7f9eca79, false", "47f45ad7, false", "d4a085c2, false", "376f1b3e, true"})
+  void opensWholeAndDoesNotVoteTwice(String version, boolean isFinalized) throws Exception {
     cluster = TestSite.released(folder.resolve(version), version + "/cluster.zip");
     for (int machine = 1; machine <= 3; machine++) {
       CommandRun check = cluster.machine(machine).run("authority check");
@@ -111,16 +110,14 @@ final class ReleasedClusterIT {
     var _ = awaitClusterStatus(cluster.machine(1), "Healthy");
     cluster.awaitReady();
     readStatusPages();
+    assertFinalized(isFinalized);
     finalizeUpgrade();
+    assertFinalized(true);
     useCommands();
     ReleasedList.CLUSTER.check("", outputs);
   }
 
   private void finalizeUpgrade() throws Exception {
-    for (int machine = 1; machine <= 3; machine++) {
-      assertFalse(cluster.machine(machine).status().path("finalized").asBoolean());
-      assertEquals(0, refusalOfMixedBatch(machine), "all batches are declined");
-    }
     for (int repeat = 0; repeat < 2; repeat++) {
       record(
           "cluster finalize",
@@ -128,15 +125,15 @@ final class ReleasedClusterIT {
           Poll.until(
               () -> cluster.machine(2).run("cluster finalize --json"), run -> run.exitCode() != 3));
     }
+  }
+
+  /** A cluster that is not finalized declines all batches, and does not name its shard count. */
+  private void assertFinalized(boolean expected) throws Exception {
     for (int machine = 1; machine <= 3; machine++) {
-      assertTrue(cluster.machine(machine).status().path("finalized").asBoolean());
-      assertEquals(
-          cluster
-              .machine(machine)
-              .askUntil(ShardMapResponse.class, new ShardMapRequest(1))
-              .leaders()
-              .size(),
-          refusalOfMixedBatch(machine));
+      assertEquals(expected, cluster.machine(machine).status().path("finalized").asBoolean());
+      ShardMapResponse map =
+          cluster.machine(machine).askUntil(ShardMapResponse.class, new ShardMapRequest(1));
+      assertEquals(expected ? map.leaders().size() : 0, refusalOfMixedBatch(machine));
     }
   }
 

@@ -47,7 +47,7 @@ final class ReleasedBehaviourIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"47f45ad7, separate", "d4a085c2, shared"})
+  @CsvSource({"47f45ad7, separate", "d4a085c2, shared", "376f1b3e, separate"})
   void anUpgradedLedgerKeepsItsRuleForCreditIds(String version, String ids) throws Exception {
     ReleasedData.unpack(version + "/committee.zip", folder);
     Path config = folder.resolve("net/gateway-1/gateway.toml");

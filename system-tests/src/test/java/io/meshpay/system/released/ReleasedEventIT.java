@@ -1,5 +1,6 @@
 package io.meshpay.system.released;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,7 +26,9 @@ import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.ReleasedData;
 import io.meshpay.system.harness.Response;
 import io.meshpay.system.harness.Server;
+import io.meshpay.system.harness.SiteApi;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.testing.LongRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +39,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,7 +62,12 @@ final class ReleasedEventIT {
   private static final String ORGANISER = "organiser/olga";
   private static final String CASHIER = "cashier/anna";
   private static final String TILL = "till/tea/1";
+  private static final String BAR_TILL = "till/bar/1";
   private static final String[] WITNESSES = {"m1", "m2", "m3", "m4"};
+
+  /** Their responses do not say that they are repeats, so only the figures show it. */
+  private static final Set<String> UNMARKED_REPEATS =
+      Set.of("console/move-cash", "console/fund-crew");
 
   /** The fields that depend on the time of the request. */
   private static final Set<String> CLOCK_FIELDS =
@@ -71,7 +82,7 @@ final class ReleasedEventIT {
   private JsonNode recorded = MissingNode.getInstance();
 
   @ParameterizedTest
-  @CsvSource({"d4a085c2, true", "47f45ad7, false"}) // Newest first: a recording then checks both.
+  @CsvSource({"376f1b3e, true", "d4a085c2, true", "47f45ad7, false"})
   void theEventContinues(String version, boolean hasWitnesses) throws Exception {
     unpack(version);
     try (TestSite event = startAuthorities()) {
@@ -82,7 +93,10 @@ final class ReleasedEventIT {
       assertFigures(event);
       assertRequestsAreRepeats(event);
       assertFigures(event);
-      if (hasWitnesses) {
+      if (hasLevel2()) {
+        assertFinalized(event);
+        bookWaitingEntry(event);
+      } else if (hasWitnesses) {
         finalizeUpgrade(event);
       } else {
         assertEquals(
@@ -103,7 +117,11 @@ final class ReleasedEventIT {
       CommandRun.runJson(
           0, "audit", "verify", "--data", home + "/data", "--committee", home + "/committee.json");
     }
-    ReleasedList.EVENT.check("", outputs);
+    if (hasLevel2()) {
+      ReleasedList.EVENT.check("", outputs);
+    } else {
+      ReleasedList.EVENT.checkWithout("376f1b3e", outputs);
+    }
   }
 
   @Test
@@ -127,14 +145,20 @@ final class ReleasedEventIT {
     }
   }
 
+  static Stream<Arguments> replacements() {
+    return LongRun.pick(List.of("d4a085c2"), List.of("d4a085c2", "376f1b3e")).stream()
+        .flatMap(version -> Stream.of(Arguments.of(version, true), Arguments.of(version, false)));
+  }
+
   /**
-   * The backup lacks the cash-out, the blocked card, the settlement and the last sale. The bundle
-   * has no ledger at all.
+   * The backup lacks everything from the cash-out of card a onwards. The bundle has no ledger at
+   * all.
    */
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aReplacementDeskGetsEverythingFromTheWitnesses(boolean hasBackup) throws Exception {
-    unpack("d4a085c2");
+  @MethodSource("replacements")
+  void aReplacementDeskGetsEverythingFromTheWitnesses(String version, boolean hasBackup)
+      throws Exception {
+    unpack(version);
     FileTrees.delete(folder.resolve("desk/gateway-1"));
     Path spare = hasBackup ? unpackBackup() : unpackBundle();
     try (TestSite event = startAuthorities()) {
@@ -148,7 +172,8 @@ final class ReleasedEventIT {
       assertFigures(event);
       assertRequestsAreRepeats(event);
       event.awaitLedgerCopies();
-      assertFalse(
+      assertEquals(
+          hasLevel2(),
           Commands.json(0, "gateway status", "--config", spare.resolve("gateway-1/gateway.toml"))
               .path("finalized")
               .asBoolean());
@@ -161,7 +186,7 @@ final class ReleasedEventIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"47f45ad7", "d4a085c2"})
+  @ValueSource(strings = {"47f45ad7", "d4a085c2", "376f1b3e"})
   void itsBundlesOpenAndARebuildKeepsKeysAndLogins(String version) throws Exception {
     unpack(version);
     List<String> machines = List.of("desk", "m1", "m2", "m3", "m4");
@@ -206,11 +231,15 @@ final class ReleasedEventIT {
     }
     event.start();
 
+    assertFinalized(event);
+    Poll.until(() -> post(event, "console/money", ORGANISER, Map.of()).status() == 200);
+    assertFigures(event);
+  }
+
+  private void assertFinalized(TestSite event) {
     assertEquals(1, event.gateway().metric("meshpay_upgrade_finalized"));
     event.authorities().forEach(each -> each.awaitStatus("finalized", true));
     assertFalse(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
-    Poll.until(() -> post(event, "console/money", ORGANISER, Map.of()).status() == 200);
-    assertFigures(event);
   }
 
   private static void assertNotFinalized(TestSite event) {
@@ -237,6 +266,11 @@ final class ReleasedEventIT {
   private void unpack(String version) throws IOException {
     ReleasedData.unpack(version + "/site.zip", folder);
     recorded = JsonMapper.shared().readTree(folder.resolve("facts.json"));
+  }
+
+  /** Returns whether the event was built at format level 2, and has the stall Bar. */
+  private boolean hasLevel2() {
+    return recorded.has("crew");
   }
 
   /** Verifies the backup, and returns the directory of a spare machine that has its files. */
@@ -330,9 +364,8 @@ final class ReleasedEventIT {
       JsonNode login = request.path("login");
       JsonNode response =
           call(event, operation, login.isNull() ? usual : login.asString(), request.path("body"));
-      // Only the drawer's figures show that a cash movement was a repeat.
-      if (!operation.equals("console/move-cash")) {
-        String field = operation.startsWith("till/") ? "repeated" : "repeat";
+      if (!UNMARKED_REPEATS.contains(operation)) {
+        String field = operation.matches("(till|card)/.*") ? "repeated" : "repeat";
         assertTrue(response.path(field).asBoolean(false), operation + ": " + response);
       }
     }
@@ -381,6 +414,10 @@ final class ReleasedEventIT {
       assertAsRecorded(event, part);
     }
     assertBalances(event);
+    if (hasLevel2()) {
+      assertLevel2Figures(event);
+      assertBarsTill(event);
+    }
 
     Map<String, String> order = Map.of("order", recorded.required("bankOrder").asString());
     String bankFile =
@@ -392,6 +429,65 @@ final class ReleasedEventIT {
             .map(each -> List.of(each.group(1), each.group(2), each.group(3)))
             .toList();
     assertEquals(recorded.required("transfers"), JsonMapper.shared().valueToTree(transfers));
+  }
+
+  /** The literal amounts follow from the history in the README. */
+  private void assertLevel2Figures(TestSite event) throws Exception {
+    for (String part : List.of("/crew", "/products", "/bank-entries")) {
+      assertAsRecorded(event, part);
+    }
+    assertCard(event, "d", "active", "1700");
+    assertCard(event, "e", "active", "0");
+    assertCard(event, "crew", "active", "1500");
+    assertFigure("/crew/fundedUnits", "2000");
+    assertFigure("/money/donatedUnits", "300");
+    assertFigure("/money/stallDepositsUnits", "400");
+    assertFigure("/money/held/terminal/netUnits", "2900");
+    assertFigure("/final-report/stalls/2/balanceUnits", "1700");
+    assertEquals(
+        List.of("Beer, 2", "Wine, 1"),
+        rows(recorded.requiredAt("/products/products"), "name", "quantity"));
+    assertEquals(
+        List.of("700, Membership fee"),
+        rows(recorded.requiredAt("/bank-entries/waiting"), "units", "text"));
+  }
+
+  /** Checks a value of {@code facts.json}, with which the console's response has been compared. */
+  private void assertFigure(String pointer, String units) {
+    assertEquals(units, recorded.requiredAt(pointer).asString(), pointer);
+  }
+
+  private void assertBarsTill(TestSite event) throws Exception {
+    JsonNode session = call(event, "till/login", BAR_TILL, Map.of());
+    assertEquals(
+        List.of("Beer, On tap, yellow", "Wine, Bottles, red"),
+        rows(session.at("/priceList/products"), "name", "category", "colour"));
+    assertEquals("[\"Wine\"]", session.path("soldOut").toString());
+
+    // One of its three beers has been refunded.
+    Map<String, String> sale =
+        Map.of("orderId", recorded.required("itemisedSale").asString(), "units", "1800");
+    JsonNode refundable = call(event, "till/refundable-items", BAR_TILL, sale);
+    assertEquals(List.of("Beer, 2"), rows(refundable.path("lines"), "name", "quantity"));
+  }
+
+  /** Joins some fields of each element of an array. */
+  private static List<String> rows(JsonNode array, String... fields) {
+    return array
+        .valueStream()
+        .map(row -> Stream.of(fields).map(each -> row.path(each).asString()).collect(joining(", ")))
+        .toList();
+  }
+
+  /** The final report names a problem until the treasurer has booked the statement's entry. */
+  private void bookWaitingEntry(TestSite event) throws Exception {
+    Commands.expect(1, "site report", "--dir", file("desk"));
+    List<String> entries = rows(recorded.requiredAt("/bank-entries/waiting"), "entry");
+    call(
+        event,
+        "console/book-entries",
+        ORGANISER,
+        Map.of("key", SiteApi.newKey(), "entries", entries, "as", "not-ours"));
   }
 
   private void assertCard(TestSite event, String name, String state, String units)

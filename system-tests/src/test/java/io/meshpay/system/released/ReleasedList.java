@@ -49,8 +49,21 @@ public enum ReleasedList {
     if (recorded != null) {
       record(VERSIONS.resolve(recorded), build);
     }
+    checkAgainst(versions(), subject, build);
+  }
+
+  /**
+   * Like {@link #check}, for a run whose data cannot produce all that one version has recorded. It
+   * skips that version's list, and records nothing.
+   */
+  void checkWithout(String version, Facts build) throws IOException {
+    checkAgainst(versions().stream().filter(each -> !each.endsWith(version)).toList(), "", build);
+  }
+
+  private void checkAgainst(List<Path> directories, String subject, Facts build)
+      throws IOException {
     List<Facts> versions = new ArrayList<>();
-    for (Path version : versions()) {
+    for (Path version : directories) {
       Facts released = Facts.read(file(version)).of(subject);
       Facts missing = released.without(build);
       assertTrue(

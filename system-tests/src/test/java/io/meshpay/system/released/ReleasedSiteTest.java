@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"7f9eca79", "47f45ad7", "d4a085c2"})
+@ValueSource(strings = {"7f9eca79", "47f45ad7", "d4a085c2", "376f1b3e"})
 final class ReleasedSiteTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path RECORDED =
@@ -69,7 +69,8 @@ final class ReleasedSiteTest {
     assertEuros("0002", "117.50");
     assertEuros("0003", "70.00");
     assertEuros("0004", "102.00");
-    if (version.equals("d4a085c2")) { // These two paid each other in a batch.
+    if (List.of("d4a085c2", "376f1b3e").contains(version)) {
+      // These two paid each other in a batch.
       assertEuros("0005", "102.00");
       assertEuros("0006", "98.00");
     }
