@@ -70,7 +70,9 @@ final class ReleasedSettingsTest {
           "journal.unsafe",
           "true",
           "journal.archive",
-          "\"/mnt/archive\"");
+          "\"/mnt/archive\"",
+          "limits.batches",
+          "false");
 
   private final Facts facts = new Facts();
 
