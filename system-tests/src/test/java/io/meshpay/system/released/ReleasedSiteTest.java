@@ -89,7 +89,12 @@ final class ReleasedSiteTest {
       String data = file("authority-" + i + "/data");
       run("audit verify", "--data", data, "--committee", file("committee.json"));
     }
-    ReleasedList.SITE.check("", facts);
+    if (version.equals("7f9eca79")) {
+      // Its committee file has no original addresses, which /site.json passes on.
+      ReleasedList.SITE.checkWithout("376f1b3e", facts);
+    } else {
+      ReleasedList.SITE.check("", facts);
+    }
   }
 
   private void useDesk() throws Exception {
