@@ -19,8 +19,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
-import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.JavaUtils;
@@ -36,8 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftReplica implements ReplicatedLog {
   private static final Logger LOG = LoggerFactory.getLogger(RaftReplica.class);
-
-  private static final long TRANSFER_MILLIS_MAX = 5_000;
 
   private record Run(
       RaftServer.Division division,
@@ -175,16 +171,8 @@ public final class RaftReplica implements ReplicatedLog {
     return administer(
         "hand shard " + shard + " over to " + peerId,
         division ->
-            division
-                .getRaftServer()
-                .transferLeadershipAsync(
-                    new TransferLeadershipRequest(
-                        ClientId.randomId(),
-                        division.getId(),
-                        groupId,
-                        0,
-                        RaftPeerId.valueOf(peerId),
-                        TRANSFER_MILLIS_MAX)));
+            CompletableFuture.completedFuture(
+                new LeadershipTransfer(division, RaftPeerId.valueOf(peerId)).run()));
   }
 
   /**
@@ -337,13 +325,11 @@ public final class RaftReplica implements ReplicatedLog {
             });
   }
 
-  /** TransferLeadership.PendingRequest.complete reports its result only in the message. */
   private static String reason(Throwable failure) {
-    String message = String.valueOf(failure.getMessage());
-    return failure instanceof TransferLeadershipException && message.contains("TIMED_OUT")
+    return LeadershipTransfer.isTimeout(failure)
         ? "it was not elected within %d s"
-            .formatted(TimeUnit.MILLISECONDS.toSeconds(TRANSFER_MILLIS_MAX))
-        : message;
+            .formatted(TimeUnit.MILLISECONDS.toSeconds(LeadershipTransfer.DURATION_MILLIS_MAX))
+        : String.valueOf(failure.getMessage());
   }
 
   /**

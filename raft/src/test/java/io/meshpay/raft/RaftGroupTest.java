@@ -2,6 +2,7 @@ package io.meshpay.raft;
 
 import static io.meshpay.raft.TestMachine.SEGMENT_BYTES;
 import static io.meshpay.raft.TestMachine.awaitLeader;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -85,6 +86,20 @@ final class RaftGroupTest {
 
     String message = String.valueOf(failure.getMessage());
     assertTrue(message.endsWith(second.peer.id() + ": it was not elected within 5 s"), message);
+  }
+
+  @Test
+  void theTimersOfEarlierHandoversDoNotFailLaterOnes() throws Exception {
+    // In the last second, the timers of the first second's handovers fire.
+    long endNanos =
+        System.nanoTime() + MILLISECONDS.toNanos(LeadershipTransfer.DURATION_MILLIS_MAX + 1_000);
+    for (int turn = 0; System.nanoTime() - endNanos < 0; turn++) {
+      TestMachine from = turn % 2 == 0 ? leader : second;
+      TestMachine to = turn % 2 == 0 ? second : leader;
+      from.replica.transferLeadership(to.peer.id()).get(60, SECONDS);
+      Await.until(to.listener::isLeading);
+      assertFalse(from.listener.isLeading());
+    }
   }
 
   @Test

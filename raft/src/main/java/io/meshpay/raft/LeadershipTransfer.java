@@ -1,0 +1,81 @@
+package io.meshpay.raft;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks Ratis to make another peer the leader, and gives that peer its full time. Ratis does not
+ * cancel the timer of a finished transfer, and that timer fails whichever transfer is pending when
+ * it fires (TransferLeadership.start). The election may still succeed after such a timeout.
+ */
+final class LeadershipTransfer {
+  static final long DURATION_MILLIS_MAX = 5_000;
+  private static final long POLL_MILLIS = 10;
+
+  private final RaftServer.Division division;
+  private final RaftPeerId target;
+  private final long deadlineNanos = System.nanoTime() + MILLISECONDS.toNanos(DURATION_MILLIS_MAX);
+
+  LeadershipTransfer(RaftServer.Division division, RaftPeerId target) {
+    this.division = division;
+    this.target = target;
+  }
+
+  /** TransferLeadership.PendingRequest.complete reports its result only in the message. */
+  static boolean isTimeout(@Nullable Throwable failure) {
+    return failure instanceof TransferLeadershipException
+        && String.valueOf(failure.getMessage()).contains("TIMED_OUT");
+  }
+
+  /** Blocks until the transfer has succeeded or failed. */
+  RaftClientReply run() throws IOException {
+    TransferLeadershipRequest first = request();
+    RaftClientReply reply = send(first);
+    return isTimeout(reply.getException()) && awaitElection()
+        ? RaftClientReply.newBuilder().setRequest(first).setSuccess().build()
+        : reply;
+  }
+
+  private boolean awaitElection() throws IOException {
+    while (!target.equals(division.getInfo().getLeaderId())) {
+      if (remainingNanos() <= 0) {
+        return false;
+      }
+      if (division.getInfo().isLeader()) {
+        var _ = send(request());
+      }
+      LockSupport.parkNanos(MILLISECONDS.toNanos(POLL_MILLIS));
+    }
+    return true;
+  }
+
+  private RaftClientReply send(TransferLeadershipRequest request) throws IOException {
+    return division.getRaftServer().transferLeadershipAsync(request).join();
+  }
+
+  private TransferLeadershipRequest request() {
+    // Zero would select the default timeout of Ratis.
+    long timeoutMillis = Math.max(1, NANOSECONDS.toMillis(remainingNanos()));
+    return new TransferLeadershipRequest(
+        ClientId.randomId(),
+        division.getId(),
+        division.getMemberId().getGroupId(),
+        0,
+        target,
+        timeoutMillis);
+  }
+
+  private long remainingNanos() {
+    return deadlineNanos - System.nanoTime();
+  }
+}
