@@ -341,10 +341,30 @@ public final class Server implements AutoCloseable {
     return Objects.requireNonNull(process, name + " is not a started process").toHandle();
   }
 
-  /** Sends a signal, such as STOP or CONT, to the process. */
+  /** Sends a signal, such as STOP or CONT, to the process, and waits for STOP to take effect. */
   public void signal(String signal) throws IOException, InterruptedException {
     assertEquals(
         0, new ProcessBuilder("kill", "-" + signal, "" + handle().pid()).start().waitFor());
+    // A thread stops only when it leaves its system call, and can change files until then.
+    Path threads = Path.of("/proc", "" + handle().pid(), "task");
+    if (signal.equals("STOP") && Files.isDirectory(threads)) {
+      Poll.until(() -> areStopped(threads));
+    }
+  }
+
+  /** The state follows the name in parentheses (proc_pid_stat(5)). */
+  private static boolean areStopped(Path threads) {
+    try (Stream<Path> listing = Files.list(threads)) {
+      for (Path thread : listing.toList()) {
+        String stat = Files.readString(thread.resolve("stat"));
+        if (!stat.startsWith(") T", stat.lastIndexOf(')'))) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException _) {
+      return false; // A thread has just ended.
+    }
   }
 
   @Override
