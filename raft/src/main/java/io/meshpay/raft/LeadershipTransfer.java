@@ -39,24 +39,26 @@ final class LeadershipTransfer {
 
   /** Blocks until the transfer has succeeded or failed. */
   RaftClientReply run() throws IOException {
-    TransferLeadershipRequest first = request();
-    RaftClientReply reply = send(first);
-    return isTimeout(reply.getException()) && awaitElection()
-        ? RaftClientReply.newBuilder().setRequest(first).setSuccess().build()
-        : reply;
+    RaftClientReply reply = send(request());
+    return isTimeout(reply.getException()) ? retryUntilElected(reply) : reply;
   }
 
-  private boolean awaitElection() throws IOException {
+  private RaftClientReply retryUntilElected(RaftClientReply timeout) throws IOException {
     while (!target.equals(division.getInfo().getLeaderId())) {
       if (remainingNanos() <= 0) {
-        return false;
+        return timeout;
       }
       if (division.getInfo().isLeader()) {
-        var _ = send(request());
+        // NotLeaderException is no refusal: the election may have just begun.
+        RaftClientReply reply = send(request());
+        if (reply.getException() instanceof TransferLeadershipException refusal
+            && !isTimeout(refusal)) {
+          return reply;
+        }
       }
       LockSupport.parkNanos(MILLISECONDS.toNanos(POLL_MILLIS));
     }
-    return true;
+    return RaftClientReply.newBuilder().setRequest(request()).setSuccess().build();
   }
 
   private RaftClientReply send(TransferLeadershipRequest request) throws IOException {
