@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.JavaUtils;
@@ -326,6 +327,9 @@ public final class RaftReplica implements ReplicatedLog {
   }
 
   private static String reason(Throwable failure) {
+    if (failure instanceof NotLeaderException) {
+      return "this machine is not the leader";
+    }
     return LeadershipTransfer.isTimeout(failure)
         ? "it was not elected within %d s"
             .formatted(TimeUnit.MILLISECONDS.toSeconds(LeadershipTransfer.DURATION_MILLIS_MAX))

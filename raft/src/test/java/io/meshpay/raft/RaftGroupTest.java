@@ -104,8 +104,12 @@ final class RaftGroupTest {
 
   @Test
   void leadershipMovesToTheNamedPeer() throws Exception {
-    assertThrows(
-        ExecutionException.class, () -> third.replica.transferLeadership(second.peer.id()).get());
+    ExecutionException refusal =
+        assertThrows(
+            ExecutionException.class,
+            () -> third.replica.transferLeadership(second.peer.id()).get());
+    String message = String.valueOf(refusal.getMessage());
+    assertTrue(message.endsWith(": this machine is not the leader"), message);
     assertThrows(ExecutionException.class, () -> leader.replica.transferLeadership("nobody").get());
     assertTrue(leader.listener.isLeading());
 

@@ -105,7 +105,10 @@ final class AdminService implements MachineCalls.Handler {
     if (led.isEmpty()) {
       return request.shard() == Handover.ALL_SHARDS
           ? CompletableFuture.completedFuture(name(shards.self()) + " leads no shard.")
-          : refuse("%s does not lead shard %d".formatted(name(shards.self()), request.shard()));
+          : refuse(
+              ("%s no longer leads shard %d, because of another handover or an election. Repeat"
+                      + " the handover if you still need it")
+                  .formatted(name(shards.self()), request.shard()));
     }
     if (request.target() >= cluster.machines().size()) {
       return refuse("the cluster has no machine named " + request.target());

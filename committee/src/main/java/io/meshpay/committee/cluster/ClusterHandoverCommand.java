@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,7 +114,7 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
               TAKEOVER_SECONDS,
               progress());
       requireDone(view, moves);
-      report(view, moves, output);
+      report(view, moves, source, output);
       return ExitCode.DONE;
     }
   }
@@ -152,7 +153,9 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
               : isBalancing || view.machinesOf(shard).contains(source);
       if (isConcerned && !view.hasMajority(shard, -1)) {
         throw CommandFailure.noQuorum(
-            "shard %d has no leader or no majority; see `meshpay cluster status`".formatted(shard));
+            ("shard %d has no leader or no majority. An election may be in progress, so repeat the"
+                    + " command; if it fails again, see `meshpay cluster status`")
+                .formatted(shard));
       }
       int wanted = isBalancing ? view.machinesOf(shard).getFirst() : target;
       if (isConcerned
@@ -176,18 +179,25 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
     }
   }
 
-  private static void report(ClusterView view, List<Move> moves, Output output) {
+  private void report(ClusterView view, List<Move> moves, int source, Output output) {
     ObjectNode json = Output.object().put("status", "done");
     ArrayNode list = json.putArray("handovers");
     List<String> lines = new ArrayList<>();
     for (Move move : moves) {
-      String source = view.name(move.source());
+      String former = view.name(move.source());
       String leader = view.name(view.leader(move.shard()));
-      list.addObject().put("shard", move.shard()).put("from", source).put("to", leader);
-      lines.add("Shard %d: %s has handed over to %s.".formatted(move.shard(), source, leader));
+      list.addObject().put("shard", move.shard()).put("from", former).put("to", leader);
+      lines.add("Shard %d: %s has handed over to %s.".formatted(move.shard(), former, leader));
     }
     if (moves.isEmpty()) {
       lines.add("No shard needs to be handed over.");
+      if (onlyShard == null
+          && !isBalancing
+          && IntStream.range(0, view.shards()).noneMatch(shard -> view.leader(shard) == source)) {
+        lines.add(
+            "%s leads none. To move another machine's shards, use --from or --shard."
+                .formatted(view.name(source)));
+      }
     }
     output.result(json, lines);
   }

@@ -2,6 +2,7 @@ package io.meshpay.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
@@ -50,6 +51,10 @@ final class ClusterOperationsIT {
         "cluster", "meshpay_cluster_", () -> site.machine(1).get("/metrics").ok().body());
 
     site.machine(1).expect(ExitCode.DONE, "cluster handover", "--shard", "0", "--to", "machine-2");
+    assertEquals("machine-2", leader());
+    String advice =
+        site.machine(1).expect(ExitCode.DONE, "cluster handover", "--to", "machine-3").out();
+    assertTrue(advice.contains("machine-1 leads none."), advice);
     assertEquals("machine-2", leader());
     site.machine(2).expect(ExitCode.REFUSED, "cluster replace");
     site.machine(2).expect(ExitCode.DONE, "cluster handover");
