@@ -34,6 +34,17 @@ async function expectUsableScreen(page: Page, title: string): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 }
 
+/** Collects every balance that the home screen shows from the next load on, however briefly. */
+async function recordBalances(page: Page): Promise<Set<string>> {
+  const balances = new Set<string>();
+  await page.exposeFunction('sawBalance', (text: string) => void balances.add(text));
+  await page.addInitScript(`new MutationObserver(() => {
+    const amount = document.querySelector('.balance p + p');
+    if (amount) sawBalance(amount.textContent);
+  }).observe(document, { subtree: true, childList: true, characterData: true })`);
+  return balances;
+}
+
 async function withdrawalsOf(site: Site, { address }: TestWallet): Promise<object[]> {
   const list = await site.gatewayApi<{ withdrawals: { address: string }[] }>('/withdrawals');
   return list.withdrawals.filter((each) => each.address === address);
@@ -204,8 +215,10 @@ test('the wallet shows codes while the node is silent or away, and catches up @h
     if (isAway) void socket.close();
     else socket.connectToServer();
   });
+  const balances = await recordBalances(page);
   await page.reload();
   await expect(page.getByText('Offline', { exact: true })).toBeVisible();
+  await expect.poll(() => [...balances]).toEqual(['15.50 USD']);
   await preparePayment(page, requestFor(site, stall, '3.00', '1× Tea · 1× Cake'));
   await expect(page.getByRole('list', { name: 'Items' }).getByRole('listitem')).toHaveCount(2);
   await expect(page.getByText('Confirming is final')).toBeVisible();

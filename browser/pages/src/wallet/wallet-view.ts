@@ -120,9 +120,13 @@ export function useWalletView(
     });
   }, [wallet, isVisible, isWaiting]);
 
-  const state = withoutUndelivered(account.state, stored.offline);
+  // Only the store knows the payments shown at a till, so a balance without it may be too high.
+  const balance: AccountView =
+    stored.storage === 'loading'
+      ? { state: undefined, freshness: 'loading' }
+      : { ...account, state: withoutUndelivered(account.state, stored.offline) };
   const progress = { isInSync, isNew, undelivered, backup };
-  return { wallet, signingKey, ...account, state, ...stored, ...payouts, ...progress, reload, run };
+  return { wallet, signingKey, ...balance, ...stored, ...payouts, ...progress, reload, run };
 }
 
 /** Takes the orders that no quorum has reported yet off what can be spent. */
