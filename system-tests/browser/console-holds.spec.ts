@@ -38,13 +38,14 @@ test(
     if (!token) throw new Error('the committee has no token');
     await visitor.pay({ to: parseAddress(stalls[0]?.address ?? ''), token, amount: 1000n });
     await visitor.withdraw({ to: `Visitor ${IBAN}`, token, amount: 300n });
+    await visitor.withdraw({ to: `cash:${'1f'.repeat(16)}`, token, amount: 200n });
 
     await page.goto(`/console#login=${site.login()}`);
     await openTab('Payouts');
     await press('Settle all stalls', 'Settle now');
     await expect(button(page, 'Done')).toBeVisible();
     await openTab('Money');
-    await expect(page.getByText(/You also owe 13\.00/)).toBeVisible();
+    await expect(page.getByText(/You also owe 15\.00/)).toBeVisible();
     await expect(page.getByText('A request is unfinished')).toHaveCount(0);
     await inspect();
 
@@ -55,7 +56,10 @@ test(
     await openTab('Payouts');
     await expect(page.getByText('On hold after a restore')).toBeVisible();
     await inspect();
-    await press(/^Not paid, release it: #\d+ Bakery/);
+    await expect(page.getByRole('row', { name: /Visitor\D+2\.00/ })).toContainText('At the desk');
+    await press(/^Not paid, release it: #\d+ Visitor$/);
+    await expect(page.getByText('At the desk', { exact: true })).toBeVisible();
+    await press('Not paid, release it', 'Done', /^Not paid, release it: #\d+ Bakery/);
     await expect(page.getByText('it is paid twice')).toBeVisible();
     await inspect();
     await press('Not paid, release it', 'Done', /^Already paid: #\d+ Visitor/);
@@ -66,6 +70,7 @@ test(
     await expect(page.getByText('On hold after a restore')).toHaveCount(0);
     await openTab('Log');
     await expect(page.getByRole('row', { name: /held withdrawal/ })).toHaveText([
+      /organiser/,
       /organiser/,
       /organiser/,
     ]);

@@ -7,6 +7,10 @@ import { useFigures } from './session.js';
 import { useText } from './text/holds.js';
 import { OpensForm, Panel, Table } from './ui.js';
 
+/** A visitor's withdrawal at the desk does not show whether it was for cash or the card terminal. */
+const isAtDesk = ({ method, stallName }: HeldWithdrawal): boolean =>
+  method === 'cash' && !stallName;
+
 /** The withdrawals that a restore has put on hold, because they may have been paid. */
 export function HoldsPanel(props: {
   held: readonly HeldWithdrawal[];
@@ -26,7 +30,7 @@ export function HoldsPanel(props: {
         rows={held.map((each) => [
           nameOf(each),
           money(each.units),
-          each.method && t[each.method],
+          isAtDesk(each) ? t.atDesk : each.method && t[each.method],
           <span class="inline">
             {(['hold-paid', 'hold-release'] as const).map((operation) => (
               <OpensForm
@@ -55,6 +59,11 @@ function Resolve(props: {
   const { money } = useFigures();
   const isRelease = operation === 'hold-release';
   const [onTerminal, setOnTerminal] = useState(false);
+  function payment(): string {
+    if (method === 'bank') return to;
+    if (isRelease && isAtDesk(held)) return t.atDesk;
+    return onTerminal ? t.terminal : t.cash;
+  }
   return (
     <CommandForm
       title={isRelease ? t.releaseQuestion : t.paidQuestion}
@@ -70,11 +79,11 @@ function Resolve(props: {
       <Facts
         rows={[
           [name, money(units)],
-          [t.method, method === 'bank' ? to : onTerminal ? t.terminal : t.cash],
+          [t.method, payment()],
         ]}
       />
       <p>{method === 'bank' ? t.checkBank : stallName ? t.checkSafe : t.checkDesk}</p>
-      {props.hasTerminal && !isRelease && method === 'cash' && !stallName && (
+      {props.hasTerminal && !isRelease && isAtDesk(held) && (
         <Checkbox label={t.onTerminal} checked={onTerminal} onChange={setOnTerminal} />
       )}
       <Notice kind="warning">{isRelease ? t.releaseWarning : t.paidWarning}</Notice>
