@@ -4,6 +4,8 @@ import io.meshpay.protocol.crypto.SignatureBatch;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,7 +13,8 @@ import java.util.concurrent.TimeUnit;
  * this reference speed, because each authority verifies signatures for every payment.
  *
  * @param verifier the name of the measured implementation, which authorities also choose by default
- * @param perSecond verifications per second
+ * @param perSecond verifications per second of CPU time, which is also what {@code openssl speed}
+ *     counts (openssl-speed(1), {@code -elapsed}). Starting authorities can keep all cores busy.
  */
 public record VerificationSpeed(String verifier, long perSecond) {
   private static final long WARM_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -23,7 +26,10 @@ public record VerificationSpeed(String verifier, long perSecond) {
 
   /** Measures on the calling thread for a bit more than a second. */
   public static VerificationSpeed measure() {
-    SignatureVerifier verifier = SignatureVerifiers.best();
+    return measure(SignatureVerifiers.best());
+  }
+
+  static VerificationSpeed measure(SignatureVerifier verifier) {
     SignatureBatch[] batches = batchesOfOne();
     run(verifier, batches, WARM_UP_NANOS);
     return new VerificationSpeed(verifier.name(), run(verifier, batches, MEASURED_NANOS));
@@ -31,6 +37,7 @@ public record VerificationSpeed(String verifier, long perSecond) {
 
   private static long run(SignatureVerifier verifier, SignatureBatch[] batches, long nanos) {
     long started = System.nanoTime();
+    long startedCpuNanos = cpuNanos();
     long count = 0;
     while (System.nanoTime() - started < nanos) {
       SignatureBatch batch = batches[(int) (count++ % MESSAGES)];
@@ -39,7 +46,14 @@ public record VerificationSpeed(String verifier, long perSecond) {
         throw new IllegalStateException(verifier.name() + " rejected a valid signature");
       }
     }
-    return count * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - started);
+    return count * TimeUnit.SECONDS.toNanos(1) / Math.max(1, cpuNanos() - startedCpuNanos);
+  }
+
+  /** Returns the elapsed time if this thread has no CPU clock, as a virtual thread has none. */
+  private static long cpuNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long nanos = threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;
+    return nanos < 0 ? System.nanoTime() : nanos;
   }
 
   private static SignatureBatch[] batchesOfOne() {
