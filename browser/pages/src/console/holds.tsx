@@ -61,8 +61,8 @@ function Resolve(props: {
   const [onTerminal, setOnTerminal] = useState(false);
   function payment(): string {
     if (method === 'bank') return to;
-    if (isRelease && isAtDesk(held)) return t.atDesk;
-    return onTerminal ? t.terminal : t.cash;
+    if (onTerminal) return t.terminal;
+    return isAtDesk(held) ? t.atDesk : t.cash;
   }
   return (
     <CommandForm
