@@ -455,6 +455,14 @@ final class MonitoringTruthIT {
     site.authorities().forEach(each -> each.approve(change));
     repairs.push(
         () -> Commands.expect(ExitCode.DONE, "committee change apply", "--dir", change, "--yes"));
+    // The coordinator waits only for a quorum, so it can die before the last member has stopped.
+    do {
+      killCoordinatorWhileReconciling(change);
+    } while (site.authorities().stream()
+        .anyMatch(each -> each.status().path("changePhase").asString().equals("NONE")));
+  }
+
+  private static void killCoordinatorWhileReconciling(Path change) throws Exception {
     Process coordinator =
         Commands.process("committee change apply", "--dir", change, "--yes")
             .redirectErrorStream(true)
