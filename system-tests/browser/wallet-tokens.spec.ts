@@ -8,6 +8,7 @@ import {
   openFundedWallet,
   openLink,
   payButton,
+  payLink,
 } from './wallet-page.js';
 
 // A site.toml has one currency.
@@ -33,4 +34,13 @@ test('a wallet keeps its tokens apart @https', async ({ page, site }) => {
   await goHome(page);
   await expectBalance(page, '4', 'PTS');
   await expectBalance(page, '20.00', 'USD');
+
+  await payLink(page, `meshpay:${newAccount().address}`, { amount: '20.00' });
+  // A phone's camera opens the form in a page that has not read the balance yet.
+  await page.goto('about:blank');
+  await openLink(page, `meshpay:${newAccount().address}`);
+  await expect(page.getByRole('radio', { name: 'PTS' })).toBeChecked();
+  await page.getByLabel('Amount').fill('2');
+  await button(page, 'Continue').click();
+  await expect(payButton(page)).toHaveText('Pay 2 PTS');
 });

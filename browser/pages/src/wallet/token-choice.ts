@@ -11,16 +11,23 @@ export interface TokenChoice {
   readonly setAmount: (amount: bigint | undefined) => void;
 }
 
-/** The token and amount of a form. It starts with the first token that the wallet holds. */
+/**
+ * The token and amount of a form. A link can open the form before the balance is read, so the token
+ * is the first that the wallet holds until the visitor chooses one or types an amount.
+ */
 export function useTokenChoice(account: AccountView): TokenChoice {
   const { tokens } = useSite().committee;
-  const [token, setToken] = useState(() => holdings(account)[0]?.token ?? (tokens[0] as Token));
+  const [chosen, choose] = useState<Token>();
   const [amount, setAmount] = useState<bigint>();
+  const token = chosen ?? holdings(account)[0]?.token ?? (tokens[0] as Token);
   const changeToken = (next: Token): void => {
-    if (next.id === token.id) return;
     // The same number of smallest units is another amount in another token.
-    setAmount(undefined);
-    setToken(next);
+    if (next.id !== token.id) setAmount(undefined);
+    choose(next);
   };
-  return { tokens, token, setToken: changeToken, amount, setAmount };
+  const changeAmount = (next: bigint | undefined): void => {
+    if (next !== undefined) choose(token);
+    setAmount(next);
+  };
+  return { tokens, token, setToken: changeToken, amount, setAmount: changeAmount };
 }
