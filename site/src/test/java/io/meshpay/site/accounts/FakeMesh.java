@@ -61,6 +61,10 @@ public final class FakeMesh implements CommitteeFlows {
   public int queriesLeft = Integer.MAX_VALUE;
 
   public boolean isVoting = true;
+
+  /** False once the authority has deleted its old segments. */
+  public boolean hasHistory = true;
+
   public Outcome withdrawalOutcome = Outcome.SETTLED;
 
   private final Supplier<PrimaryLedger> ledger;
@@ -210,7 +214,7 @@ public final class FakeMesh implements CommitteeFlows {
   public void history(HistoryQuestion request, FlowSettings settings, HistoryListener listener) {
     List<ExecutedPayment> payments =
         history.reversed().stream()
-            .filter(each -> request.includes(each.certificate().order()))
+            .filter(each -> hasHistory && request.includes(each.certificate().order()))
             .toList();
     listener.onOutcome(new HistoryOutcome.Answered(0, payments, 0, false));
   }

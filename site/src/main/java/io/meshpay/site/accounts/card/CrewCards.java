@@ -13,6 +13,7 @@ import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -36,6 +37,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Puts the organiser's money on crew cards, and takes back what is left. Funding is an ordinary
@@ -52,6 +55,7 @@ import java.util.stream.Stream;
  */
 public record CrewCards(
     Custody site, CustodialAccounts.SigningGuard guard, Runnable onCreditBooked) {
+  private static final Logger LOG = LoggerFactory.getLogger(CrewCards.class);
   private static final String FUND = "fund-crew";
   private static final String EMPTY = "empty-crew";
 
@@ -227,7 +231,7 @@ public record CrewCards(
       if (heldUnits(serial) > 0) {
         return true;
       }
-      if (site.state().restores() > 0) {
+      if (site.state().restores() > 0 && last < CrewRange.NUMBER_MAX) {
         last = Math.max(last, lastSpare(serial));
       }
     }
@@ -236,10 +240,20 @@ public record CrewCards(
 
   /**
    * Returns the last card that has got this one's balance, or 0. It asks the mesh, because a
-   * restore may have lost the replacement.
+   * restore may have lost the replacement. If the card's payments are not available, any crew card
+   * may have it.
    */
-  private int lastSpare(String serial) throws SiteRefusal, LedgerException, IOException {
-    Set<PublicKey> spares = new HashSet<>(new CardFunds(site).forwardedTo(serial));
+  private int lastSpare(String serial) throws SiteRefusal, LedgerException {
+    Set<PublicKey> spares;
+    try {
+      spares = new HashSet<>(new CardFunds(site).forwardedTo(serial));
+    } catch (IOException e) {
+      LOG.warn(
+          "checking all crew cards, because card {} cannot be read: {}",
+          serial,
+          FailureText.describe(e));
+      return CrewRange.NUMBER_MAX;
+    }
     int number = 0;
     while (!spares.isEmpty() && number < CrewRange.NUMBER_MAX) {
       spares.remove(CardCode.crew(site.keys(), ++number).account());

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.payout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.Channel;
@@ -12,6 +13,7 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.site.accounts.SiteFixture;
+import io.meshpay.site.accounts.card.CrewCards;
 import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.accounts.key.CrewRange;
@@ -153,6 +155,28 @@ final class UnclaimedMoneyTest extends SiteFixture {
     call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, LAST_CREW_CARD));
     call(ORGANISER, booking(7_00));
     assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
+  }
+
+  @Test
+  void aSpareMustBeEmptyEvenIfNoAuthorityHasItsReplacement() throws Exception {
+    CardCode spare = CardCode.crew(KEYS, LAST_CREW_CARD);
+    endSales(false);
+    call(ORGANISER, new LeftoverRequest.FundCrew(key(), 1, 1, 1_00));
+    payCredits();
+    call(
+        ORGANISER,
+        new DeskCardRequest.CardReplace(CardCode.crew(KEYS, 1).serial(), spare.digits()));
+    endSales(true);
+    damageLogCopy(spare.serial());
+    loseLedger();
+    mesh.hasHistory = false;
+    custody().actions().suspectRollback();
+    call(ORGANISER, new StallRequest.ConfirmRestore(null));
+    CrewCards crew = new CrewCards(custody(), () -> {}, () -> {});
+
+    assertTrue(crew.haveMoney());
+    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 2, LAST_CREW_CARD));
+    assertFalse(crew.haveMoney());
   }
 
   @Test
