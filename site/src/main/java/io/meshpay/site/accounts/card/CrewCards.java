@@ -19,8 +19,10 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.action.SiteAction;
+import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.custody.MissingPaymentsException;
 import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.accounts.key.CrewRange;
 import io.meshpay.site.contract.LeftoverRequest.Crew;
@@ -207,20 +209,41 @@ public record CrewCards(
     if (unpaidUnits(serial) > 0) {
       throw new IOException("card " + serial + " is still being funded; try again");
     }
-    return site.accounts()
-        .withCard(
+    try {
+      return site.accounts().withCard(serial, account -> withdrawAll(key, account));
+    } catch (MissingPaymentsException e) {
+      // This may be permanent, and must not keep the money on the other cards.
+      long units = new CardFunds(site).query(serial).units();
+      if (units > 0) {
+        LOG.warn(
+            "crew card {} keeps {}: {}",
             serial,
-            account -> {
-              Order order = account.find(account.orderId(key));
-              if (order == null && account.balanceUnits() > 0) {
-                order =
-                    account.withdrawInClear(
-                        key, account.balanceUnits(), KeptWithdrawal.CREW_LEFTOVER.recipient());
-              }
-              return order instanceof WithdrawalOrder made && account.isSettled(made)
-                  ? made.amount()
-                  : 0L;
-            });
+            new CardFunds(site).amount(units),
+            FailureText.describe(e));
+      }
+      return 0;
+    }
+  }
+
+  private static long withdrawAll(String key, CustodialAccount account)
+      throws SiteRefusal, LedgerException, IOException {
+    Order order = account.find(account.orderId(key));
+    if (order == null && account.balanceUnits() > 0) {
+      order =
+          account.withdrawInClear(
+              key, account.balanceUnits(), KeptWithdrawal.CREW_LEFTOVER.recipient());
+    }
+    return order instanceof WithdrawalOrder made && account.isSettled(made) ? made.amount() : 0;
+  }
+
+  /** Like {@link #haveMoney}, without the search for what a restore has lost, which is slow. */
+  public boolean haveKnownMoney() throws LedgerException, IOException {
+    for (int number = lastFunded(); number > 0; number--) {
+      if (heldUnits(CardCode.crew(site.keys(), number).serial()) > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether a quorum shows money on any crew card up to the last funded or used spare. */
@@ -243,15 +266,12 @@ public record CrewCards(
    * restore may have lost the replacement. If the card's payments are not available, any crew card
    * may have it.
    */
-  private int lastSpare(String serial) throws SiteRefusal, LedgerException {
+  private int lastSpare(String serial) throws SiteRefusal, LedgerException, IOException {
     Set<PublicKey> spares;
     try {
       spares = new HashSet<>(new CardFunds(site).forwardedTo(serial));
-    } catch (IOException e) {
-      LOG.warn(
-          "checking all crew cards, because card {} cannot be read: {}",
-          serial,
-          FailureText.describe(e));
+    } catch (MissingPaymentsException _) {
+      LOG.warn("checking all crew cards, because payments of card {} are missing", serial);
       return CrewRange.NUMBER_MAX;
     }
     int number = 0;

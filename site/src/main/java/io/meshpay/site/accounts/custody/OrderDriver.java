@@ -147,9 +147,7 @@ final class OrderDriver {
     orders.noteGap(end);
     // Authorities vote again for the withdrawal that they hold open, even without its history.
     if (signed == null || signed.sequenceNumber() != next || send(signed) != null) {
-      throw new IOException(
-          "the ledger lacks payments of the held account that no authority has supplied, so it could"
-              + " pay twice. Start all authorities, or restore a newer backup");
+      throw new MissingPaymentsException();
     }
   }
 

@@ -53,6 +53,7 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
     String obstacle = null;
     try {
       requireBookable(money);
+      requireNoCrewMoney(crew.haveKnownMoney());
     } catch (SiteRefusal refusal) {
       obstacle = refusal.code();
     }
@@ -88,14 +89,18 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
     boolean hasCrewMoney = crew.haveMoney();
     MoneySummary money = sales.countMoney();
     requireBookable(money);
+    requireNoCrewMoney(hasCrewMoney);
+    if (units != money.visitorsUnits()) {
+      throw new SiteRefusal(
+          "AMOUNT_CHANGED", "wallets and cards now hold another amount; look at it again");
+    }
+  }
+
+  private static void requireNoCrewMoney(boolean hasCrewMoney) throws SiteRefusal {
     if (hasCrewMoney) {
       throw new SiteRefusal(
           "CREW_NOT_EMPTY",
           "crew cards still hold money of your own; take that back first, from the spares too");
-    }
-    if (units != money.visitorsUnits()) {
-      throw new SiteRefusal(
-          "AMOUNT_CHANGED", "wallets and cards now hold another amount; look at it again");
     }
   }
 

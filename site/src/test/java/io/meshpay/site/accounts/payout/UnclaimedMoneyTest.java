@@ -21,6 +21,8 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.LeftoverRequest;
 import io.meshpay.site.contract.LeftoverRequest.BookUnclaimed;
+import io.meshpay.site.contract.LeftoverRequest.CrewChange;
+import io.meshpay.site.contract.LeftoverRequest.EmptyCrew;
 import io.meshpay.site.contract.LeftoverRequest.Unclaimed;
 import io.meshpay.site.contract.LeftoverRequest.UnclaimedTotals;
 import io.meshpay.site.contract.PayoutRequest;
@@ -33,6 +35,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class UnclaimedMoneyTest extends SiteFixture {
   private static final int LAST_CREW_CARD = 40;
@@ -128,9 +132,10 @@ final class UnclaimedMoneyTest extends SiteFixture {
     call(ORGANISER, new LeftoverRequest.FundCrew(key(), 1, 1, 1_00));
     payCredits();
     endSales(true);
+    assertEquals("CREW_NOT_EMPTY", call(ORGANISER, new Unclaimed()).obstacle());
     assertRefused("CREW_NOT_EMPTY", ORGANISER, booking(8_00));
 
-    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, 1));
+    call(ORGANISER, new EmptyCrew(key(), 1, 1));
     call(ORGANISER, booking(7_00));
     assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
   }
@@ -152,31 +157,57 @@ final class UnclaimedMoneyTest extends SiteFixture {
             account);
     assertRefused("CREW_NOT_EMPTY", ORGANISER, booking(8_00));
 
-    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 1, LAST_CREW_CARD));
+    call(ORGANISER, new EmptyCrew(key(), 1, LAST_CREW_CARD));
     call(ORGANISER, booking(7_00));
     assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
   }
 
-  @Test
-  void aSpareMustBeEmptyEvenIfNoAuthorityHasItsReplacement() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCrewCardWithMissingPaymentsHidesNoSpareAndBlocksNoOtherCard(boolean isReplacementLost)
+      throws Exception {
     CardCode spare = CardCode.crew(KEYS, LAST_CREW_CARD);
-    endSales(false);
-    call(ORGANISER, new LeftoverRequest.FundCrew(key(), 1, 1, 1_00));
-    payCredits();
+    fundCrew(3);
     call(
         ORGANISER,
         new DeskCardRequest.CardReplace(CardCode.crew(KEYS, 1).serial(), spare.digits()));
+    if (isReplacementLost) {
+      damageLogCopy(spare.serial());
+    }
+    CrewCards crew = restoreWithoutHistory();
+
+    assertEquals(new CrewChange(2, 2_00), call(ORGANISER, new EmptyCrew(key(), 2, 3)));
+    assertTrue(crew.haveMoney());
+    assertEquals(new CrewChange(1, 1_00), call(ORGANISER, new EmptyCrew(key(), 1, LAST_CREW_CARD)));
+    assertFalse(crew.haveMoney());
+  }
+
+  @Test
+  void moneyThatACrewCardCannotGiveBackStillCountsAsTheCrews() throws Exception {
+    fundCrew(2);
+    call(ORGANISER, new EmptyCrew(key(), 1, 1));
+    PublicKey first = CardCode.crew(KEYS, 1).account();
+    mesh.add(first, 50);
+    CrewCards crew = restoreWithoutHistory();
+
+    assertEquals(new CrewChange(1, 1_00), call(ORGANISER, new EmptyCrew(key(), 1, 2)));
+    assertEquals(50, mesh.balance(first));
+    assertTrue(crew.haveMoney());
+  }
+
+  private void fundCrew(int cards) throws Exception {
+    endSales(false);
+    call(ORGANISER, new LeftoverRequest.FundCrew(key(), 1, cards, 1_00));
+    payCredits();
     endSales(true);
-    damageLogCopy(spare.serial());
+  }
+
+  private CrewCards restoreWithoutHistory() throws Exception {
     loseLedger();
     mesh.hasHistory = false;
     custody().actions().suspectRollback();
     call(ORGANISER, new StallRequest.ConfirmRestore(null));
-    CrewCards crew = new CrewCards(custody(), () -> {}, () -> {});
-
-    assertTrue(crew.haveMoney());
-    call(ORGANISER, new LeftoverRequest.EmptyCrew(key(), 2, LAST_CREW_CARD));
-    assertFalse(crew.haveMoney());
+    return new CrewCards(custody(), () -> {}, () -> {});
   }
 
   @Test
