@@ -153,6 +153,11 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
 
   await test.step('a stall without sales takes a cup back after the end of sales', async () => {
     await logIn(cups, till('cups'), 'Cups');
+    await expect(button(cups, 'Keypad')).toBeVisible();
+    await inspect(cups, 'cups');
+    await press(cups, 'Keypad');
+    await cups.reload();
+    await expect(button(cups, 'Enter an amount')).toBeVisible();
     await inspect(cups, 'keypad');
     await press(cups, 'Cups');
     await press(office, 'End sales', 'End sales', 'Done');

@@ -135,12 +135,12 @@ export function CounterScreen(props: {
   ];
   const hasButtons = products.length + deposits.length > 0;
   const hasProducts = products.length > 0 && !hasEnded;
-  // A stall without products sells by keypad, or only takes cups back. Its till remembers which,
-  // and until it knows, shows the cups above the keypad.
+  // A stall without products sells by keypad, or only takes cups back. Its till remembers which.
+  // Until then it shows the cups, because a count typed on the keypad would charge the visitor.
   const startPreference = `till-start.${model.account.address}`;
   const start = readPreference(startPreference);
-  const isUndecided = products.length === 0 && !start && model.ledger.sales.length === 0;
-  const startsOnKeypad = products.length === 0 && start !== 'cups';
+  const hasUsedKeypad = model.ledger.sales.length > 0 || basket.keypad > 0n;
+  const startsOnKeypad = products.length === 0 && (start ? start === 'keypad' : hasUsedKeypad);
   const hasKeypad = !paid && !hasEnded && (!hasButtons || (draft.hasKeypad ?? startsOnKeypad));
   const hasOnlyCups = !hasKeypad && !hasProducts;
   const isClosed = hasEnded && deposits.length === 0;
@@ -215,7 +215,6 @@ export function CounterScreen(props: {
       <ReturnScreen
         {...{ model, session, basket, token }}
         onSent={(orderId) => {
-          if (isUndecided) writePreference(startPreference, 'cups');
           clear();
           props.onReturn(orderId);
         }}
@@ -352,7 +351,7 @@ export function CounterScreen(props: {
       )}
       {hasOnlyCups && cups}
       {hasButtons && !hasEnded && (
-        <div class={isUndecided ? 'till-bar till-bar-leading' : 'till-bar'}>
+        <div class="till-bar">
           {hasKeypad ? (
             <Tool
               key="buttons"
