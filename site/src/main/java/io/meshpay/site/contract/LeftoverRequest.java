@@ -30,9 +30,10 @@ public sealed interface LeftoverRequest {
   }
 
   /**
-   * Takes back what is left on these crew cards, and on their replacements.
+   * Takes back what is left on these crew cards, and on their replacements. It skips a card whose
+   * payments a restore has lost, and is refused if only such cards hold money.
    *
-   * <p>Refusals: {@code NOT_FINALIZED}, {@code RESTORE_UNCONFIRMED}.
+   * <p>Refusals: {@code PAYMENTS_MISSING}, {@code NOT_FINALIZED}, {@code RESTORE_UNCONFIRMED}.
    */
   @Request.Slow
   record EmptyCrew(@HexKey String key, int first, int last)

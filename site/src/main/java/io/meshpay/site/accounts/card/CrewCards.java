@@ -13,7 +13,6 @@ import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -188,6 +187,9 @@ public record CrewCards(
         _ -> {
           site.requireFinalized();
           site.state().requireRestoreConfirmed();
+          if (site.actions().find(key) == null) {
+            requireEmptiable(range);
+          }
           // The entry comes first, because the gateway finishes an interrupted order by itself.
           site.actions().record(key, caller, EMPTY, "", 0, range.text());
           List<Long> amounts = new ArrayList<>();
@@ -204,6 +206,35 @@ public record CrewCards(
     return decide(Requests.Key.of(request.key(), caller, EMPTY, request), preparation);
   }
 
+  /** Refuses a range whose only money is on cards that cannot sign, and names those. */
+  private void requireEmptiable(CrewRange range) throws SiteRefusal, LedgerException, IOException {
+    List<String> blocked = new ArrayList<>();
+    for (String holder : holders(range)) {
+      for (String serial : lineage(holder)) {
+        if (new CardFunds(site).query(serial).units() > 0) {
+          if (canSign(serial)) {
+            return;
+          }
+          blocked.add(serial);
+        }
+      }
+    }
+    if (!blocked.isEmpty()) {
+      throw new SiteRefusal(
+          "PAYMENTS_MISSING",
+          "a restore has lost payments of these cards, so they cannot be emptied: %s. Start all authorities, and try again"
+              .formatted(String.join(", ", blocked)));
+    }
+  }
+
+  private boolean canSign(String serial) throws SiteRefusal, LedgerException, IOException {
+    try {
+      return site.accounts().withCard(serial, _ -> true);
+    } catch (MissingPaymentsException _) {
+      return false;
+    }
+  }
+
   private long takeBack(String key, String serial)
       throws SiteRefusal, LedgerException, IOException {
     if (unpaidUnits(serial) > 0) {
@@ -211,17 +242,8 @@ public record CrewCards(
     }
     try {
       return site.accounts().withCard(serial, account -> withdrawAll(key, account));
-    } catch (MissingPaymentsException e) {
-      // This may be permanent, and must not keep the money on the other cards.
-      long units = new CardFunds(site).query(serial).units();
-      if (units > 0) {
-        LOG.warn(
-            "crew card {} keeps {}: {}",
-            serial,
-            new CardFunds(site).amount(units),
-            FailureText.describe(e));
-      }
-      return 0;
+    } catch (MissingPaymentsException _) {
+      return 0; // This may be permanent, and must not keep the money on the other cards.
     }
   }
 
@@ -236,10 +258,19 @@ public record CrewCards(
     return order instanceof WithdrawalOrder made && account.isSettled(made) ? made.amount() : 0;
   }
 
-  /** Like {@link #haveMoney}, without the search for what a restore has lost, which is slow. */
+  /**
+   * Like {@link #haveMoney}, but quicker: it reads only the funded cards and their replacements.
+   */
   public boolean haveKnownMoney() throws LedgerException, IOException {
-    for (int number = lastFunded(); number > 0; number--) {
-      if (heldUnits(CardCode.crew(site.keys(), number).serial()) > 0) {
+    List<String> funded =
+        fundings().stream()
+            .flatMap(CrewCards::fundedRanges)
+            .flatMap(range -> range.cards(site.keys()))
+            .map(CardCode::serial)
+            .distinct()
+            .toList();
+    for (String serial : funded) {
+      if (heldUnits(serial) > 0) {
         return true;
       }
     }

@@ -191,6 +191,8 @@ final class UnclaimedMoneyTest extends SiteFixture {
     CrewCards crew = restoreWithoutHistory();
 
     assertEquals(new CrewChange(1, 1_00), call(ORGANISER, new EmptyCrew(key(), 1, 2)));
+    String message = assertRefused("PAYMENTS_MISSING", ORGANISER, new EmptyCrew(key(), 1, 2));
+    assertTrue(message.contains(": 80000001."), message);
     assertEquals(50, mesh.balance(first));
     assertTrue(crew.haveMoney());
   }
