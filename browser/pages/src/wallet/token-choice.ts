@@ -19,7 +19,7 @@ export function useTokenChoice(account: AccountView): TokenChoice {
   const { tokens } = useSite().committee;
   const [chosen, choose] = useState<Token>();
   const [amount, setAmount] = useState<bigint>();
-  const token = chosen ?? holdings(account)[0]?.token ?? (tokens[0] as Token);
+  const token = (chosen ?? holdings(account)[0]?.token ?? tokens[0]) as Token;
   const changeToken = (next: Token): void => {
     // The same number of smallest units is another amount in another token.
     if (next.id !== token.id) setAmount(undefined);
