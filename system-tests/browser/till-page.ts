@@ -39,8 +39,16 @@ export async function sell(page: Page, ...names: string[]): Promise<string> {
   return charge(page, '');
 }
 
+/** A new till opens on the cups if another test has added a deposit to the shared site. */
+async function showKeypad(page: Page): Promise<void> {
+  const tool = button(page, 'Keypad');
+  await tool.or(button(page, '1')).waitFor();
+  if (await tool.isVisible()) await tool.click();
+}
+
 /** Starts a sale on the keypad, and returns the link in its QR code. */
 export async function charge(page: Page, amount: string, description = ''): Promise<string> {
+  if (amount !== '') await showKeypad(page);
   for (const key of amount) await button(page, key === '.' ? 'Decimal separator' : key).click();
   if (description !== '') await page.getByLabel('Description').fill(description);
   await button(page, /^Charge /).click();
