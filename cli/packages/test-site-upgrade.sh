@@ -113,7 +113,7 @@ for _ in 1 2; do
   refuses 'east, north, south run an earlier release' at desk meshpay site finalize
   prints true holds gateway 'all(.finalized == false)'
   switch_release desk old
-  prints true holds gateway 'all(.finalized != false)'
+  prints true holds gateway 'all(.finalized)'
 done
 for machine in "${machines[@]}"; do switch_release "$machine" new; done
 

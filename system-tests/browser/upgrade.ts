@@ -23,6 +23,9 @@ import { FrameLog, equivocations, expectAccount } from './wallet-probes.js';
 /** A payment waits for a web node that is restarting, and then for the page to reconnect. */
 const PAYMENT_MILLIS = 120_000;
 
+/** The level of the previous release, which both releases write until the upgrade is finalized. */
+const RELEASED_FORMAT_LEVEL = 2;
+
 /** The services of each machine, in the order of the upgrade. A package restarts them together. */
 const LAYOUTS: Record<string, (site: Site) => Server[][]> = {
   'one service on each machine': (site) =>
@@ -44,6 +47,8 @@ async function restart(site: Site, servers: Server[], release = LAUNCHER): Promi
     expect(server.startedWith).toBe(release);
     if (release === LAUNCHER)
       expect(await status(server)).toHaveProperty('version', client.version);
+    if (server !== site.web)
+      expect(await status(server)).toHaveProperty('formatLevel', RELEASED_FORMAT_LEVEL);
     if (!site.authorities.includes(server)) continue;
     await until('the catch-up', async () => (await status(server)).contact === 'CONNECTED');
   }

@@ -55,7 +55,7 @@ final class ReplicaRetention {
   /** See {@link SegmentRetention#check}. No fault of the archive takes a replica out of service. */
   void check(LedgerServices ledger, DataIdentity owner, SegmentStats stats) {
     SegmentPolicy policy = ledger.config().journal().segments();
-    if (!policy.keepsAll() && !isFinalized()) {
+    if (!policy.keepsAll() && !allowsLevel2()) {
       LOG.warn(
           "shard {} keeps its old journal segments until you run `meshpay cluster finalize`",
           shard);
@@ -97,13 +97,13 @@ final class ReplicaRetention {
 
   private boolean allowsRemoval() throws IOException {
     createArchive();
-    return isFinalized() && copyPause.isOver();
+    return allowsLevel2() && copyPause.isOver();
   }
 
   /**
    * Release 1.1.0 can neither relay credits nor serve catch-up from a shard that lacks segments.
    */
-  private boolean isFinalized() {
+  private boolean allowsLevel2() {
     return context.process().formats().level().allows(FormatLevel.V1_2);
   }
 

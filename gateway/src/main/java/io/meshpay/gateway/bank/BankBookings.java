@@ -101,7 +101,7 @@ public record BankBookings(
         && !attempt.isLive()
         && attempt.debits() == 0
         && ledger.payouts().live(attempt.withdrawalId()) != null
-        && !new BankLineRepository(ledger).isFinalized()) {
+        && !new BankLineRepository(ledger).allowsLevel2()) {
       throw new SiteRefusal(
           "NOT_FINALIZED",
           "another payout has replaced this transfer, and marking both as paid needs a finalized upgrade; import the statement with its debit, mark the other one as failed if it was not made, or run \"meshpay gateway finalize\", at a site \"meshpay site finalize\"");

@@ -99,7 +99,7 @@ public final class WaitingList {
 
   /** Returns false until the ledger's upgrade is finalized. */
   public boolean canBook() {
-    return repository.isFinalized();
+    return repository.allowsLevel2();
   }
 
   /** Whether an account is known not to be one from which payouts are made. */

@@ -42,17 +42,17 @@ public final class BankLineRepository {
   }
 
   private final TransactionRunner transactions;
-  private final boolean isFinalized;
+  private final boolean allowsLevel2;
 
   public BankLineRepository(PrimaryLedger ledger) throws LedgerException {
     transactions = ledger.transactions();
-    isFinalized =
+    allowsLevel2 =
         LedgerSchema.levelOf(transactions.read(LedgerSchema::version)).allows(FormatLevel.V1_2);
   }
 
   /** Whether the ledger can store ordinary debits, details, balances and bookings. */
-  public boolean isFinalized() {
-    return isFinalized;
+  public boolean allowsLevel2() {
+    return allowsLevel2;
   }
 
   /** Stores what is not stored yet, as far as the format level allows. Call it in a transaction. */
@@ -60,17 +60,17 @@ public final class BankLineRepository {
     for (BankLine line : lines) {
       List<Object> values = new ArrayList<>(texts(line));
       values.addFirst(line.ordinal());
-      if (isFinalized) {
+      if (allowsLevel2) {
         values.add(Objects.requireNonNull(line.details()).text());
         values.add(line.isReversal() ? 1 : 0);
       } else if (line.kind() == Kind.DEBIT) {
         continue;
       }
       insert(
-          "bank_line (" + COLUMNS + (isFinalized ? ", remittance, is_reversal)" : ")"),
+          "bank_line (" + COLUMNS + (allowsLevel2 ? ", remittance, is_reversal)" : ")"),
           values.toArray());
     }
-    for (Balances each : isFinalized ? balances : List.<Balances>of()) {
+    for (Balances each : allowsLevel2 ? balances : List.<Balances>of()) {
       insert(
           "bank_balance",
           each.report(),
@@ -91,7 +91,7 @@ public final class BankLineRepository {
 
   public List<Balances> balances(String currency) throws LedgerException {
     String sql = "SELECT * FROM bank_balance WHERE currency = ? ORDER BY report";
-    return isFinalized
+    return allowsLevel2
         ? transactions.query(sql, BankLineRepository::balancesOf, currency)
         : List.of();
   }
@@ -110,7 +110,7 @@ public final class BankLineRepository {
   /** Returns all bookings, the undone ones included, oldest first. */
   public List<BankBooking> bookings() throws LedgerException {
     String sql = "SELECT * FROM bank_booking ORDER BY id";
-    return isFinalized ? transactions.query(sql, BankLineRepository::booking) : List.of();
+    return allowsLevel2 ? transactions.query(sql, BankLineRepository::booking) : List.of();
   }
 
   private static BankBooking booking(ResultSet row) throws SQLException {
@@ -189,7 +189,7 @@ public final class BankLineRepository {
   }
 
   private BankLine line(ResultSet row) throws SQLException {
-    String text = isFinalized ? row.getString("remittance") : null;
+    String text = allowsLevel2 ? row.getString("remittance") : null;
     String day = row.getString("booking_day");
     return new BankLine(
         row.getString("report"),

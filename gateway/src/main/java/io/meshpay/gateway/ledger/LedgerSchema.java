@@ -19,7 +19,8 @@ public final class LedgerSchema {
   private static int lastVersion(FormatLevel level) {
     return switch (level) {
       case V1_1 -> 20;
-      case V1_2 -> Integer.MAX_VALUE;
+      case V1_2 -> 22;
+      case V1_3 -> Integer.MAX_VALUE;
     };
   }
 

@@ -19,6 +19,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 final class FileLedgerTest extends PrimaryLedgerContract {
@@ -51,14 +53,15 @@ final class FileLedgerTest extends PrimaryLedgerContract {
     }
   }
 
-  @Test
-  void anOlderLedgerAndItsBackupStayReadableByThePreviousRelease() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"12, 20", "21, 22", "22, 22"})
+  void anOlderLedgerAndItsBackupStayReadableByTheirRelease(int written, int kept) throws Exception {
     assertEquals(FormatLevel.LATEST, LedgerSchema.levelOf(ledger()));
     Path old = folder.resolve("old.books");
-    LedgerDatabase.createFile(old, 12).close();
+    LedgerDatabase.createFile(old, written).close();
 
     try (PrimaryLedger restored = openRestored(old)) {
-      assertEquals(20, restored.transactions().read(LedgerSchema::version));
+      assertEquals(kept, restored.transactions().read(LedgerSchema::version));
     }
   }
 

@@ -18,12 +18,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public enum FormatLevel {
   V1_1(1),
-  V1_2(2);
+  V1_2(2),
+  V1_3(3);
 
   /** The level of data that names none. Older data is migrated to it when it is opened. */
   public static final FormatLevel OLDEST = V1_1;
 
-  public static final FormatLevel LATEST = V1_2;
+  public static final FormatLevel LATEST = V1_3;
 
   private static final String FIELD = "formatLevel";
   private static final String MAX_FIELD = "formatLevelMax";
@@ -48,6 +49,7 @@ public enum FormatLevel {
     return number >= other.number;
   }
 
+  /** A feature must not depend on this, but ask {@link #allows} for the level that it needs. */
   public boolean isFinalized() {
     return this == LATEST;
   }

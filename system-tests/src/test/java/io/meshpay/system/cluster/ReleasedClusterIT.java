@@ -77,8 +77,8 @@ final class ReleasedClusterIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"7f9eca79, false", "47f45ad7, false", "d4a085c2, false", "376f1b3e, true"})
-  void opensWholeAndDoesNotVoteTwice(String version, boolean isFinalized) throws Exception {
+  @CsvSource({"7f9eca79, V1_1", "47f45ad7, V1_1", "d4a085c2, V1_1", "376f1b3e, V1_2"})
+  void opensWholeAndDoesNotVoteTwice(String version, FormatLevel level) throws Exception {
     cluster = TestSite.released(folder.resolve(version), version + "/cluster.zip");
     for (int machine = 1; machine <= 3; machine++) {
       CommandRun check = cluster.machine(machine).run("authority check");
@@ -110,9 +110,9 @@ final class ReleasedClusterIT {
     var _ = awaitClusterStatus(cluster.machine(1), "Healthy");
     cluster.awaitReady();
     readStatusPages();
-    assertFinalized(isFinalized);
+    assertLevel(level);
     finalizeUpgrade();
-    assertFinalized(true);
+    assertLevel(FormatLevel.LATEST);
     useCommands();
     ReleasedList.CLUSTER.check("", outputs);
   }
@@ -127,13 +127,15 @@ final class ReleasedClusterIT {
     }
   }
 
-  /** A cluster that is not finalized declines all batches, and does not name its shard count. */
-  private void assertFinalized(boolean expected) throws Exception {
+  /** Below level 2, a cluster declines all batches, and does not name its shard count. */
+  private void assertLevel(FormatLevel level) throws Exception {
     for (int machine = 1; machine <= 3; machine++) {
-      assertEquals(expected, cluster.machine(machine).status().path("finalized").asBoolean());
+      assertEquals(level, new FormatLevelFile(cluster.machine(machine).file("data")).read());
+      assertEquals(
+          level.isFinalized(), cluster.machine(machine).status().path("finalized").asBoolean());
       ShardMapResponse map =
           cluster.machine(machine).askUntil(ShardMapResponse.class, new ShardMapRequest(1));
-      assertEquals(expected ? map.leaders().size() : 0, refusalOfMixedBatch(machine));
+      assertEquals(level.allows(FormatLevel.V1_2) ? map.leaders().size() : 0, refusalOfMixedBatch(machine));
     }
   }
 

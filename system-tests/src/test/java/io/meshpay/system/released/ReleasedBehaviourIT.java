@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Launcher;
 import io.meshpay.system.harness.ReleasedData;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.IntNode;
 
 /**
  * Tests that scripts get the same results from this build as from each release. With {@code
@@ -32,6 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ReleasedBehaviourIT {
   static final Path FILES = Launcher.ROOT.resolve("system-tests/src/test/resources/behaviour");
+  private static final Set<String> LEVEL_FIELDS = Set.of("formatLevel", "formatLevelMax");
+  private static final JsonNode LATEST_LEVEL = IntNode.valueOf(FormatLevel.LATEST.number());
 
   @TempDir private Path folder;
 
@@ -146,11 +150,15 @@ final class ReleasedBehaviourIT {
     return entries;
   }
 
-  /** An object may gain fields. */
+  /** An object may gain fields, and a new installation has this build's format level. */
   private static boolean isKept(JsonNode released, JsonNode actual) {
     if (released.isObject() && actual.isObject()) {
       return released.properties().stream()
-          .allMatch(each -> isKept(each.getValue(), actual.path(each.getKey())));
+          .allMatch(
+              each ->
+                  LEVEL_FIELDS.contains(each.getKey())
+                      ? actual.path(each.getKey()).equals(LATEST_LEVEL)
+                      : isKept(each.getValue(), actual.path(each.getKey())));
     }
     if (released.isArray() && actual.isArray()) {
       return released.size() == actual.size()

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.replication.LogPresence;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
@@ -94,8 +95,8 @@ final class ReleasedEventIT {
       assertRequestsAreRepeats(event);
       assertFigures(event);
       if (hasLevel2()) {
-        assertFinalized(event);
         bookWaitingEntry(event);
+        assertNotFinalized(event);
       } else if (hasWitnesses) {
         finalizeUpgrade(event);
       } else {
@@ -172,11 +173,8 @@ final class ReleasedEventIT {
       assertFigures(event);
       assertRequestsAreRepeats(event);
       event.awaitLedgerCopies();
-      assertEquals(
-          hasLevel2(),
-          Commands.json(0, "gateway status", "--config", spare.resolve("gateway-1/gateway.toml"))
-              .path("finalized")
-              .asBoolean());
+      assertRecordedLevel(
+          Commands.json(0, "gateway status", "--config", spare.resolve("gateway-1/gateway.toml")));
     }
     for (String each : WITNESSES) {
       Path discarded =
@@ -242,12 +240,23 @@ final class ReleasedEventIT {
     assertFalse(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
   }
 
-  private static void assertNotFinalized(TestSite event) {
-    assertFalse(event.gateway().json(0, "gateway status").path("finalized").asBoolean());
+  private void assertNotFinalized(TestSite event) throws Exception {
+    assertRecordedLevel(event.gateway().json(0, "gateway status"));
     for (Server each : event.authorities()) {
       assertEquals(0, each.metric("meshpay_upgrade_finalized"));
-      assertFalse(new FormatLevelFile(each.file("data")).exists());
+      FormatLevelFile stored = new FormatLevelFile(each.file("data"));
+      assertEquals(hasLevel2(), stored.exists());
+      assertEquals(recordedLevel(), stored.read());
     }
+  }
+
+  private void assertRecordedLevel(JsonNode status) {
+    assertFalse(status.required("finalized").asBoolean());
+    assertEquals(recordedLevel().number(), status.required("formatLevel").asInt());
+  }
+
+  private FormatLevel recordedLevel() {
+    return hasLevel2() ? FormatLevel.V1_2 : FormatLevel.V1_1;
   }
 
   /** Does what {@code site finalize} does, with its child commands in this JVM. */

@@ -148,12 +148,12 @@ public final class Custody implements AutoCloseable {
   }
 
   /** Returns whether the ledger may store what version 1.1.0 would misread. */
-  public boolean isFinalized() throws LedgerException {
+  public boolean allowsLevel2() throws LedgerException {
     return LedgerSchema.levelOf(ledger().ledger()).allows(FormatLevel.V1_2);
   }
 
   public void requireFinalized() throws SiteRefusal, LedgerException {
-    if (!isFinalized()) {
+    if (!allowsLevel2()) {
       throw new SiteRefusal(
           "NOT_FINALIZED", "this needs a finalized upgrade; run \"meshpay site finalize\"");
     }

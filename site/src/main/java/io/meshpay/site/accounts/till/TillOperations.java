@@ -36,7 +36,7 @@ public final class TillOperations {
     this.site = site;
     committee = site.committee(); // Names, prices and read keys are signed for the genesis.
     this.gateway = gateway;
-    takesDonations = site.isFinalized();
+    takesDonations = site.allowsLevel2();
     prices = new PriceLists(site.actions());
     soldOut = new SoldOutProducts(site, prices);
   }

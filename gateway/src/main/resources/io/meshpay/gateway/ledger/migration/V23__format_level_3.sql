@@ -1,0 +1,2 @@
+-- The first version of format level 3; see LedgerSchema. Its row in the schema history records that the upgrade is
+-- finalized, and makes release 1.2.0 refuse the ledger.
