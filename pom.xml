@@ -628,79 +628,79 @@
           <!-- The plugin reports what is incompatible; the execution id, which Maven prints, says how to fix it. -->
           <executions>
             <execution>
-              <id>programs for 8e50caa would break, so keep the old name, deprecated</id>
+              <id>programs for 0.0.1 would break, so keep the old name, deprecated</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/test/resources/released/8e50caa/public-api.jar</path>
+                    <path>${project.basedir}/src/test/resources/released/0.0.1/public-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>
             </execution>
             <execution>
-              <id>programs for a68d1f16 would break, so keep the old name, deprecated</id>
+              <id>programs for 0.0.2 would break, so keep the old name, deprecated</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/test/resources/released/a68d1f16/public-api.jar</path>
+                    <path>${project.basedir}/src/test/resources/released/0.0.2/public-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>
             </execution>
             <execution>
-              <id>programs for 7f9eca79 would break, so keep the old name, deprecated</id>
+              <id>programs for 0.0.3 would break, so keep the old name, deprecated</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/test/resources/released/7f9eca79/public-api.jar</path>
+                    <path>${project.basedir}/src/test/resources/released/0.0.3/public-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>
             </execution>
             <execution>
-              <id>programs for 47f45ad7 would break, so keep the old name, deprecated</id>
+              <id>programs for 1.0.0 would break, so keep the old name, deprecated</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/test/resources/released/47f45ad7/public-api.jar</path>
+                    <path>${project.basedir}/src/test/resources/released/1.0.0/public-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>
             </execution>
             <execution>
-              <id>programs for d4a085c2 would break, so keep the old name, deprecated</id>
+              <id>programs for 1.1.0 would break, so keep the old name, deprecated</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/test/resources/released/d4a085c2/public-api.jar</path>
+                    <path>${project.basedir}/src/test/resources/released/1.1.0/public-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>
             </execution>
             <execution>
-              <id>programs for 376f1b3e would break, so keep the old name, deprecated</id>
+              <id>programs for 1.2.0 would break, so keep the old name, deprecated</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${project.basedir}/src/test/resources/released/376f1b3e/public-api.jar</path>
+                    <path>${project.basedir}/src/test/resources/released/1.2.0/public-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>

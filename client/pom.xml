@@ -137,10 +137,10 @@
         <artifactId>japicmp-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>programs for 8e50caa would break, so keep the old name, deprecated</id>
+            <id>programs for 0.0.1 would break, so keep the old name, deprecated</id>
             <configuration>
               <parameter>
-                <!-- These throw WalletException only in 8e50caa. Declaring it again would break programs for the later releases,
+                <!-- These throw WalletException only in 0.0.1. Declaring it again would break programs for the later releases,
                      against which they are still checked. -->
                 <excludes>
                   <exclude>io.meshpay.client.wallet.History$Reader#next()</exclude>

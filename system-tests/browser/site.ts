@@ -37,7 +37,7 @@ export type SiteSource =
   | { kind: 'build'; authorities: number; entries?: string; organiser?: string }
   /** `committee create`, for what site.toml cannot describe. It has no custodial accounts. */
   | { kind: 'create'; options: string[]; launcher?: string; reads?: 'public' }
-  /** The data that release 7f9eca79 wrote. The README next to it lists the accounts. */
+  /** The data that release 0.0.3 wrote. The README next to it lists the accounts. */
   | { kind: 'released' };
 
 const SHARED_SITE: SiteSource = {
@@ -49,7 +49,7 @@ products = [{ name = "Espresso", price = 2.50 }]`,
 };
 
 const HOST = 'pay.meshpay.test';
-const RELEASED = '../src/test/resources/released/7f9eca79/committee.zip';
+const RELEASED = '../src/test/resources/released/0.0.3/committee.zip';
 const RELEASED_FIRST_PORT = 28_600;
 
 /** `committee create` puts the web node 200 ports after the first authority. */

@@ -35,7 +35,7 @@ final class ReleasedApiTest {
   private static final List<String> MODULES = List.of("protocol", "client");
 
   /** Shapes changed between the earlier releases, and the changelog says how to adapt. */
-  private static final Set<String> BEFORE_VERSION_1 = Set.of("8e50caa", "a68d1f16", "7f9eca79");
+  private static final Set<String> BEFORE_VERSION_1 = Set.of("0.0.1", "0.0.2", "0.0.3");
 
   @Test
   void recordsSealedTypesAndEnumsKeepTheirReleasedShapes() throws IOException {

@@ -1,7 +1,7 @@
 /**
  * The commands {@code wallet} and {@code carry}, and the base classes, errors and options that they
- * share with all other commands. Releases up to 7f9eca79 published these classes in this package,
- * so they must stay here. No other package of the client uses them.
+ * share with all other commands. Releases up to 0.0.3 published these classes in this package, so
+ * they must stay here. No other package of the client uses them.
  */
 @Internal
 @NullMarked

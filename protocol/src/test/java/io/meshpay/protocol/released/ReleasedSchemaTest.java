@@ -115,7 +115,7 @@ final class ReleasedSchemaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"8e50caa", "a68d1f16", "7f9eca79", "47f45ad7", "d4a085c2", "376f1b3e"})
+  @ValueSource(strings = {"0.0.1", "0.0.2", "0.0.3", "1.0.0", "1.1.0", "1.2.0"})
   void itHasOnlyGrown(String version) throws Exception {
     check(released(version), Files.readString(ROOT.resolve("protocol/src/main/sbe/meshpay.xml")));
   }
@@ -133,14 +133,14 @@ final class ReleasedSchemaTest {
     "VOIDED\">2<, VOIDED\">3<",
   })
   void whatWouldBreakClientsIsFound(String before, String after) throws Exception {
-    String schema = released("8e50caa");
+    String schema = released("0.0.1");
     assertTrue(schema.contains(before), before);
     assertThrows(AssertionFailedError.class, () -> check(schema, schema.replace(before, after)));
   }
 
   @Test
   void whatSbeAllowsIsFree() throws Exception {
-    String schema = released("8e50caa");
+    String schema = released("0.0.1");
     String data = "<data name=\"certificate\" id=\"2\" type=\"varDataEncoding\"/>";
     String more = "<data name=\"more\" id=\"3\" type=\"varDataEncoding\" sinceVersion=\"2\"/>";
     String value = "<validValue name=\"VOIDED\">2</validValue>";

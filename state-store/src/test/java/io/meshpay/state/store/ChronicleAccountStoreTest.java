@@ -108,12 +108,12 @@ final class ChronicleAccountStoreTest extends AccountStoreContract {
     }
   }
 
-  /** The file and its checksum were produced by commit 8e50caa. */
+  /** The file and its checksum were produced by release 0.0.1. */
   @Test
   void opensAFileOfTheFirstRelease() throws IOException {
     File file = newFile();
     InputStream packed =
-        Objects.requireNonNull(getClass().getResourceAsStream("/released/8e50caa/accounts.map.gz"));
+        Objects.requireNonNull(getClass().getResourceAsStream("/released/0.0.1/accounts.map.gz"));
     try (InputStream bytes = new GZIPInputStream(packed)) {
       Files.copy(bytes, file.toPath());
     }

@@ -25,7 +25,7 @@ import java.util.UUID;
  * data describes. It is the only member of its committee, so each of its votes decides a payment.
  */
 final class RecordedVotes {
-  static final String ARCHIVE = "7f9eca79/cluster.zip";
+  static final String ARCHIVE = "0.0.3/cluster.zip";
 
   private static final long EPOCH = 2;
   private static final long SEQUENCE_NUMBER = 2;

@@ -77,7 +77,7 @@ final class ReleasedClusterIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"7f9eca79, V1_1", "47f45ad7, V1_1", "d4a085c2, V1_1", "376f1b3e, V1_2"})
+  @CsvSource({"0.0.3, V1_1", "1.0.0, V1_1", "1.1.0, V1_1", "1.2.0, V1_2"})
   void opensWholeAndDoesNotVoteTwice(String version, FormatLevel level) throws Exception {
     cluster = TestSite.released(folder.resolve(version), version + "/cluster.zip");
     for (int machine = 1; machine <= 3; machine++) {
@@ -135,7 +135,8 @@ final class ReleasedClusterIT {
           level.isFinalized(), cluster.machine(machine).status().path("finalized").asBoolean());
       ShardMapResponse map =
           cluster.machine(machine).askUntil(ShardMapResponse.class, new ShardMapRequest(1));
-      assertEquals(level.allows(FormatLevel.V1_2) ? map.leaders().size() : 0, refusalOfMixedBatch(machine));
+      assertEquals(
+          level.allows(FormatLevel.V1_2) ? map.leaders().size() : 0, refusalOfMixedBatch(machine));
     }
   }
 
@@ -212,7 +213,7 @@ final class ReleasedClusterIT {
     JsonFields.add(subject, JsonMapper.shared().readTree(run.out()), outputs);
   }
 
-  /** Release 7f9eca79 left no high-water mark, so only the checkpoint and the journal can tell. */
+  /** Release 0.0.3 left no high-water mark, so only the checkpoint and the journal can tell. */
   @Test
   void aLogThatLostItsEndIsRefused() throws Exception {
     for (Path file : FileTrees.walk(epoch(cluster.machine(3)).resolve("raft"))) {

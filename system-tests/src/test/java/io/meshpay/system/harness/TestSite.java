@@ -144,7 +144,7 @@ public final class TestSite implements AutoCloseable {
   /**
    * Unpacks an archive of {@code src/test/resources/released}. Nothing is started.
    *
-   * @param archive such as {@code a68d1f16/committee.zip}
+   * @param archive such as {@code 0.0.2/committee.zip}
    */
   public static TestSite released(Path directory, String archive) throws Exception {
     ReleasedData.unpack(archive, directory);

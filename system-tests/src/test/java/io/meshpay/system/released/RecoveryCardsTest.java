@@ -30,7 +30,7 @@ final class RecoveryCardsTest {
     try (ZipInputStream zip =
         new ZipInputStream(
             Objects.requireNonNull(
-                getClass().getResourceAsStream("/released/a68d1f16/committee.zip")))) {
+                getClass().getResourceAsStream("/released/0.0.2/committee.zip")))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         PrivateFiles.update(directory.resolve(entry.getName()), zip.readAllBytes());
       }

@@ -32,7 +32,7 @@ final class ReleasedCommitteeChangeIT {
 
   @Test
   void revokesAGatewayAndAddsAToken() throws Exception {
-    site = TestSite.released(folder, "a68d1f16/committee.zip");
+    site = TestSite.released(folder, "0.0.2/committee.zip");
     Path oldFile = Files.copy(site.file("committee.json"), folder.resolve("old-committee.json"));
     Endpoint endpoint = new Endpoint("127.0.0.1", TestSite.freePort());
     site.start(site.authorities());
@@ -119,7 +119,7 @@ final class ReleasedCommitteeChangeIT {
 
   @Test
   void rotatesTheEncryptedKeysOfTheFirstRelease() throws Exception {
-    site = TestSite.released(folder, "8e50caa/committee.zip");
+    site = TestSite.released(folder, "0.0.1/committee.zip");
     site.start(site.authorities());
     JsonNode before = wallet("balance", "0001").path("balances");
     change();

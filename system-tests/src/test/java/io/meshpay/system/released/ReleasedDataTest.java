@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests that this build reads the data written by release 8e50caa. The README next to the data
- * lists the expected values.
+ * Tests that this build reads the data written by release 0.0.1. The README next to the data lists
+ * the expected values.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -29,7 +29,7 @@ final class ReleasedDataTest {
 
   @BeforeEach
   void unpack() throws Exception {
-    site = TestSite.released(folder, "8e50caa/committee.zip");
+    site = TestSite.released(folder, "0.0.1/committee.zip");
   }
 
   @Test

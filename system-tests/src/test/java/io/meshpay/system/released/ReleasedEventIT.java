@@ -83,7 +83,7 @@ final class ReleasedEventIT {
   private JsonNode recorded = MissingNode.getInstance();
 
   @ParameterizedTest
-  @CsvSource({"376f1b3e, true", "d4a085c2, true", "47f45ad7, false"})
+  @CsvSource({"1.2.0, true", "1.1.0, true", "1.0.0, false"})
   void theEventContinues(String version, boolean hasWitnesses) throws Exception {
     unpack(version);
     try (TestSite event = startAuthorities()) {
@@ -121,13 +121,13 @@ final class ReleasedEventIT {
     if (hasLevel2()) {
       ReleasedList.EVENT.check("", outputs);
     } else {
-      ReleasedList.EVENT.checkWithout("376f1b3e", outputs);
+      ReleasedList.EVENT.checkWithout("1.2.0", outputs);
     }
   }
 
   @Test
   void itsBackupReplacesTheDesksMachine() throws Exception {
-    unpack("47f45ad7");
+    unpack("1.0.0");
     Path spare = unpackBackup();
     try (TestSite event = startAuthorities()) {
       var _ = restore(event, spare);
@@ -147,7 +147,7 @@ final class ReleasedEventIT {
   }
 
   static Stream<Arguments> replacements() {
-    return LongRun.pick(List.of("d4a085c2"), List.of("d4a085c2", "376f1b3e")).stream()
+    return LongRun.pick(List.of("1.1.0"), List.of("1.1.0", "1.2.0")).stream()
         .flatMap(version -> Stream.of(Arguments.of(version, true), Arguments.of(version, false)));
   }
 
@@ -184,7 +184,7 @@ final class ReleasedEventIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"47f45ad7", "d4a085c2", "376f1b3e"})
+  @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0"})
   void itsBundlesOpenAndARebuildKeepsKeysAndLogins(String version) throws Exception {
     unpack(version);
     List<String> machines = List.of("desk", "m1", "m2", "m3", "m4");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Opens the data of a68d1f16, which has a gateway and withdrawals. Its README lists the values. */
+/** Opens the data of 0.0.2, which has a gateway and withdrawals. Its README lists the values. */
 @Tag("slow")
 final class ReleasedGatewayDataTest {
   private static final String GATEWAY = "gateway-1/gateway.wallet";
@@ -23,7 +23,7 @@ final class ReleasedGatewayDataTest {
 
   @BeforeEach
   void unpack() throws Exception {
-    site = TestSite.released(folder, "a68d1f16/committee.zip");
+    site = TestSite.released(folder, "0.0.2/committee.zip");
   }
 
   @Test

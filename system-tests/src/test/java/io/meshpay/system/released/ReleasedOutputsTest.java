@@ -32,7 +32,7 @@ final class ReleasedOutputsTest {
 
   @BeforeEach
   void unpack() throws Exception {
-    site = TestSite.released(folder, "8e50caa/committee.zip");
+    site = TestSite.released(folder, "0.0.1/committee.zip");
   }
 
   @Test
@@ -42,7 +42,7 @@ final class ReleasedOutputsTest {
     askOverHttp(site.authority(1));
     site.stop(site.servers());
     auditJournal();
-    site = TestSite.released(folder.resolve("with-gateway"), "a68d1f16/committee.zip");
+    site = TestSite.released(folder.resolve("with-gateway"), "0.0.2/committee.zip");
     site.start(site.authorities());
     useTill();
     useDesk();

@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"7f9eca79", "47f45ad7", "d4a085c2", "376f1b3e"})
+@ValueSource(strings = {"0.0.3", "1.0.0", "1.1.0", "1.2.0"})
 final class ReleasedSiteTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path RECORDED =
@@ -69,7 +69,7 @@ final class ReleasedSiteTest {
     assertEuros("0002", "117.50");
     assertEuros("0003", "70.00");
     assertEuros("0004", "102.00");
-    if (List.of("d4a085c2", "376f1b3e").contains(version)) {
+    if (List.of("1.1.0", "1.2.0").contains(version)) {
       // These two paid each other in a batch.
       assertEuros("0005", "102.00");
       assertEuros("0006", "98.00");
@@ -89,9 +89,9 @@ final class ReleasedSiteTest {
       String data = file("authority-" + i + "/data");
       run("audit verify", "--data", data, "--committee", file("committee.json"));
     }
-    if (version.equals("7f9eca79")) {
+    if (version.equals("0.0.3")) {
       // Its committee file has no original addresses, which /site.json passes on.
-      ReleasedList.SITE.checkWithout("376f1b3e", facts);
+      ReleasedList.SITE.checkWithout("1.2.0", facts);
     } else {
       ReleasedList.SITE.check("", facts);
     }
