@@ -15,6 +15,8 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.state.disk.DiskFaults;
+import io.meshpay.state.disk.DiskFaults.Operation;
 import io.meshpay.state.store.HeapAccountStore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -32,24 +34,20 @@ final class DiskFailureTest {
   @CsvSource({"true, false", "false, false", "true, true", "false, true"})
   void diskFailureStopsVotingButServesDurableReads(boolean isForce, boolean journalHasThread)
       throws Exception {
-    FaultInjectingDisk.Faults faults = new FaultInjectingDisk.Faults();
+    DiskFaults faults = new DiskFaults();
     try (PipelineFixture running =
         new PipelineFixture(
-            PipelineFixture.limits(journalHasThread),
-            new HeapAccountStore(1000),
-            folder -> new FaultInjectingDisk(folder, faults))) {
+            PipelineFixture.limits(journalHasThread), new HeapAccountStore(1000), faults::wrap)) {
       TransferOrder durable = order(running, 0, 0);
       assertInstanceOf(TransferResponse.class, ask(running, durable));
-      faults.force = isForce;
-      faults.write = !isForce;
+      faults.fail(isForce ? Operation.FORCE : Operation.WRITE);
       TransferOrder lost = order(running, 1, 0);
       assertNotVoting(ask(running, lost));
       var _ = running.diskFailure.get(20, TimeUnit.SECONDS);
       assertFalse(running.pipeline.isVoting());
 
       // The disk may appear to recover, but its contents are unknown.
-      faults.force = false;
-      faults.write = false;
+      faults.recover();
       assertNotVoting(ask(running, lost));
       assertNotVoting(ask(running, durable));
       assertNotVoting(ask(running, order(running, 2, 0)));
@@ -67,15 +65,14 @@ final class DiskFailureTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void fullDiskPausesVotesWhileExecutionsContinue(boolean journalHasThread) throws Exception {
-    FaultInjectingDisk.Faults faults = new FaultInjectingDisk.Faults();
+    DiskFaults faults = new DiskFaults();
     try (PipelineFixture running =
         new PipelineFixture(
-            PipelineFixture.limits(journalHasThread),
-            new HeapAccountStore(1000),
-            folder -> new FaultInjectingDisk(folder, faults))) {
+            PipelineFixture.limits(journalHasThread), new HeapAccountStore(1000), faults::wrap)) {
       TransferOrder votedBefore = order(running, 0, 0);
       assertInstanceOf(TransferResponse.class, ask(running, votedBefore));
-      faults.create = true; // The next segment already exists; creating the one after it fails.
+      // The next segment already exists; creating the one after it fails.
+      faults.fail(Operation.CREATE);
       running.pipeline.rotateJournal().get();
       awaitShortage(running, true);
 
@@ -87,7 +84,7 @@ final class DiskFailureTest {
       assertInstanceOf(
           ConfirmationResponse.class, confirm(running, order(running, 2, 0)), "voted elsewhere");
 
-      faults.create = false;
+      faults.recover();
       running.pipeline.retryJournalShortage().get();
       awaitShortage(running, false);
       assertInstanceOf(TransferResponse.class, ask(running, next));
@@ -100,14 +97,12 @@ final class DiskFailureTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void fullSegmentOnFullDiskPausesExecutionsToo(boolean journalHasThread) throws Exception {
-    FaultInjectingDisk.Faults faults = new FaultInjectingDisk.Faults();
+    DiskFaults faults = new DiskFaults();
     try (PipelineFixture running =
         new PipelineFixture(
-            PipelineFixture.limits(journalHasThread),
-            new HeapAccountStore(1000),
-            folder -> new FaultInjectingDisk(folder, faults))) {
+            PipelineFixture.limits(journalHasThread), new HeapAccountStore(1000), faults::wrap)) {
       assertInstanceOf(ConfirmationResponse.class, confirm(running, order(running, 0, 0)));
-      faults.create = true;
+      faults.fail(Operation.CREATE);
       running.pipeline.rotateJournal().get();
       awaitShortage(running, true);
       long next = 1;
@@ -121,7 +116,7 @@ final class DiskFailureTest {
       assertInstanceOf(AccountInfoResponse.class, read(running, 0));
       assertFalse(running.diskFailure.isDone());
 
-      faults.create = false;
+      faults.recover();
       running.pipeline.retryJournalShortage().get();
       awaitShortage(running, false);
       assertInstanceOf(ConfirmationResponse.class, confirm(running, order(running, 0, next)));

@@ -14,6 +14,7 @@ import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.disk.SynchronizedDisk;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;

@@ -15,6 +15,8 @@ import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.treehead.TreeHead;
+import io.meshpay.state.disk.DiskFaults;
+import io.meshpay.state.disk.DiskFaults.Operation;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.TestCommittee;
@@ -82,14 +84,12 @@ final class TreeHeadTest {
 
   @Test
   void failsAfterDiskFailure() throws Exception {
-    FaultInjectingDisk.Faults faults = new FaultInjectingDisk.Faults();
+    DiskFaults faults = new DiskFaults();
     try (PipelineFixture running =
         new PipelineFixture(
-            PipelineFixture.USUAL_LIMITS,
-            new HeapAccountStore(1000),
-            folder -> new FaultInjectingDisk(folder, faults))) {
+            PipelineFixture.USUAL_LIMITS, new HeapAccountStore(1000), faults::wrap)) {
       assertInstanceOf(TransferResponse.class, vote(running, order(running, 0)));
-      faults.force = true;
+      faults.fail(Operation.FORCE);
       ErrorMessage refusal = assertInstanceOf(ErrorMessage.class, vote(running, order(running, 1)));
       assertEquals(ErrorCode.NOT_VOTING, refusal.code());
       ExecutionException failure = assertThrows(ExecutionException.class, running::treeHead);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture;
 import io.meshpay.authority.AuthorityFixture;
-import io.meshpay.authority.FailingDisk;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.peer.sync.AntiEntropy;
 import io.meshpay.core.data.EpochDirectories;
@@ -33,6 +32,8 @@ import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.DiskFaults;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalReader;
@@ -83,8 +84,10 @@ final class HistoryServiceTest {
   private AuditFixture fixture;
   private DataDirectory directory;
   private OpenedStorage state;
-  private FailingDisk journalDisk;
-  private FailingDisk indexDisk;
+  private final DiskFaults journalFaults = new DiskFaults();
+  private final DiskFaults indexFaults = new DiskFaults();
+  private Disk journalDisk;
+  private Disk indexDisk;
   private HistoryService service;
   private int messageBytesMax = BYTES_MAX;
   private volatile boolean isStopped;
@@ -97,8 +100,8 @@ final class HistoryServiceTest {
     fixture = new AuditFixture(folder);
     directory = folder.openData();
     state = folder.openState(directory, folder.config);
-    journalDisk = new FailingDisk(state.rebuild().journal());
-    indexDisk = new FailingDisk(directory.history());
+    journalDisk = journalFaults.wrap(state.rebuild().journal());
+    indexDisk = indexFaults.wrap(directory.history());
     start(this::openHistory);
   }
 
@@ -249,11 +252,11 @@ final class HistoryServiceTest {
     }
     pay(0);
     awaitIndexed(votes + 2);
-    long indexingBytes = journalDisk.bytesRead.getAndSet(0);
+    long indexingBytes = journalFaults.bytesRead.getAndSet(0);
 
     assertEquals(1, listedFrom(votes, 9));
 
-    long bytes = journalDisk.bytesRead.get();
+    long bytes = journalFaults.bytesRead.get();
     assertTrue(bytes < indexingBytes / 2, bytes + " of " + indexingBytes + " bytes were read");
   }
 
@@ -303,11 +306,11 @@ final class HistoryServiceTest {
   void respondsToReadErrorAndServesNextRequest() throws Exception {
     pay(0);
     awaitIndexed(2);
-    journalDisk.failure = new OutOfMemoryError("heap");
+    journalFaults.failAllWith(new OutOfMemoryError("heap"));
     ErrorMessage refusal = assertInstanceOf(ErrorMessage.class, ask());
     assertEquals(ErrorCode.NOT_VOTING, refusal.code());
-    assertTrue(journalDisk.failures.get() > 0);
-    journalDisk.failure = null;
+    assertTrue(journalFaults.errors.get() > 0);
+    journalFaults.recover();
     SyncResponse answer = assertInstanceOf(SyncResponse.class, ask());
     assertEquals(1, answer.certificates().size());
   }
@@ -316,10 +319,10 @@ final class HistoryServiceTest {
   void resumesIndexingAfterJournalReadError() throws Exception {
     pay(0);
     awaitIndexed(2);
-    journalDisk.failure = new StackOverflowError();
+    journalFaults.failAllWith(new StackOverflowError());
     pay(1);
-    Await.until(() -> journalDisk.failures.get() > 0);
-    journalDisk.failure = null;
+    Await.until(() -> journalFaults.errors.get() > 0);
+    journalFaults.recover();
     SyncResponse answer = assertInstanceOf(SyncResponse.class, ask());
     assertEquals(1, answer.certificates().size());
     assertEquals(2, service.indexedPosition());
@@ -333,14 +336,14 @@ final class HistoryServiceTest {
   void resumesIndexingAfterIndexWriteFailure() throws Exception {
     pay(0);
     awaitIndexed(2);
-    indexDisk.failure = new OutOfMemoryError("as good as any failure");
+    indexFaults.failAllWith(new OutOfMemoryError("as good as any failure"));
     CompletableFuture<Long> refused = service.flush();
     assertThrows(ExecutionException.class, () -> refused.get(30, TimeUnit.SECONDS));
     pay(1);
-    for (int tries = indexDisk.failures.get() + 3; indexDisk.failures.get() < tries; ) {
+    for (int tries = indexFaults.errors.get() + 3; indexFaults.errors.get() < tries; ) {
       waitSeconds(RetrySchedule.MAX_SECONDS);
     }
-    indexDisk.failure = null;
+    indexFaults.recover();
     waitSeconds(RetrySchedule.MAX_SECONDS);
     awaitIndexed(4);
     assertEquals(4, service.flush().get(30, TimeUnit.SECONDS));
@@ -351,10 +354,10 @@ final class HistoryServiceTest {
   void reportsFlushFailureToCaller() throws Exception {
     pay(0);
     awaitIndexed(2);
-    indexDisk.failure = new OutOfMemoryError("heap");
+    indexFaults.failAllWith(new OutOfMemoryError("heap"));
     CompletableFuture<Long> flush = service.flush();
     assertThrows(ExecutionException.class, () -> flush.get(30, TimeUnit.SECONDS));
-    indexDisk.failure = null;
+    indexFaults.recover();
     assertInstanceOf(SyncResponse.class, ask());
   }
 

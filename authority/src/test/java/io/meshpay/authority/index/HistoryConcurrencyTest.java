@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.disk.SynchronizedDisk;
 import io.meshpay.testing.Seed;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,13 +31,17 @@ final class HistoryConcurrencyTest {
     for (int i = 0; i < PAYMENTS; i++) {
       history.pay(account(random.nextInt(ACCOUNTS)), account(random.nextInt(ACCOUNTS)));
     }
-    HeapDisk disk = new HeapDisk();
+    SimulatedDisk disk = new SimulatedDisk(random.split());
     AtomicBoolean isOver = new AtomicBoolean();
     try (ExecutorService background = Executors.newSingleThreadExecutor();
         ExecutorService readers = Executors.newFixedThreadPool(2);
         HistoryIndex index =
             HistoryIndex.open(
-                disk, HistoryIndexTest.IDENTITY, history.lastPosition(), background, 100)) {
+                SynchronizedDisk.of(disk),
+                HistoryIndexTest.IDENTITY,
+                history.lastPosition(),
+                background,
+                100)) {
       List<Future<Integer>> answers = new ArrayList<>();
       for (int i = 0; i < 2; i++) {
         SplittableRandom ownRandom = random.split();

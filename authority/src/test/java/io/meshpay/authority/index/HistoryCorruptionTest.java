@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.disk.DiskContents;
+import io.meshpay.state.disk.DiskFile;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +29,10 @@ final class HistoryCorruptionTest {
 
   private final SplittableRandom random = Seed.splittable();
   private final HistoryReferenceModel history = new HistoryReferenceModel();
-  private HeapDisk disk = new HeapDisk();
+  private final SimulatedDisk disk = new SimulatedDisk(random.split());
 
   @BeforeEach
   void write() throws Exception {
-    disk = new HeapDisk();
     try (HistoryIndex index = open()) {
       while (history.payments.size() < 1000) {
         history.pay(account(random.nextInt(ACCOUNTS)), account(random.nextInt(ACCOUNTS)));
@@ -69,9 +71,15 @@ final class HistoryCorruptionTest {
     }
   }
 
-  private String someRun() {
+  private String someRun() throws IOException {
     List<String> runs = disk.list().stream().filter(name -> name.endsWith(".run")).toList();
     return runs.get(random.nextInt(runs.size()));
+  }
+
+  private void truncate(String name) throws IOException {
+    try (DiskFile file = disk.open(name)) {
+      file.truncate(random.nextLong(file.length()));
+    }
   }
 
   @Test
@@ -80,10 +88,9 @@ final class HistoryCorruptionTest {
     int foundInUse = 0;
     for (int round = 0; round < ROUNDS; round++) {
       List<String> names = disk.list();
-      byte[] bytes = disk.bytes(names.get(random.nextInt(names.size())));
-      int place = random.nextInt(bytes.length);
-      byte flip = (byte) (1 << random.nextInt(8));
-      bytes[place] ^= flip;
+      String name = names.get(random.nextInt(names.size()));
+      int bit = random.nextInt(DiskContents.file(disk, name).limit() * Byte.SIZE);
+      disk.flip(name, bit);
       @Nullable HistoryCorruptException found = null;
       try (HistoryIndex index = open()) {
         if (index.discarded() != null) {
@@ -99,7 +106,7 @@ final class HistoryCorruptionTest {
         foundInUse++;
         assertRebuilt();
       } else {
-        bytes[place] ^= flip;
+        disk.flip(name, bit);
       }
     }
     System.out.println("found " + foundAtOpening + " at opening, " + foundInUse + " in use");
@@ -124,26 +131,24 @@ final class HistoryCorruptionTest {
 
   @Test
   void detectsTruncatedRun() throws Exception {
-    String run = someRun();
-    byte[] bytes = disk.bytes(run);
-    disk.replace(run, Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+    truncate(someRun());
     assertRebuilt();
   }
 
   @Test
   void detectsTruncatedManifest() throws Exception {
-    byte[] bytes = disk.bytes("manifest");
-    disk.replace("manifest", Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+    truncate("manifest");
     assertRebuilt();
   }
 
   @Test
   void detectsSwappedBlocks() throws Exception {
     String largest = disk.list().getFirst();
-    byte[] bytes = disk.bytes(largest);
-    byte[] first = Arrays.copyOfRange(bytes, 4096, 8192);
-    System.arraycopy(bytes, 8192, bytes, 4096, 4096);
-    System.arraycopy(first, 0, bytes, 8192, 4096);
+    ByteBuffer bytes = DiskContents.file(disk, largest);
+    try (DiskFile file = disk.open(largest)) {
+      file.writeFully(bytes.slice(8192, 4096), 4096);
+      file.writeFully(bytes.slice(4096, 4096), 8192);
+    }
     @Nullable HistoryCorruptException found = null;
     try (HistoryIndex index = open()) {
       assertNull(index.discarded());
@@ -159,7 +164,7 @@ final class HistoryCorruptionTest {
   void corruptionFoundByMergeStopsAdditionsAndTriggersRebuild() throws Exception {
     try (HistoryIndex index = open()) {
       String newest = disk.list().stream().filter(name -> name.endsWith(".run")).toList().getLast();
-      disk.bytes(newest)[5000] ^= 1;
+      disk.flip(newest, 5000 * Byte.SIZE);
       boolean isTaken = true;
       for (int i = 0; i < 1000 && isTaken; i++) {
         isTaken = history.pay(account(1), account(2)).addTo(index);

@@ -12,8 +12,8 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.WithdrawalOrderEncoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
-import io.meshpay.state.disk.ReadableDisk;
-import io.meshpay.state.disk.ReadableFile;
+import io.meshpay.state.disk.DiskFaults;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
@@ -21,11 +21,9 @@ import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,8 +35,8 @@ final class HistoryFeedTest {
   private static final Signature SIGNATURE = Signature.of(new byte[Signature.BYTES]);
 
   private final SplittableRandom random = Seed.splittable();
-  private final HeapDisk journalDisk = new HeapDisk();
-  private final HeapDisk disk = new HeapDisk();
+  private final SimulatedDisk journalDisk = new SimulatedDisk(random.split());
+  private final SimulatedDisk disk = new SimulatedDisk(random.split());
   private final HistoryReferenceModel history = new HistoryReferenceModel();
 
   private HistoryIndex open() throws IOException {
@@ -141,12 +139,11 @@ final class HistoryFeedTest {
         new JournalSettings(1 << 22, JournalSettings.GROUP_BYTES_MIN, JournalSync.COMMIT);
     JournalEnvironment environment =
         new JournalEnvironment(journalDisk, () -> 0, random::nextLong, Runnable::run);
-    AtomicLong bytesRead = new AtomicLong();
+    DiskFaults counter = new DiskFaults();
     try (Journal journal = Journal.open(environment, HistoryIndexTest.IDENTITY, oneSegment, 0);
         HistoryIndex index = open();
         JournalReader reader =
-            JournalReader.open(
-                new CountingDisk(journalDisk, bytesRead), HistoryIndexTest.IDENTITY)) {
+            JournalReader.open(counter.wrap(journalDisk), HistoryIndexTest.IDENTITY)) {
       HistoryFeed feed = new HistoryFeed(index);
       int feeds = 3_000;
       for (int i = 0; i < feeds; i++) {
@@ -160,43 +157,8 @@ final class HistoryFeedTest {
         journal.commit();
       }
       // Cached pages may be stale, so each call rereads the last page.
-      assertTrue(bytesRead.get() < feeds * 3L * 32 * 1024, bytesRead + " bytes were read");
-    }
-  }
-
-  /** Counts the bytes read. */
-  private record CountingDisk(ReadableDisk disk, AtomicLong bytes) implements ReadableDisk {
-    @Override
-    public ReadableFile openToRead(String name) throws IOException {
-      ReadableFile file = disk.openToRead(name);
-      return new ReadableFile() {
-        @Override
-        public long length() throws IOException {
-          return file.length();
-        }
-
-        @Override
-        public int read(ByteBuffer into, long offset) throws IOException {
-          int count = file.read(into, offset);
-          bytes.addAndGet(Math.max(0, count));
-          return count;
-        }
-
-        @Override
-        public void close() throws IOException {
-          file.close();
-        }
-      };
-    }
-
-    @Override
-    public boolean exists(String name) throws IOException {
-      return disk.exists(name);
-    }
-
-    @Override
-    public List<String> list() throws IOException {
-      return disk.list();
+      long bytesRead = counter.bytesRead.get();
+      assertTrue(bytesRead < feeds * 3L * 32 * 1024, bytesRead + " bytes were read");
     }
   }
 

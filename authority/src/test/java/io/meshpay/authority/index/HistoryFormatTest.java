@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.DiskContents;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Golden-byte tests that detect any change to the manifest and run file formats. */
@@ -20,15 +23,16 @@ final class HistoryFormatTest {
     return PublicKey.of(bytes);
   }
 
-  private static HeapDisk withOnePayment() throws Exception {
-    HeapDisk disk = new HeapDisk();
+  /** Returns a file of an index that holds one payment. */
+  private static byte[] withOnePayment(String file) throws Exception {
+    SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
     JournalIdentity identity =
         new JournalIdentity(0x0102, Digest.of(key(0xCC).toBytes()), key(0xAA));
     try (HistoryIndex index = HistoryIndex.open(disk, identity, 9, Runnable::run, 2)) {
       new HistoryReferenceModel.Payment(9, 0x1234, key(0xB2), key(0xB1), 5).addTo(index);
       index.flush();
     }
-    return disk;
+    return DiskContents.file(disk, file).array();
   }
 
   @Test
@@ -46,12 +50,12 @@ final class HistoryFormatTest {
             + "00000000" // level
             + "00000000"
             + "935d8a07",
-        HEX.formatHex(withOnePayment().bytes("manifest")));
+        HEX.formatHex(withOnePayment("manifest")));
   }
 
   @Test
   void runMatchesGoldenBytes() throws Exception {
-    byte[] run = withOnePayment().bytes("00000000000000000001-00000000000000000009.run");
+    byte[] run = withOnePayment("00000000000000000001-00000000000000000009.run");
     assertEquals(3 * 4096, run.length);
     String header =
         "4d5048495354524e" // MPHISTRN

@@ -3,6 +3,11 @@ package io.meshpay.authority.index;
 import static io.meshpay.authority.index.HistoryReferenceModel.account;
 import static io.meshpay.authority.index.HistoryRole.RECEIVED;
 import static io.meshpay.authority.index.HistoryRole.SENT;
+import static io.meshpay.state.disk.DiskFaults.Operation.CREATE;
+import static io.meshpay.state.disk.DiskFaults.Operation.DELETE;
+import static io.meshpay.state.disk.DiskFaults.Operation.FORCE;
+import static io.meshpay.state.disk.DiskFaults.Operation.RENAME;
+import static io.meshpay.state.disk.DiskFaults.Operation.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -12,7 +17,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.DiskFaults;
 import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,11 +39,13 @@ final class HistoryIndexTest {
   private static final PublicKey BOB = account(2);
   private static final long ALL = Long.MAX_VALUE;
 
-  private final HeapDisk disk = new HeapDisk();
+  private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
+  private final DiskFaults faults = new DiskFaults();
   private final HistoryReferenceModel history = new HistoryReferenceModel();
 
   private HistoryIndex open(int memoryEntries, Executor background) throws IOException {
-    return HistoryIndex.open(disk, IDENTITY, history.lastPosition(), background, memoryEntries);
+    return HistoryIndex.open(
+        faults.wrap(disk), IDENTITY, history.lastPosition(), background, memoryEntries);
   }
 
   private HistoryIndex open() throws IOException {
@@ -208,7 +217,7 @@ final class HistoryIndexTest {
     try (HistoryIndex index = open(4, Runnable::run)) {
       history.pay(ALICE, BOB).addTo(index);
       index.flush();
-      disk.stopAfter(0, new SplittableRandom(1));
+      faults.fail(CREATE, WRITE, FORCE, RENAME, DELETE);
       while (history.pay(ALICE, BOB).addTo(index)) {
         assertTrue(history.lastPosition() < 10);
       }
@@ -217,7 +226,7 @@ final class HistoryIndexTest {
       assertThrows(HistoryIndexFailedException.class, index::flush);
       assertEquals(history.sent(ALICE, 0, 10, index.addedPosition()), index.sent(ALICE, 0, 10));
     }
-    disk.resume();
+    faults.recover();
     try (HistoryIndex index = open()) {
       assertNull(index.discarded());
       assertEquals(1, index.indexedPosition());
@@ -233,7 +242,7 @@ final class HistoryIndexTest {
       index.flush();
       List<String> before = disk.list();
       history.pay(ALICE, BOB).addTo(index);
-      disk.fillUp();
+      disk.fill();
       assertThrows(HistoryIndexFailedException.class, index::flush);
       assertEquals(before, disk.list());
     }
@@ -242,13 +251,13 @@ final class HistoryIndexTest {
   @Test
   void mergesOnlyWithTwiceTheRequiredSpace() throws Exception {
     try (HistoryIndex index = open()) {
-      disk.reportFreeSpace(0);
+      faults.reportedFreeBytes = 0;
       for (int i = 0; i < 10; i++) {
         history.pay(ALICE, BOB).addTo(index);
         index.flush();
       }
       assertEquals(10 + 1, disk.list().size(), "ten runs and the manifest");
-      disk.reportFreeSpace(Long.MAX_VALUE);
+      faults.reportedFreeBytes = Long.MAX_VALUE;
       history.pay(ALICE, BOB).addTo(index);
       index.flush();
       assertEquals(4 + 1, disk.list().size(), "eight have become one");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.testing.Seed;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -28,7 +29,7 @@ final class HistoryModelTest {
   }
 
   private static void round(SplittableRandom random) throws Exception {
-    HeapDisk disk = new HeapDisk();
+    SimulatedDisk disk = new SimulatedDisk(random.split());
     HistoryReferenceModel history = new HistoryReferenceModel();
     int accounts = 1 + random.nextInt(30);
     int memoryEntries = 2 + random.nextInt(random.nextBoolean() ? 8 : 400);
@@ -55,8 +56,8 @@ final class HistoryModelTest {
     index.close();
   }
 
-  private static HistoryIndex open(HeapDisk disk, HistoryReferenceModel history, int memoryEntries)
-      throws Exception {
+  private static HistoryIndex open(
+      SimulatedDisk disk, HistoryReferenceModel history, int memoryEntries) throws Exception {
     return HistoryIndex.open(
         disk, HistoryIndexTest.IDENTITY, history.lastPosition(), Runnable::run, memoryEntries);
   }
@@ -85,7 +86,7 @@ final class HistoryModelTest {
   @Test
   void searchesRunWithMoreBlocksThanFences() throws Exception {
     SplittableRandom random = Seed.splittable();
-    HeapDisk disk = new HeapDisk();
+    SimulatedDisk disk = new SimulatedDisk(random.split());
     HistoryReferenceModel history = new HistoryReferenceModel();
     int payments = 2 * RunFormat.FENCES_MAX * RunFormat.BLOCK_ENTRIES;
     try (HistoryIndex index = open(disk, history, 2 * payments)) {

@@ -4,6 +4,7 @@ import static io.meshpay.authority.index.HistoryIndexTest.IDENTITY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class RunMergeTest {
   }
 
   private void assertMergeSorts(List<UnsafeBuffer> accounts) throws IOException {
-    HistoryDirectory directory = new HistoryDirectory(new HeapDisk(), IDENTITY);
+    HistoryDirectory directory = new HistoryDirectory(new SimulatedDisk(random.split()), IDENTITY);
     HistoryEntrySorter sorter = new HistoryEntrySorter(ENTRIES_MAX);
     HistoryMemtable all = new HistoryMemtable(ENTRIES_MAX);
     List<SortedRun> runs = new ArrayList<>();

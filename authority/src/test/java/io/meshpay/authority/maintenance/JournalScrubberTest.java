@@ -10,7 +10,6 @@ import io.meshpay.authority.AuditFixture;
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.DirectoryContents;
-import io.meshpay.authority.FailingDisk;
 import io.meshpay.authority.HttpProbe;
 import io.meshpay.authority.JournalFiles;
 import io.meshpay.authority.TestClient;
@@ -21,6 +20,8 @@ import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.DiskFaults;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.testing.Await;
@@ -131,13 +132,13 @@ final class JournalScrubberTest {
   void retriesAfterJvmError() throws Exception {
     payAndStop();
     JournalIdentity identity = new AuditFixture(folder).identity();
-    FailingDisk disk =
-        new FailingDisk(FileDisk.open(folder.config.data().resolve(DataDirectory.JOURNAL)));
-    disk.failure = new OutOfMemoryError("heap");
+    DiskFaults faults = new DiskFaults();
+    Disk disk = faults.wrap(FileDisk.open(folder.config.data().resolve(DataDirectory.JOURNAL)));
+    faults.failAllWith(new OutOfMemoryError("heap"));
     JournalScrubber check = new JournalScrubber("authority-1", disk, identity, 4, System::nanoTime);
     check.start();
-    Await.until(() -> disk.failures.get() > 0);
-    disk.failure = null;
+    Await.until(() -> faults.errors.get() > 0);
+    faults.recover();
     Await.until(() -> check.checkedPosition() >= 4);
     check.close(TimeUnit.SECONDS.toMillis(30));
   }

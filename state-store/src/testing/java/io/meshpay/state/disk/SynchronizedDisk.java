@@ -1,20 +1,14 @@
-package io.meshpay.pipeline;
+package io.meshpay.state.disk;
 
-import io.meshpay.state.disk.Disk;
-import io.meshpay.state.disk.DiskFile;
-import io.meshpay.state.disk.SimulatedDisk;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
-/**
- * Wraps a simulated disk, which is not thread-safe, in a lock so that the pipeline's threads can
- * share it.
- */
-final class SynchronizedDisk {
+/** Wraps a simulated disk, which is not thread-safe, in a lock so that threads can share it. */
+public final class SynchronizedDisk {
   private SynchronizedDisk() {}
 
   /** Returns a proxy that synchronizes on the disk. */
-  static Disk of(SimulatedDisk disk) {
+  public static Disk of(SimulatedDisk disk) {
     return synchronize(Disk.class, disk, disk);
   }
 
