@@ -78,6 +78,7 @@
             </goals>
             <configuration>
               <sources>
+                <source>${root.dir}/client/src/testing/java</source>
                 <source>${root.dir}/gateway/src/testing/java</source>
                 <source>${root.dir}/web/src/testing/java</source>
               </sources>

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.SettlementOutcome;
+import io.meshpay.client.net.ScriptedFlows;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.error.ErrorCode;
@@ -29,7 +30,7 @@ final class EpochSessionTest extends ScriptedSessionFixture {
   private final Certificate oldReceipt = genesis.certificate(fromBob, 0, 1, 2);
 
   private void sleepThroughTwoChanges() {
-    flows.committee = genesis.next().next();
+    flows.members = genesis.next().next();
   }
 
   @Test
@@ -172,7 +173,7 @@ final class EpochSessionTest extends ScriptedSessionFixture {
 
   @Test
   void revokedGatewayIsNotPaid() throws Exception {
-    flows.committee =
+    flows.members =
         genesis.next(genesis.committee().gateways(), Set.of(0), genesis.committee().tokens());
     assertRefused(
         "PAYEE_REVOKED", session().pay(ALICE, FIRST_GATEWAY.publicKey(), TestCommittee.USD, 1));
@@ -195,7 +196,7 @@ final class EpochSessionTest extends ScriptedSessionFixture {
     wallet.receipted(
         Settlement.sign(FIRST_GATEWAY, genesis.context(), 0, Outcome.VOIDED, certificate, 1));
     reopen();
-    flows.committee =
+    flows.members =
         genesis.next(genesis.committee().gateways(), Set.of(0), genesis.committee().tokens());
     Settlement other =
         Settlement.sign(SECOND_GATEWAY, genesis.context(), 1, Outcome.VOIDED, certificate, 1);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.net.ScriptedFlows;
 import io.meshpay.client.wallet.SimulatedWalletStorage;
 import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
@@ -29,12 +30,19 @@ abstract class ScriptedSessionFixture {
       TestCommittee.of(1, 1, 1, 1)
           .withGateways(FIRST_GATEWAY.publicKey(), SECOND_GATEWAY.publicKey())
           .withEpochs();
-  final ScriptedFlows flows = new ScriptedFlows(genesis);
+  final ScriptedFlows flows = new ScriptedFlows();
   final SimulatedWalletStorage storage = new SimulatedWalletStorage(new SplittableRandom(1));
   final ClientCalls calls =
       new ClientCalls(
           flows, FlowSettings.DEFAULT, () -> 0, Waiting.ASLEEP, ClientCalls.ProgressDisplay.NONE);
   Wallet wallet;
+
+  @BeforeEach
+  void confirmEveryOrder() {
+    flows.members = genesis;
+    flows.onOrder = flows::confirmed;
+    flows.onCertificate = each -> flows.confirmed(each.order());
+  }
 
   @BeforeEach
   void createWallet() throws Exception {

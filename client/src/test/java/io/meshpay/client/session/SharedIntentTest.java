@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.net.ScriptedFlows;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.RequestId;
 import io.meshpay.client.wallet.PaymentReferences;
@@ -101,7 +102,7 @@ final class SharedIntentTest extends ScriptedSessionFixture {
   @Test
   void orderWithVotesIsNotAbandoned() throws Exception {
     TransferOrder pending = leavePending(600);
-    flows.conflicting.add(pending);
+    flows.pending.add(pending);
     assertFalse(session().abandon(ALICE));
     assertEquals(List.of(), flows.submitted);
   }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.net.ScriptedFlows;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.wallet.History;
 import io.meshpay.client.wallet.SimulatedWalletStorage;
@@ -34,7 +35,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
 
   private TransferOrder freeze() throws Exception {
     TransferOrder own = leavePending(600);
-    flows.conflicting.addAll(List.of(own, other));
+    flows.pending.addAll(List.of(own, other));
     flows.isFrozen = true;
     return own;
   }
@@ -60,7 +61,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
     ThawCertificate thaw =
         (ThawCertificate) flows.certificate(ThawOrder.sign(ALICE, genesis.context(), orders));
     flows.history.add(thaw);
-    flows.conflicting.clear();
+    flows.pending.clear();
     flows.isFrozen = false;
     flows.next = 2;
     return thaw;
@@ -126,7 +127,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
     assertTrue(plan().isStarted());
     assertRefused("PAYMENT_PENDING", session().pay(ALICE, BOB.publicKey(), TestCommittee.USD, 1));
     assertThrows(WalletException.class, () -> leavePending(1));
-    flows.committee = genesis.next();
+    flows.members = genesis.next();
     flows.onOrder = flows::confirmed;
     WalletSession session = session();
     assertEquals(new PaymentResult.Confirmed(flows.certificate(own), true), session.resume());
@@ -143,20 +144,20 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
   @Test
   void cannotPayAWithdrawal() throws Exception {
     var _ = freeze();
-    flows.conflicting.add(genesis.withdrawal(ALICE, 5, 0));
+    flows.pending.add(genesis.withdrawal(ALICE, 5, 0));
     assertTrue(assertPlanRefused("WITHDRAWAL_CONFLICT").contains("meshpay committee change"));
   }
 
   @Test
   void needsACommitteeThatHasEnabledIt() throws Exception {
-    flows.committee = TestCommittee.of(1, 1, 1, 1);
+    flows.members = TestCommittee.of(1, 1, 1, 1);
     var _ = freeze();
     assertTrue(assertPlanRefused("UNFREEZE_DISABLED").contains("meshpay committee change"));
   }
 
   @Test
   void leavesASinglePendingPaymentAlone() throws Exception {
-    flows.conflicting.add(leavePending(1));
+    flows.pending.add(leavePending(1));
     assertInstanceOf(UnfreezeResult.NotFrozen.class, session().planUnfreeze());
   }
 
@@ -166,9 +167,9 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
     var _ = freeze();
     flows.onOrder = _ -> ScriptedFlows.NO_QUORUM;
     var _ = session().unfreeze(ALICE, plan());
-    flows.committee = genesis.next();
+    flows.members = genesis.next();
     flows.history.add(flows.certificate(other));
-    flows.conflicting.clear();
+    flows.pending.clear();
     flows.isFrozen = false;
     flows.next = 1;
     flows.onOrder = _ -> ScriptedFlows.refused(code);
@@ -191,7 +192,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
   @Test
   void paymentThatIsThawedWhileItsRivalIsCompletedCountsAsPaid() throws Exception {
     TransferOrder own = leavePending(600);
-    flows.conflicting.add(other);
+    flows.pending.add(other);
     flows.onOrder =
         order -> {
           var _ = thawElsewhere(List.of(own, other));
@@ -216,7 +217,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
     TransferOrder own = leavePending(600);
     flows.history.add(flows.certificate(other));
     flows.next = 1;
-    flows.unfinishedThaws.add(ThawOrder.sign(ALICE, genesis.context(), List.of(own, other)));
+    flows.thaws.add(ThawOrder.sign(ALICE, genesis.context(), List.of(own, other)));
     assertTrue(
         assertRefused("OUTCOME_UNKNOWN", session().resume()).message().contains("Do not repeat"));
   }
@@ -232,7 +233,7 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
   @Test
   void requestPaidByAThawWithoutReceiptIsNotPaidAgain() throws Exception {
     var _ = thawElsewhere(List.of(other, genesis.order(ALICE, BOB.publicKey(), 5, 0)));
-    flows.committee = genesis.next();
+    flows.members = genesis.next();
     PaymentRequest request =
         new PaymentRequest(
             BOB.publicKey(),

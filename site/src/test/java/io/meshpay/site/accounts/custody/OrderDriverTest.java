@@ -1,7 +1,7 @@
 package io.meshpay.site.accounts.custody;
 
-import static io.meshpay.site.accounts.custody.ModelCommittee.NO_QUORUM;
-import static io.meshpay.site.accounts.custody.ModelCommittee.refused;
+import static io.meshpay.client.net.ScriptedFlows.NO_QUORUM;
+import static io.meshpay.client.net.ScriptedFlows.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,6 +12,7 @@ import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.net.ScriptedFlows;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.bank.DebtorDetails;
@@ -67,11 +68,12 @@ final class OrderDriverTest {
   private static final Signer KEY = KEYS.key(CustodialKeys.STALL_PREFIX + STALL);
 
   @AutoClose private final InMemoryLedger database = new InMemoryLedger(System::currentTimeMillis);
-  private final ModelCommittee mesh = new ModelCommittee();
+  private final ScriptedFlows mesh = new ScriptedFlows();
   private Custody site;
 
   @BeforeEach
   void open(@TempDir Path folder) throws Exception {
+    mesh.locked = 1; // A locked amount must not count as funds.
     SitePlan plan =
         new SitePlan(
             "Festival",
@@ -98,7 +100,7 @@ final class OrderDriverTest {
                 () -> 0,
                 Waiting.ASLEEP,
                 ClientCalls.ProgressDisplay.NONE),
-            ModelCommittee.GATEWAY.publicKey(),
+            ScriptedFlows.GATEWAY.publicKey(),
             () -> {});
   }
 
@@ -138,13 +140,13 @@ final class OrderDriverTest {
   @ValueSource(booleans = {false, true})
   void aCertificateIsKeptUntilItIsExecuted(boolean isExecutedMeanwhile) throws Exception {
     mesh.onOrder = mesh::certify;
-    mesh.onDelivery = mesh::certify;
+    mesh.onCertificate = each -> mesh.certify(each.order());
     assertThrows(IOException.class, () -> pay(10));
     assertBlocked("0 certified");
     if (isExecutedMeanwhile) {
       mesh.next = 1;
     } else {
-      mesh.onDelivery = mesh::execute;
+      mesh.onCertificate = each -> mesh.execute(each.order());
     }
     assertPaid(10);
   }
@@ -285,7 +287,7 @@ final class OrderDriverTest {
     TransferOrder own = interrupted(10);
     mesh.execute(thaw(own, duplicate(own, 15)));
     mesh.members = mesh.members.next();
-    mesh.onDelivery = _ -> NO_QUORUM;
+    mesh.onCertificate = _ -> NO_QUORUM;
     assertEquals(15, pay(10).amount());
     assertPaid(15);
     assertEquals(List.of(own), mesh.submitted);
@@ -316,11 +318,11 @@ final class OrderDriverTest {
   @Test
   void aWithdrawalThatAThawHasCancelledWasNotMade() throws Exception {
     mesh.onOrder = mesh::certify;
-    mesh.onDelivery = mesh::certify;
+    mesh.onCertificate = each -> mesh.certify(each.order());
     assertThrows(IOException.class, () -> withdraw("Anna"));
     mesh.members = mesh.members.next();
     mesh.execute(thaw(foreign(20, 0)));
-    mesh.onDelivery = mesh::execute;
+    mesh.onCertificate = each -> mesh.execute(each.order());
     assertPaid(20);
     assertEquals(List.of(), mesh.settled);
   }
@@ -409,7 +411,7 @@ final class OrderDriverTest {
 
   @Test
   void aCommitteeWithoutEpochsIsNotAskedForConflictsOrAThaw() throws Exception {
-    mesh.members = TestCommittee.of(1, 1, 1, 1).withGateways(ModelCommittee.GATEWAY.publicKey());
+    mesh.members = TestCommittee.of(1, 1, 1, 1).withGateways(ScriptedFlows.GATEWAY.publicKey());
     mesh.conflicts = new ConflictOutcome.NoQuorum(0, 3, List.of());
     restore();
     assertPaid();
@@ -453,9 +455,9 @@ final class OrderDriverTest {
     }
     String row = isOwnOrder ? "0 signed" : "1 signed";
     mesh.execute(thaw(first, foreign(20, 0)));
-    mesh.onDelivery = mesh::certify;
+    mesh.onCertificate = each -> mesh.certify(each.order());
     assertBlocked(row);
-    mesh.onDelivery = mesh::execute;
+    mesh.onCertificate = each -> mesh.execute(each.order());
     mesh.onOrder = mesh::certify;
     assertBlocked(row);
     mesh.onOrder = mesh::execute;
@@ -489,7 +491,7 @@ final class OrderDriverTest {
   void aLaggingQuorumGetsTheLastCertificateBeforeItsBalanceCounts() throws Exception {
     pay(10);
     mesh.next = 0;
-    mesh.onDelivery = _ -> refused(ErrorCode.OVERLOADED);
+    mesh.onCertificate = _ -> refused(ErrorCode.OVERLOADED);
     assertFails("OVERLOADED");
     assertRows("0 finished");
   }
@@ -497,7 +499,7 @@ final class OrderDriverTest {
   @Test
   void differingAnswersProveOnlyTheExecutionOfAnEarlierEpoch() throws Exception {
     mesh.onOrder = mesh::certify;
-    mesh.onDelivery = mesh::certify;
+    mesh.onCertificate = each -> mesh.certify(each.order());
     assertBlocked("0 certified");
     mesh.next = 1;
     mesh.isAgreed = false;
@@ -606,7 +608,7 @@ final class OrderDriverTest {
   void aRefundCarriesItsPaymentForAuthoritiesThatLackIt() throws Exception {
     Certificate sale =
         mesh.certificate(mesh.members.order(TestCommittee.key(20), KEY.publicKey(), 9, 0));
-    mesh.onDelivery = _ -> new PaymentOutcome.Confirmed(sale, ModelCommittee.TIMES);
+    mesh.onCertificate = _ -> new PaymentOutcome.Confirmed(sale, ScriptedFlows.TIMES);
     site.accounts().withStall(STALL, account -> account.refund(new UUID(1, 1), "till", sale, 9));
     assertEquals(sale, mesh.lastEvidence.received(0));
   }

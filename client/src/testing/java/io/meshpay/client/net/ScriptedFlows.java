@@ -1,4 +1,4 @@
-package io.meshpay.site.accounts.custody;
+package io.meshpay.client.net;
 
 import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.Evidence;
@@ -10,13 +10,6 @@ import io.meshpay.client.flow.PaymentTimes;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.flow.WithdrawalProbe;
-import io.meshpay.client.net.ArrivalListener;
-import io.meshpay.client.net.CommitteeFlows;
-import io.meshpay.client.net.ConflictListener;
-import io.meshpay.client.net.HistoryListener;
-import io.meshpay.client.net.PaymentListener;
-import io.meshpay.client.net.QueryListener;
-import io.meshpay.client.net.SettlementListener;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
@@ -34,11 +27,10 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -46,46 +38,60 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committee as one account sees it. It executes every order unless a test decides otherwise.
+ * A committee of four as one account sees it. The test sets the account's state and chooses the
+ * outcomes, to reach cases that are rare on a network. Listeners are called on the caller's thread.
  */
-final class ModelCommittee implements CommitteeFlows {
-  static final PaymentTimes TIMES = new PaymentTimes(0, 0, 0);
-  static final PaymentOutcome NO_QUORUM = new PaymentOutcome.NoQuorum(0, 3, List.of());
-  static final SigningKey GATEWAY = TestCommittee.key(90);
+public final class ScriptedFlows implements CommitteeFlows {
+  public static final PaymentTimes TIMES = new PaymentTimes(0, 0, 0);
+  public static final PaymentOutcome NO_QUORUM = new PaymentOutcome.NoQuorum(0, 3, List.of());
+  public static final SigningKey GATEWAY = TestCommittee.key(90);
 
-  TestCommittee members =
+  public TestCommittee members =
       TestCommittee.of(1, 1, 1, 1).withGateways(GATEWAY.publicKey()).withEpochs();
-  long next;
-  long balance = 1_000;
-  boolean isFrozen;
-  boolean hasHistory = true;
-  boolean isGatewayUp = true;
-  boolean acceptsWithdrawals = true;
-  boolean isAgreed = true;
-  int queries;
-  int historyReads;
-
-  /** Replaces the answer about conflicts, unless it is null. */
-  @Nullable ConflictOutcome conflicts;
-
-  /** Changes a page of the history, as a Byzantine authority would. */
-  UnaryOperator<HistoryOutcome.Answered> onPage = page -> page;
+  public long next;
+  public long balance = 1_000;
+  public long locked;
+  public boolean isFrozen;
+  public boolean hasHistory = true;
+  public boolean isGatewayUp = true;
+  public boolean acceptsWithdrawals = true;
+  public boolean isAgreed = true;
 
   /** The orders that have votes, the leading one first. */
-  final List<Order> pending = new ArrayList<>();
+  public final List<Order> pending = new ArrayList<>();
 
   /** The orders that only an authority beyond the first quorum holds. */
-  final List<Order> hidden = new ArrayList<>();
+  public final List<Order> hidden = new ArrayList<>();
 
-  final List<ThawOrder> thaws = new ArrayList<>();
-  final List<Order> submitted = new ArrayList<>();
-  final List<PayoutDetails> settled = new ArrayList<>();
-  Function<Order, PaymentOutcome> onOrder = this::execute;
-  Function<Order, PaymentOutcome> onDelivery = this::execute;
-  Evidence lastEvidence = Evidence.NONE;
-  private final Map<Order, Certificate> history = new LinkedHashMap<>();
+  /** The thaws that have votes. */
+  public final List<ThawOrder> thaws = new ArrayList<>();
 
-  Certificate certificate(Order order) {
+  /** The executed certificates, oldest first. */
+  public final List<Certificate> history = new ArrayList<>();
+
+  /** Replaces the answer about conflicts, unless it is null. */
+  public @Nullable ConflictOutcome conflicts;
+
+  /** Replaces the receipt of {@link #GATEWAY}, unless it is null. */
+  public @Nullable Settlement receipt;
+
+  public Function<Order, PaymentOutcome> onOrder = this::execute;
+  public Function<Certificate, PaymentOutcome> onCertificate = each -> execute(each.order());
+  public Runnable beforeQuery = () -> {};
+
+  /** Changes a page of the history, as a Byzantine authority would. */
+  public UnaryOperator<HistoryOutcome.Answered> onPage = page -> page;
+
+  /** The orders for which votes were requested. */
+  public final List<Order> submitted = new ArrayList<>();
+
+  public final List<PayoutDetails> settled = new ArrayList<>();
+  public final List<@Nullable Signature> voidings = new ArrayList<>();
+  public Evidence lastEvidence = Evidence.NONE;
+  public int queries;
+  public int historyReads;
+
+  public Certificate certificate(Order order) {
     return Certificate.of(
         committee(),
         order,
@@ -93,7 +99,8 @@ final class ModelCommittee implements CommitteeFlows {
         0);
   }
 
-  PaymentOutcome execute(Order order) {
+  /** Confirms an order, advances the account and adds the order to its history. */
+  public PaymentOutcome execute(Order order) {
     if (order.sequenceNumber() >= next) {
       next = order.sequenceNumber() + 1;
       isFrozen = false;
@@ -101,15 +108,26 @@ final class ModelCommittee implements CommitteeFlows {
       hidden.clear();
       thaws.clear();
     }
-    return new PaymentOutcome.Confirmed(history.computeIfAbsent(order, this::certificate), TIMES);
+    for (Certificate executed : history) {
+      if (executed.order().equals(order)) {
+        return new PaymentOutcome.Confirmed(executed, TIMES);
+      }
+    }
+    history.add(certificate(order));
+    return new PaymentOutcome.Confirmed(history.getLast(), TIMES);
+  }
+
+  /** Confirms an order, and leaves the account's state to the test. */
+  public PaymentOutcome confirmed(Order order) {
+    return new PaymentOutcome.Confirmed(certificate(order), TIMES);
   }
 
   /** Certifies an order, which no quorum then acknowledges. */
-  PaymentOutcome certify(Order order) {
+  public PaymentOutcome certify(Order order) {
     return new PaymentOutcome.Certified(certificate(order), TIMES, 0, 3, List.of());
   }
 
-  static PaymentOutcome refused(ErrorCode code) {
+  public static PaymentOutcome refused(ErrorCode code) {
     return new PaymentOutcome.Refused(code, 0, null);
   }
 
@@ -121,7 +139,24 @@ final class ModelCommittee implements CommitteeFlows {
   private void submit(Order order, Evidence evidence, PaymentListener listener) {
     submitted.add(order);
     lastEvidence = evidence;
-    listener.onOutcome(onOrder.apply(order));
+    report(order, onOrder.apply(order), listener);
+  }
+
+  private static void report(Order order, PaymentOutcome outcome, PaymentListener listener) {
+    Certificate made =
+        switch (outcome) {
+          case PaymentOutcome.Confirmed confirmed -> confirmed.certificate();
+          case PaymentOutcome.Certified certified -> certified.certificate();
+          case PaymentOutcome.Refused _, PaymentOutcome.NoQuorum _ -> null;
+        };
+    try {
+      if (made != null && made.order().equals(order)) {
+        listener.onCertified(made);
+      }
+      listener.onOutcome(outcome);
+    } catch (IOException e) {
+      listener.onFailed(e);
+    }
   }
 
   @Override
@@ -149,12 +184,12 @@ final class ModelCommittee implements CommitteeFlows {
   @Override
   public void deliver(
       Certificate certificate, Evidence evidence, FlowSettings settings, PaymentListener listener) {
-    listener.onOutcome(onDelivery.apply(certificate.order()));
+    report(certificate.order(), onCertificate.apply(certificate), listener);
   }
 
   @Override
-  public void deliver(Settlement receipt, FlowSettings settings, SettlementListener listener) {
-    listener.onOutcome(new SettlementOutcome.Ended(receipt));
+  public void deliver(Settlement stored, FlowSettings settings, SettlementListener listener) {
+    listener.onOutcome(new SettlementOutcome.Receipted(stored, 0, 3, List.of()));
   }
 
   @Override
@@ -175,18 +210,29 @@ final class ModelCommittee implements CommitteeFlows {
       @Nullable Signature voiding,
       FlowSettings settings,
       SettlementListener listener) {
-    Settlement receipt =
-        Settlement.sign(GATEWAY, members.context(), 0, Outcome.SETTLED, withdrawal, 0);
-    listener.onOutcome(
-        isGatewayUp
-            ? new SettlementOutcome.Ended(receipt)
-            : new SettlementOutcome.NoReceipt(List.of()));
+    voidings.add(voiding);
+    if (!isGatewayUp) {
+      listener.onOutcome(new SettlementOutcome.NoReceipt(List.of()));
+      return;
+    }
+    Settlement signed =
+        receipt != null
+            ? receipt
+            : Settlement.sign(GATEWAY, members.context(), 0, Outcome.SETTLED, withdrawal, 0);
+    try {
+      listener.onReceipt(signed);
+      listener.onOutcome(new SettlementOutcome.Ended(signed));
+    } catch (IOException e) {
+      listener.onFailed(e);
+    }
   }
 
   @Override
   public void query(PublicKey account, FlowSettings settings, QueryListener listener) {
     queries++;
-    Balance funds = new Balance(TestCommittee.USD, BigInteger.valueOf(balance), BigInteger.ONE);
+    beforeQuery.run();
+    Balance funds =
+        new Balance(TestCommittee.USD, BigInteger.valueOf(balance), BigInteger.valueOf(locked));
     listener.onOutcome(
         new QueryOutcome.Answered(account, isAgreed, next, List.of(funds), pending, 4, isFrozen));
   }
@@ -202,7 +248,7 @@ final class ModelCommittee implements CommitteeFlows {
   /** Serves pages of two certificates. */
   @Override
   public void history(HistoryQuestion question, FlowSettings settings, HistoryListener listener) {
-    List<Certificate> all = hasHistory ? List.copyOf(history.values()) : List.of();
+    List<Certificate> all = hasHistory ? history : List.of();
     int end = question.beforePosition() == 0 ? all.size() : (int) question.beforePosition();
     int start = Math.max(0, end - 2);
     List<ExecutedPayment> page =
