@@ -29,6 +29,9 @@ public enum ReleasedList {
   /** The JSON of the console, cards and {@code site} commands during an event. */
   EVENT,
 
+  /** The refusal codes of the site API. */
+  REFUSALS,
+
   /** The JSON, status pages and metrics of a cluster. */
   CLUSTER;
 
