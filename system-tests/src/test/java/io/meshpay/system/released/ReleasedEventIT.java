@@ -1,48 +1,26 @@
 package io.meshpay.system.released;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.gateway.replication.LogPresence;
-import io.meshpay.node.file.FormatLevel;
-import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
-import io.meshpay.site.setup.install.LinuxHost;
-import io.meshpay.site.setup.install.SiteRestore;
-import io.meshpay.site.setup.install.SiteUpgrade;
-import io.meshpay.site.witness.LogSurvey;
-import io.meshpay.site.witness.LogWitness;
-import io.meshpay.site.witness.WitnessClient;
-import io.meshpay.site.witness.WitnessGroup;
 import io.meshpay.system.event.EventBank;
 import io.meshpay.system.harness.Commands;
-import io.meshpay.system.harness.FileTrees;
-import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.ReleasedData;
-import io.meshpay.system.harness.Response;
-import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.SiteApi;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.LongRun;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -51,37 +29,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Tests that this build continues the events that releases left under way: from their data, from a
- * backup, and from the witnesses' log. The README next to the data describes it, and its {@code
- * facts.json} has the expected values.
+ * backup, and from the witnesses' log.
  */
 @ResourceLock(ReleasedData.EVENT_PORTS)
-final class ReleasedEventIT {
-  private static final String ORGANISER = "organiser/olga";
-  private static final String CASHIER = "cashier/anna";
-  private static final String TILL = "till/tea/1";
-  private static final String BAR_TILL = "till/bar/1";
-  private static final String[] WITNESSES = {"m1", "m2", "m3", "m4"};
-
-  /** Their responses do not say that they are repeats, so only the figures show it. */
-  private static final Set<String> UNMARKED_REPEATS =
-      Set.of("console/move-cash", "console/fund-crew");
-
-  /** The fields that depend on the time of the request. */
-  private static final Set<String> CLOCK_FIELDS =
-      Set.of("ageMillis", "quorumAgeMillis", "atMillis");
-
-  /** A transfer of a pain.001 file: its end-to-end id, its amount and the payee's IBAN. */
-  private static final Pattern TRANSFER =
-      Pattern.compile("(?s)<EndToEndId>(.*?)<.*?<InstdAmt[^>]*>(.*?)<.*?<IBAN>(.*?)<");
-
-  @TempDir private Path folder;
-  private final Facts outputs = new Facts();
-  private JsonNode recorded = MissingNode.getInstance();
-
+final class ReleasedEventIT extends ReleasedEventFixture {
   @ParameterizedTest
   @CsvSource({"1.2.0, true", "1.1.0, true", "1.0.0, false"})
   void theEventContinues(String version, boolean hasWitnesses) throws Exception {
@@ -160,27 +114,7 @@ final class ReleasedEventIT {
   void aReplacementDeskGetsEverythingFromTheWitnesses(String version, boolean hasBackup)
       throws Exception {
     unpack(version);
-    FileTrees.delete(folder.resolve("desk/gateway-1"));
-    Path spare = hasBackup ? unpackBackup() : unpackBundle();
-    try (TestSite event = startAuthorities()) {
-      // The authorities see the copies, although no witness runs.
-      assertEquals(LogPresence.POSSIBLE, LogSurvey.ask(MachineManifest.read(spare)));
-      event.launchWitnesses(WITNESSES);
-      // A restore waits only six seconds for the witnesses' election.
-      WitnessClient log = new WitnessClient(Objects.requireNonNull(WitnessGroup.read(spare)));
-      Poll.until(() -> log.copies().stream().allMatch(each -> each.problem().isEmpty()));
-      assertEquals("log", restore(event, spare).path("source").asString());
-      assertFigures(event);
-      assertRequestsAreRepeats(event);
-      event.awaitLedgerCopies();
-      assertRecordedLevel(
-          Commands.json(0, "gateway status", "--config", spare.resolve("gateway-1/gateway.toml")));
-    }
-    for (String each : WITNESSES) {
-      Path discarded =
-          folder.resolve(each).resolve(LogWitness.DIRECTORY).resolve(each + ".discarded");
-      assertFalse(Files.exists(discarded), each + " could not open its copy");
-    }
+    assertReplacementDeskGetsEverything(hasBackup);
   }
 
   @ParameterizedTest
@@ -211,130 +145,6 @@ final class ReleasedEventIT {
     }
   }
 
-  private void finalizeUpgrade(TestSite event) throws Exception {
-    Poll.until(
-        () ->
-            event
-                .gateway()
-                .json(1, "gateway finalize")
-                .path("code")
-                .asString()
-                .equals("LEDGER_IN_USE"));
-    assertNotFinalized(event);
-    assertTrue(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
-
-    event.gateway().stop();
-    for (String machine : List.of("desk", "m1", "m2", "m3", "m4", "desk", "m1")) {
-      finalizeMachine(machine);
-    }
-    event.start();
-
-    assertFinalized(event);
-    Poll.until(() -> post(event, "console/money", ORGANISER, Map.of()).status() == 200);
-    assertFigures(event);
-  }
-
-  private void assertFinalized(TestSite event) {
-    assertEquals(1, event.gateway().metric("meshpay_upgrade_finalized"));
-    event.authorities().forEach(each -> each.awaitStatus("finalized", true));
-    assertFalse(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
-  }
-
-  private void assertNotFinalized(TestSite event) throws Exception {
-    assertRecordedLevel(event.gateway().json(0, "gateway status"));
-    for (Server each : event.authorities()) {
-      assertEquals(0, each.metric("meshpay_upgrade_finalized"));
-      FormatLevelFile stored = new FormatLevelFile(each.file("data"));
-      assertEquals(hasLevel2(), stored.exists());
-      assertEquals(recordedLevel(), stored.read());
-    }
-  }
-
-  private void assertRecordedLevel(JsonNode status) {
-    assertFalse(status.required("finalized").asBoolean());
-    assertEquals(recordedLevel().number(), status.required("formatLevel").asInt());
-  }
-
-  private FormatLevel recordedLevel() {
-    return hasLevel2() ? FormatLevel.V1_2 : FormatLevel.V1_1;
-  }
-
-  /** Does what {@code site finalize} does, with its child commands in this JVM. */
-  private void finalizeMachine(String machine) throws Exception {
-    Path data = folder.resolve(machine);
-    LinuxHost.Programs commands =
-        words -> {
-          CommandRun run = Commands.run(words.get(1), words.subList(2, words.size()));
-          return new LinuxHost.Exit(run.exitCode(), run.out());
-        };
-    var _ =
-        new SiteUpgrade(new LinuxHost(data, data, data, System.getProperty("user.name"), commands))
-            .finalizeMachine(false);
-  }
-
-  private void unpack(String version) throws IOException {
-    ReleasedData.unpack(version + "/site.zip", folder);
-    recorded = JsonMapper.shared().readTree(folder.resolve("facts.json"));
-  }
-
-  /** Returns whether the event was built at format level 2, and has the stall Bar. */
-  private boolean hasLevel2() {
-    return recorded.has("crew");
-  }
-
-  /** Verifies the backup, and returns the directory of a spare machine that has its files. */
-  private Path unpackBackup() throws IOException {
-    // "site restore" verifies a backup before it asks whether this machine is a replacement.
-    Path backups = folder.resolve("backups");
-    Path root = Files.createDirectory(folder.resolve("root"));
-    LinuxHost host =
-        new LinuxHost(
-            root, root, root, System.getProperty("user.name"), _ -> new LinuxHost.Exit(0, ""));
-    SiteRestore restore = new SiteRestore(host, _ -> {});
-    assertEquals(
-        "NOT_THE_GATEWAY",
-        assertThrows(CommandFailure.class, () -> restore.run(backups, null, false)).code());
-
-    // Its further steps need root and systemd, so the test takes them itself.
-    Path spare = folder.resolve("spare");
-    ReleasedData.unzip(Files.newInputStream(FileTrees.walk(backups).getLast()), spare);
-    return spare;
-  }
-
-  /** Returns the directory of a spare machine that has only the desk's bundle. */
-  private Path unpackBundle() throws IOException {
-    FileTrees.delete(folder.resolve("backups"));
-    Path spare = folder.resolve("spare");
-    Bundle.read(folder.resolve("bundles/desk.zip")).unpack(spare);
-    return spare;
-  }
-
-  /** Starts a spare in the place of the desk's machine, and returns the restore's output. */
-  private static JsonNode restore(TestSite event, Path spare) throws Exception {
-    Path ledger = spare.resolve("ledger");
-    List<Object> options = Files.exists(ledger) ? List.of("--from", ledger) : List.of();
-    JsonNode restored =
-        event.add(spare.resolve("gateway-1/gateway.toml")).json(0, "gateway restore", options);
-    event.add(spare.resolve("web-1/web.toml"));
-    event.start();
-    return restored;
-  }
-
-  /** Each authority rebuilds its account map, in a size that suits a test. */
-  private TestSite startAuthorities() throws Exception {
-    TestSite event = ReleasedData.open(folder);
-    for (Server each : event.authorities()) {
-      each.set("accountsMax", 1_000);
-    }
-    return event.start(event.authorities());
-  }
-
-  /** Posts with a printed login, such as {@code till/tea/1}. */
-  private static Response post(TestSite event, String operation, String login, Object body)
-      throws Exception {
-    return event.web().api().attempt("/" + operation, event.login(login, "code"), body);
-  }
-
   /** The bank executes the file that the release has written. */
   private void assertStatementIsBooked(TestSite event) throws Exception {
     EventBank bank = new EventBank();
@@ -361,133 +171,6 @@ final class ReleasedEventIT {
     assertTrue(journal.contains("\"liabilities:payouts-due\",\"assets:bank\",38.00"), journal);
   }
 
-  private void assertRequestsAreRepeats(TestSite event) throws Exception {
-    for (JsonNode request : recorded.required("requests")) {
-      String operation = request.path("path").asString();
-      String usual =
-          switch (operation.substring(0, operation.indexOf('/'))) {
-            case "console" -> ORGANISER;
-            case "desk" -> CASHIER;
-            default -> TILL;
-          };
-      JsonNode login = request.path("login");
-      JsonNode response =
-          call(event, operation, login.isNull() ? usual : login.asString(), request.path("body"));
-      if (!UNMARKED_REPEATS.contains(operation)) {
-        String field = operation.matches("(till|card)/.*") ? "repeated" : "repeat";
-        assertTrue(response.path(field).asBoolean(false), operation + ": " + response);
-      }
-    }
-  }
-
-  /** Waits for the gateway, which compares its ledger with the authorities in the background. */
-  private static JsonNode awaitBalanced(TestSite event) throws Exception {
-    return Poll.until(
-        () -> post(event, "console/money", ORGANISER, Map.of()).ok().json(),
-        money -> money.path("status").asString().equals("balanced"));
-  }
-
-  /**
-   * Compares a response of the console with the recorded one.
-   *
-   * @param part a JSON pointer into {@code facts.json}, which starts with the operation's name
-   */
-  private void assertAsRecorded(TestSite event, String part) throws Exception {
-    String operation = part.split("/")[1];
-    JsonNode response = call(event, "console/" + operation, ORGANISER, Map.of());
-    JsonNode actual = response.at(part.substring(1 + operation.length()));
-    assertEquals(List.of(), differences(recorded.requiredAt(part), actual), part);
-  }
-
-  private void assertBalances(TestSite event) throws Exception {
-    Response blocked = post(event, "till/card-pay", TILL, sale("c"));
-    assertEquals("409 CARD_BLOCKED", blocked.status() + " " + blocked.code());
-    assertCard(event, "a", "active", "0");
-    assertCard(event, "b", "active", "3500");
-    assertCard(event, "c", "blocked", "3000");
-    JsonNode wallet =
-        CommandRun.runJson(
-            0,
-            "wallet",
-            "balance",
-            "--wallet",
-            file("visitor.wallet"),
-            "--committee",
-            file("keys/committee.json"));
-    assertEquals("18.00", wallet.at("/balances/0/amount").asString());
-  }
-
-  private void assertFigures(TestSite event) throws Exception {
-    var _ = awaitBalanced(event);
-    for (String part : List.of("/money", "/drawers", "/final-report")) {
-      assertAsRecorded(event, part);
-    }
-    assertBalances(event);
-    if (hasLevel2()) {
-      assertLevel2Figures(event);
-      assertBarsTill(event);
-    }
-
-    Map<String, String> order = Map.of("order", recorded.required("bankOrder").asString());
-    String bankFile =
-        call(event, "console/bank-file", ORGANISER, order).at("/file/text").asString();
-    List<List<String>> transfers =
-        TRANSFER
-            .matcher(bankFile)
-            .results()
-            .map(each -> List.of(each.group(1), each.group(2), each.group(3)))
-            .toList();
-    assertEquals(recorded.required("transfers"), JsonMapper.shared().valueToTree(transfers));
-  }
-
-  /** The literal amounts follow from the history in the README. */
-  private void assertLevel2Figures(TestSite event) throws Exception {
-    for (String part : List.of("/crew", "/products", "/bank-entries")) {
-      assertAsRecorded(event, part);
-    }
-    assertCard(event, "d", "active", "1700");
-    assertCard(event, "e", "active", "0");
-    assertCard(event, "crew", "active", "1500");
-    assertFigure("/crew/fundedUnits", "2000");
-    assertFigure("/money/donatedUnits", "300");
-    assertFigure("/money/stallDepositsUnits", "400");
-    assertFigure("/money/held/terminal/netUnits", "2900");
-    assertFigure("/final-report/stalls/2/balanceUnits", "1700");
-    assertEquals(
-        List.of("Beer, 2", "Wine, 1"),
-        rows(recorded.requiredAt("/products/products"), "name", "quantity"));
-    assertEquals(
-        List.of("700, Membership fee"),
-        rows(recorded.requiredAt("/bank-entries/waiting"), "units", "text"));
-  }
-
-  /** Checks a value of {@code facts.json}, with which the console's response has been compared. */
-  private void assertFigure(String pointer, String units) {
-    assertEquals(units, recorded.requiredAt(pointer).asString(), pointer);
-  }
-
-  private void assertBarsTill(TestSite event) throws Exception {
-    JsonNode session = call(event, "till/login", BAR_TILL, Map.of());
-    assertEquals(
-        List.of("Beer, On tap, yellow", "Wine, Bottles, red"),
-        rows(session.at("/priceList/products"), "name", "category", "colour"));
-    assertEquals("[\"Wine\"]", session.path("soldOut").toString());
-
-    // One of its three beers has been refunded.
-    Map<String, String> sale =
-        Map.of("orderId", recorded.required("itemisedSale").asString(), "units", "1800");
-    JsonNode refundable = call(event, "till/refundable-items", BAR_TILL, sale);
-    assertEquals(List.of("Beer, 2"), rows(refundable.path("lines"), "name", "quantity"));
-  }
-
-  /** Joins some fields of each element of an array. */
-  private static List<String> rows(JsonNode array, String... fields) {
-    return array
-        .valueStream()
-        .map(row -> Stream.of(fields).map(each -> row.path(each).asString()).collect(joining(", ")))
-        .toList();
-  }
-
   /** The final report names a problem until the treasurer has booked the statement's entry. */
   private void bookWaitingEntry(TestSite event) throws Exception {
     Commands.expect(1, "site report", "--dir", file("desk"));
@@ -497,69 +180,5 @@ final class ReleasedEventIT {
         "console/book-entries",
         ORGANISER,
         Map.of("key", SiteApi.newKey(), "entries", entries, "as", "not-ours"));
-  }
-
-  private void assertCard(TestSite event, String name, String state, String units)
-      throws Exception {
-    Map<String, String> proof = Map.of("card", card(name, "code"), "stubCode", card(name, "stub"));
-    JsonNode card = call(event, "desk/card", CASHIER, proof);
-    assertEquals(card(name, "serial"), card.path("serial").asString());
-    assertEquals(card(name, "address"), card.path("address").asString());
-    assertEquals(state, card.path("state").asString(), name);
-    assertEquals(units, card.path("balanceUnits").asString(), name);
-  }
-
-  /** Returns the recorded values that are missing or different. Objects may have gained fields. */
-  private static List<String> differences(JsonNode expected, JsonNode actual) {
-    List<String> found = new ArrayList<>();
-    compare("", expected, actual, found);
-    return found;
-  }
-
-  private static void compare(String path, JsonNode expected, JsonNode actual, List<String> found) {
-    if (expected.isObject()) {
-      for (Map.Entry<String, JsonNode> field : expected.properties()) {
-        String name = field.getKey();
-        if (!CLOCK_FIELDS.contains(name)) {
-          compare(path + "/" + name, field.getValue(), actual.path(name), found);
-        }
-      }
-    } else if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {
-      for (int i = 0; i < expected.size(); i++) {
-        compare(path + "/" + i, expected.path(i), actual.path(i), found);
-      }
-    } else if (path.equals("/file/text")) {
-      // The closing sections follow the released rows.
-      assertTrue(actual.asString().startsWith(expected.asString()), actual.asString());
-    } else if (!expected.equals(actual)) {
-      found.add("%s was %s, and is %s".formatted(path, expected, actual));
-    }
-  }
-
-  /** Returns a new sale of 1.00 to a card. */
-  private Map<String, String> sale(String name) {
-    return Map.of(
-        "card", card(name, "code"), "orderId", UUID.randomUUID().toString(), "units", "100");
-  }
-
-  private String card(String name, String field) {
-    return recorded.requiredAt("/cards/" + name + "/" + field).asString();
-  }
-
-  /** Makes a request that must succeed, and records the fields of its response. */
-  private JsonNode call(TestSite event, String operation, String login, Object body)
-      throws Exception {
-    JsonNode response = post(event, operation, login, body).ok().json();
-    JsonFields.add("POST /api/" + operation, response, outputs);
-    return response;
-  }
-
-  /** Runs a command that must succeed, and records the fields of its output. */
-  private void run(String command, String... options) {
-    JsonFields.add(command, Commands.json(0, command, List.of(options)), outputs);
-  }
-
-  private String file(String name) {
-    return folder.resolve(name).toString();
   }
 }
