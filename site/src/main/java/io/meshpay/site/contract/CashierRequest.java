@@ -318,7 +318,21 @@ public sealed interface CashierRequest {
       @Nullable String serial,
       @Decimal @Nullable Long countedUnits,
       @Nullable Boolean onTerminal,
-      @Decimal @Nullable Long terminalUnits) {}
+      @Decimal @Nullable Long terminalUnits) {
+    /** The key of a top-up's entry. */
+    public record TopUpKey(String text) {}
+
+    /** The key of a cash-out or a correction on the card terminal. */
+    public record RefundKey(String text) {}
+
+    public @Nullable TopUpKey correctedTopUp() {
+      return kind == EntryKind.CORRECTION && topUp != null ? new TopUpKey(topUp) : null;
+    }
+
+    public @Nullable RefundKey reversedRefund() {
+      return kind == EntryKind.TOP_UP && topUp != null ? new RefundKey(topUp) : null;
+    }
+  }
 
   /**
    * The reply to a change.

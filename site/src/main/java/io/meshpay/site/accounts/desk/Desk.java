@@ -93,7 +93,7 @@ final class Desk {
             .units(request.units())
             .sequenceNumber(request.sequenceNumber())
             .serial(request.serial())
-            .topUp(request.refund())
+            .reverses(new DeskEntry.RefundKey(request.refund()))
             .onTerminal(true)
             .build();
     return completeTopUp(
@@ -107,11 +107,11 @@ final class Desk {
 
   /** Returns the refund that a top-up reverses, or null if it is an ordinary top-up. */
   private @Nullable DeskEntry reversedRefund(DeskEntry draft) throws SiteRefusal, LedgerException {
-    String key = draft.topUp();
+    DeskEntry.RefundKey key = draft.reversedRefund();
     if (key == null) {
       return null;
     }
-    DeskRecord refund = desk.tables().find(key);
+    DeskRecord refund = desk.tables().find(key.text());
     if (refund == null
         || !queries.level().allows(FormatLevel.V1_2)
         || !refund.isPayout()
@@ -122,7 +122,7 @@ final class Desk {
         || !Objects.equals(refund.entry().serial(), draft.serial())
         || refund.entry().units() != draft.units()
         || refund.entry().sequenceNumber() != draft.sequenceNumber()
-        || desk.tables().correctedUnits(key) > 0) {
+        || desk.tables().correctedUnits(key.text()) > 0) {
       throw new SiteRefusal(
           "NOT_REVERSIBLE",
           "you can reverse a refund on the terminal only once, in your own open shift, and after an upgrade is finalized; check the account's balance");
@@ -225,7 +225,7 @@ final class Desk {
             .address(Address.format(request.address()))
             .units(request.units())
             .sequenceNumber(request.sequenceNumber())
-            .topUp(request.topUp())
+            .corrects(new DeskEntry.TopUpKey(request.topUp()))
             .onTerminal(topUp == null ? null : topUp.entry().onTerminal())
             .serial(request.serial())
             .build();
@@ -238,11 +238,11 @@ final class Desk {
    * otherwise leave two drawers wrong.
    */
   private void requireCorrectable(DeskEntry draft) throws SiteRefusal, LedgerException {
-    String key = draft.topUp();
+    DeskEntry.TopUpKey key = draft.correctedTopUp();
     if (key == null) {
       return;
     }
-    DeskRecord found = desk.tables().find(key);
+    DeskRecord found = desk.tables().find(key.text());
     DeskEntry topUp = found == null ? null : found.entry();
     if (topUp == null
         || topUp.kind() != EntryKind.TOP_UP

@@ -75,7 +75,7 @@ record DeskRecord(
 
   /** Returns the credit of a top-up, which may reverse a refund. */
   Credit credit() {
-    if (entry.topUp() != null) {
+    if (entry.reversedRefund() != null) {
       return Credit.reversal(entry.address(), entry.sequenceNumber(), entry.token(), entry.units());
     }
     return new Credit(

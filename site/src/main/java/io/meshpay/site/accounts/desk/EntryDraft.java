@@ -46,8 +46,13 @@ final class EntryDraft {
     return this;
   }
 
-  EntryDraft topUp(@Nullable String value) {
-    topUp = value;
+  EntryDraft corrects(DeskEntry.TopUpKey value) {
+    topUp = value.text();
+    return this;
+  }
+
+  EntryDraft reverses(DeskEntry.RefundKey value) {
+    topUp = value.text();
     return this;
   }
 
