@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -111,11 +111,8 @@ public record BankBookings(
           "TRANSFER_CHANGED",
           "this transfer is already marked so, or a statement contradicts the mark; list the transfers again");
     }
-    log(
-        caller,
-        hasFailed ? "transfer-failed" : "transfer-paid",
-        transfer.withdrawal().amount(),
-        id);
+    ActionKind kind = hasFailed ? ActionKind.TRANSFER_FAILED : ActionKind.TRANSFER_PAID;
+    log(caller, kind, transfer.withdrawal().amount(), id);
   }
 
   /**
@@ -171,7 +168,7 @@ public record BankBookings(
             "it is more than was overpaid");
       }
       list.repository.addBooking(entry.line(), decision, link, clockMillis.getAsLong());
-      log(decision.caller(), "book-entries", loggedUnits(entry, decision), choice.text());
+      log(decision.caller(), ActionKind.BOOK_ENTRIES, loggedUnits(entry, decision), choice.text());
     }
   }
 
@@ -205,7 +202,7 @@ public record BankBookings(
     }
     post(entry, decision, booking.link(), -1);
     list.repository.markUndone(booking);
-    log(caller, "undo-booking", loggedUnits(entry, decision), decision.choice().text());
+    log(caller, ActionKind.UNDO_BOOKING, loggedUnits(entry, decision), decision.choice().text());
   }
 
   /** Returns the key of the credit. It follows from the bank's data, and so outlives a restore. */
@@ -395,13 +392,10 @@ public record BankBookings(
     return isPosted ? Math.abs(units(entry) + decision.chargeUnits()) : 0;
   }
 
-  private void log(String caller, String action, long units, String details)
+  private void log(String caller, ActionKind kind, long units, String details)
       throws LedgerException {
-    String key = action + ":" + UUID.randomUUID();
-    new ActionTable(ledger.transactions())
-        .append(
-            new ActionTable.Action(key, caller, action, "", units, details),
-            clockMillis.getAsLong());
+    var action = new ActionTable.Action(kind.key(), caller, kind, "", units, details);
+    new ActionTable(ledger.transactions()).append(action, clockMillis.getAsLong());
   }
 
   private static void require(boolean condition, String otherwise) throws SiteRefusal {

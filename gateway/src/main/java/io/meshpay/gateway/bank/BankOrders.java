@@ -2,6 +2,7 @@ package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
@@ -161,7 +162,7 @@ public record BankOrders(
     CreditTransfer transfer = new CreditTransfer(id, debtor, time, numbered);
     BankOrder order = new BankOrder(id, nowMillis, caller, payments.size(), units(payments));
     orders.add(key, order, new String(transfer.write(), StandardCharsets.UTF_8));
-    log("bank-file:" + key, caller, "bank-file", order.units(), id);
+    log(ActionKind.BANK_FILE, caller, order.units(), id, key);
     return Optional.of(new Written(order, transfer));
   }
 
@@ -180,12 +181,7 @@ public record BankOrders(
     int failed = 0;
     for (Payout each : ledger.payouts().openIn(order)) {
       if (isChosen.test(each.withdrawalId()) && ledger.payouts().fail(each) && failed++ == 0) {
-        log(
-            "bank-rejected:" + order + ":" + each.withdrawalId(),
-            caller,
-            "bank-rejected",
-            0,
-            order);
+        log(ActionKind.BANK_REJECTED, caller, 0, order, order, each.withdrawalId());
       }
     }
     return failed;
@@ -201,7 +197,7 @@ public record BankOrders(
       WithdrawalRecord withdrawal =
           Objects.requireNonNull(ledger.withdrawals().find(each.withdrawalId())).withdrawal();
       if (ledger.payouts().confirm(each, PayoutEndToEndId.of(withdrawal, each.number()))) {
-        log("bank-paid:" + order.id(), caller, "bank-paid", order.units(), order.id());
+        log(ActionKind.BANK_PAID, caller, order.units(), order.id(), order.id());
       }
     }
   }
@@ -219,10 +215,9 @@ public record BankOrders(
     return open.size() == order.payments();
   }
 
-  private void log(String key, String caller, String action, long units, String order)
+  private void log(ActionKind kind, String caller, long units, String order, Object... keyValues)
       throws LedgerException {
-    new ActionTable(ledger.transactions())
-        .append(
-            new ActionTable.Action(key, caller, action, "", units, order), clockMillis.getAsLong());
+    var action = new ActionTable.Action(kind.key(keyValues), caller, kind, "", units, order);
+    new ActionTable(ledger.transactions()).append(action, clockMillis.getAsLong());
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
@@ -8,7 +9,6 @@ import io.meshpay.gateway.ledger.Payees;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -33,7 +33,7 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
 
   /** Returns the key of a cash payout's entry in the action log. It is the same after a restore. */
   public static String cashActionKey(String stall, BookedWithdrawal payout) {
-    return "pay-cash:" + stall + ":" + payout.withdrawal().number();
+    return ActionKind.PAY_CASH.key(stall, payout.withdrawal().number());
   }
 
   /** Returns false unless the caller, and only the caller, may now pay the withdrawal. */
@@ -46,7 +46,7 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
               if (withdrawal == null || !ledger.payouts().reserve(id, payer)) {
                 return false;
               }
-              log("payout-reserved", withdrawal, payer);
+              log(ActionKind.PAYOUT_RESERVED, withdrawal, payer);
               return true;
             });
   }
@@ -74,7 +74,7 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
                   : ledger.payouts().record(id, payer))) {
                 return Recording.NOT_OWED;
               }
-              log("payout-recorded", withdrawal, payer);
+              log(ActionKind.PAYOUT_RECORDED, withdrawal, payer);
               return open == null || isOpenTransfer ? Recording.RECORDED : Recording.BESIDE_ORDER;
             });
   }
@@ -98,22 +98,16 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
                 .anyMatch(payer.reference()::equalsIgnoreCase));
   }
 
-  private void log(String action, BookedWithdrawal withdrawal, Payer payer) throws LedgerException {
+  private void log(ActionKind kind, BookedWithdrawal withdrawal, Payer payer)
+      throws LedgerException {
     Payees.Payee payee = new Payees(ledger.transactions()).of(withdrawal.withdrawal().account());
     String stall = payee == null ? "" : payee.stall();
     String key =
         !stall.isEmpty() && payer.channel() == Channel.SAFE
             ? cashActionKey(stall, withdrawal)
-            : "payout:" + UUID.randomUUID();
-    new ActionTable(ledger.transactions())
-        .append(
-            new ActionTable.Action(
-                key,
-                payer.caller(),
-                action,
-                stall,
-                withdrawal.withdrawal().amount(),
-                "#" + withdrawal.id()),
-            clockMillis.getAsLong());
+            : kind.key();
+    long units = withdrawal.withdrawal().amount();
+    var action = new ActionTable.Action(key, payer.caller(), kind, stall, units, withdrawal.id());
+    new ActionTable(ledger.transactions()).append(action, clockMillis.getAsLong());
   }
 }

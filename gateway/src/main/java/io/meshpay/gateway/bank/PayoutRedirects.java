@@ -1,9 +1,15 @@
 package io.meshpay.gateway.bank;
 
+import static io.meshpay.gateway.ledger.ActionKind.OPEN_SITE;
+import static io.meshpay.gateway.ledger.ActionKind.REDIRECT_PAYOUT;
+
+import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteAction;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,21 +27,17 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public record PayoutRedirects(PrimaryLedger ledger) {
-  public static final String ACTION = "redirect-payout";
-
-  /** Returns the key of a redirect in the action log. */
-  public static String key(String account, long number, String attempt) {
-    return ACTION + ":" + account + ":" + number + ":" + attempt;
-  }
 
   /** Returns whether the ledger is a site's. Other gateways have no page that takes an account. */
   public boolean areOffered() throws LedgerException {
-    return !details("open-site", "%").isEmpty();
+    return actions().last("", OPEN_SITE) != null;
   }
 
   /** Returns the recipient of a withdrawal's latest redirect, or null. */
   public @Nullable String recipient(BookedWithdrawal of) throws LedgerException {
-    return recipients(of, "%").stream().findFirst().orElse(null);
+    WithdrawalRecord named = of.withdrawal();
+    SiteAction latest = actions().lastWithKey(REDIRECT_PAYOUT, named.account(), named.number());
+    return latest == null ? null : latest.details();
   }
 
   /** Returns the name of the returned transfer that waits for a redirect, or null. */
@@ -52,16 +54,12 @@ public record PayoutRedirects(PrimaryLedger ledger) {
       return null;
     }
     String name = latest.number() == 0 ? "manual-" + latest.id() : Long.toString(latest.number());
-    return recipients(of, name).isEmpty() ? name : null;
+    String key = REDIRECT_PAYOUT.key(of.withdrawal().account(), of.withdrawal().number(), name);
+    SiteAction redirect = actions().find(key);
+    return redirect != null && redirect.kind() == REDIRECT_PAYOUT ? null : name;
   }
 
-  private List<String> recipients(BookedWithdrawal of, String attempt) throws LedgerException {
-    return details(ACTION, key(of.withdrawal().account(), of.withdrawal().number(), attempt));
-  }
-
-  private List<String> details(String action, String keyPattern) throws LedgerException {
-    String sql =
-        "SELECT details FROM site_action WHERE stall_id = '' AND action = ? AND request_key LIKE ? ORDER BY id DESC";
-    return ledger.transactions().query(sql, row -> row.getString(1), action, keyPattern);
+  private ActionTable actions() {
+    return new ActionTable(ledger.transactions());
   }
 }

@@ -6,10 +6,10 @@ import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.CreditOrderId;
-import io.meshpay.gateway.ledger.ImportedLists;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.SiteFileTable;
 import io.meshpay.gateway.list.CreditLine;
 import io.meshpay.gateway.list.CreditList;
 import io.meshpay.gateway.list.DuplicateListDetector;
@@ -100,7 +100,7 @@ final class CreditListPlanner {
         recovered.isEmpty()
             ? List.of()
             : unexplained(recovered, PlannedCredit.of(aligned, batch, wallets, true), credited);
-    boolean hasOnlyGrown = new ImportedLists(ledger).has(credited);
+    boolean hasOnlyGrown = new SiteFileTable(ledger.transactions()).hasList(credited);
     ListDifference difference = history.difference(aligned, hasOnlyGrown, unexplained);
     String refusal = "nothing was credited. ";
     String total = unpaidTotal(credits, difference.items(), hasOnlyGrown);
@@ -169,7 +169,7 @@ final class CreditListPlanner {
     }
     List<CreditBooking> bookings = ledger.book(credits, list.channel);
     String source = batch + "\n" + file.getFileName() + "\n" + list.sheet;
-    new ImportedLists(ledger).record(source, bookings);
+    new SiteFileTable(ledger.transactions()).recordList(source, bookings);
     return bookings;
   }
 

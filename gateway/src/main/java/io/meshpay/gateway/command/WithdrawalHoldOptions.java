@@ -1,5 +1,7 @@
 package io.meshpay.gateway.command;
 
+import static io.meshpay.gateway.ledger.ActionKind.HOLD_RELEASE;
+
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.NetworkOptions;
@@ -117,16 +119,10 @@ final class WithdrawalHoldOptions {
               }
               long units =
                   Objects.requireNonNull(ledger.withdrawals().find(id)).withdrawal().amount();
-              new ActionTable(ledger.transactions())
-                  .append(
-                      new ActionTable.Action(
-                          "hold-release:" + UUID.randomUUID(),
-                          ActionTable.commandLineUser(),
-                          "hold-release",
-                          "",
-                          units,
-                          "#" + id),
-                      System.currentTimeMillis());
+              String key = HOLD_RELEASE.key(UUID.randomUUID());
+              String caller = ActionTable.commandLineUser();
+              var action = new ActionTable.Action(key, caller, HOLD_RELEASE, "", units, id);
+              new ActionTable(ledger.transactions()).append(action, System.currentTimeMillis());
               return true;
             });
   }

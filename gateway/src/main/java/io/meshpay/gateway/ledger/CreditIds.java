@@ -1,9 +1,7 @@
 package io.meshpay.gateway.ledger;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Locale;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.callback.BaseCallback;
@@ -20,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * last chosen. The row therefore has the number of the newest credit before that.
  *
  * <p>The setting is in the ledger, so that all gateways and commands agree on it, and backups and
- * the site's log have it. It is a row of {@code site_file}, which 1.1.0 replicates and otherwise
- * ignores.
+ * the site's log have it. It is a row of {@link SiteFileTable}, which 1.1.0 replicates and
+ * otherwise ignores.
  */
 public enum CreditIds {
   /** The request is a new credit, as in 1.0.0. */
@@ -30,8 +28,6 @@ public enum CreditIds {
   /** The request is a repeat, as in 1.1.0. A ledger of that version has no row. */
   SHARED;
 
-  private static final String PATH = "settings/credit-ids";
-  private static final String REPEATS_PATH = "credit-repeats/";
   private static final long ALL_CREDITS = Long.MAX_VALUE;
 
   /** What {@code gateway credit} puts before its {@code --id}, and the HTTP API does not. */
@@ -68,8 +64,7 @@ public enum CreditIds {
 
   /** Returns the number up to which credits share their ids with the other route. */
   static long newestSharedCredit(Connection connection) throws SQLException {
-    String stored = get(connection, PATH);
-    return stored == null ? ALL_CREDITS : Long.parseLong(stored);
+    return SiteFileTable.creditIds(connection).orElse(ALL_CREDITS);
   }
 
   public void storeIn(PrimaryLedger ledger) throws LedgerException {
@@ -78,42 +73,9 @@ public enum CreditIds {
 
   private int write(Connection connection) throws SQLException {
     long newest = Sql.queryLong(connection, "SELECT COALESCE(MAX(id), 0) FROM credit");
-    return put(
+    return SiteFileTable.storeCreditIds(
         connection,
-        PATH,
         this == SHARED ? ALL_CREDITS : Math.min(newest, newestSharedCredit(connection)));
-  }
-
-  /** Records that a key stands for a credit of the other route, so that it can book no other. */
-  static void recordRepeat(Connection connection, String key, long credit) throws SQLException {
-    var _ = put(connection, REPEATS_PATH + CreditOrderId.of(key), credit);
-  }
-
-  static boolean isRecordedRepeat(Connection connection, String key) throws SQLException {
-    return get(connection, REPEATS_PATH + CreditOrderId.of(key)) != null;
-  }
-
-  private static @Nullable String get(Connection connection, String path) throws SQLException {
-    List<byte[]> found =
-        Sql.query(
-            connection,
-            "SELECT content FROM site_file WHERE path = ?",
-            row -> row.getBytes(1),
-            path);
-    return found.isEmpty() ? null : new String(found.getFirst(), StandardCharsets.US_ASCII);
-  }
-
-  private static int put(Connection connection, String path, long credit) throws SQLException {
-    return Sql.update(
-        connection,
-        "INSERT INTO site_file VALUES (?, ?) ON CONFLICT (path) DO UPDATE SET content = excluded.content",
-        path,
-        Long.toString(credit).getBytes(StandardCharsets.US_ASCII));
-  }
-
-  /** Removes the setting from a new ledger that is about to get all rows of another. */
-  public static void clear(TransactionRunner ledger) throws LedgerException {
-    ledger.update("DELETE FROM site_file WHERE path = ?", PATH);
   }
 
   public String text() {
@@ -136,7 +98,7 @@ public enum CreditIds {
     public void handle(Event event, Context context) {
       try {
         if (context.getMigrationInfo().getVersion().getVersion().equals(MIGRATION)) {
-          var _ = put(context.getConnection(), PATH, 0);
+          var _ = SiteFileTable.storeCreditIds(context.getConnection(), 0);
         }
       } catch (SQLException e) {
         throw new FlywayException(e);

@@ -76,13 +76,12 @@ public record LostCreditRepository(PrimaryLedger ledger) {
               } else {
                 new RecoveryRepository(ledger).release(lost.gateway(), lost.number());
               }
-              String name = wasReceived ? "close-credit" : "reissue-credit";
-              String key = name + ":" + lost.gateway() + "/" + lost.number();
-              new ActionTable(ledger.transactions())
-                  .append(
-                      new ActionTable.Action(
-                          key, caller, name, "", lost.credit().amount(), lost.credit().account()),
-                      nowMillis);
+              ActionKind kind = wasReceived ? ActionKind.CLOSE_CREDIT : ActionKind.REISSUE_CREDIT;
+              String key = kind.key(lost.gateway(), lost.number());
+              var action =
+                  new ActionTable.Action(
+                      key, caller, kind, "", lost.credit().amount(), lost.credit().account());
+              new ActionTable(ledger.transactions()).append(action, nowMillis);
               return true;
             });
   }

@@ -133,7 +133,7 @@ public final class PrimaryLedger implements AutoCloseable {
           && isSharedRepeat(connection, request, recovered.credit(), recovered.id())) {
         match = recovered;
         if (origin != null) { // The credit gets this request's key.
-          CreditIds.recordRepeat(connection, otherKey, recovered.id());
+          SiteFileTable.recordRepeat(connection, otherKey, recovered.id());
         }
       }
     }
@@ -162,14 +162,14 @@ public final class PrimaryLedger implements AutoCloseable {
   private static boolean repeatsOtherRoute(
       Connection connection, Credit request, Credit other, @Nullable Origin origin)
       throws SQLException {
-    if (CreditIds.isRecordedRepeat(connection, request.requestId())) {
+    if (SiteFileTable.isRecordedRepeat(connection, request.requestId())) {
       return true;
     }
     long id =
         Sql.queryLong(connection, "SELECT id FROM credit WHERE request_id = ?", other.requestId());
     boolean isRepeat = isSharedRepeat(connection, request, other, id);
     if (isRepeat && origin != null) {
-      CreditIds.recordRepeat(connection, request.requestId(), id);
+      SiteFileTable.recordRepeat(connection, request.requestId(), id);
     }
     return isRepeat;
   }

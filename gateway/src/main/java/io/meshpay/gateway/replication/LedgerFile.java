@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteFileTable;
 import io.meshpay.gateway.ledger.Sql;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.protocol.file.DurableFiles;
@@ -127,12 +128,7 @@ public record LedgerFile(Path file, Path writerFile, Map<String, Path> siteFiles
     for (Map.Entry<String, Path> each : siteFiles.entrySet()) {
       byte[] content = installed(each.getValue());
       if (content != null && !Arrays.equals(content, logged(ledger, each.getKey()))) {
-        ledger
-            .transactions()
-            .update(
-                "INSERT INTO site_file VALUES (?, ?) ON CONFLICT (path) DO UPDATE SET content = excluded.content",
-                each.getKey(),
-                content);
+        new SiteFileTable(ledger.transactions()).storeInstalledFile(each.getKey(), content);
       }
     }
   }
@@ -143,11 +139,7 @@ public record LedgerFile(Path file, Path writerFile, Map<String, Path> siteFiles
 
   private static byte @Nullable [] logged(PrimaryLedger ledger, String name)
       throws LedgerException {
-    List<byte[]> found =
-        ledger
-            .transactions()
-            .query("SELECT content FROM site_file WHERE path = ?", row -> row.getBytes(1), name);
-    return found.isEmpty() ? null : found.getFirst();
+    return new SiteFileTable(ledger.transactions()).installedFile(name).orElse(null);
   }
 
   /** A reader sees one snapshot and blocks no writer (https://www.sqlite.org/isolation.html). */

@@ -1,8 +1,8 @@
 package io.meshpay.gateway.replication;
 
-import io.meshpay.gateway.ledger.CreditIds;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.RowCodec;
+import io.meshpay.gateway.ledger.SiteFileTable;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.replication.LedgerLog.Entry;
 import io.meshpay.gateway.replication.LogCommand.Append;
@@ -54,7 +54,7 @@ final class LogReplay {
   }
 
   void run() throws IOException, LedgerException {
-    CreditIds.clear(ledger);
+    new SiteFileTable(ledger).clearCreditIds();
     long index = state.base().index();
     while (index < state.index()) {
       long after = index;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BankEntry;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
@@ -49,7 +50,7 @@ final class PayoutRedirectsTest {
     return requireNonNull(payouts.live(withdrawal.id()));
   }
 
-  private void log(String key, String action, String details) throws LedgerException {
+  private void log(String key, ActionKind action, String details) throws LedgerException {
     new ActionTable(ledger.transactions())
         .append(new ActionTable.Action(key, "anna", action, "", 0, details), 0);
   }
@@ -57,7 +58,7 @@ final class PayoutRedirectsTest {
   @Test
   void onlyASiteOffersThem() throws Exception {
     assertFalse(redirects.areOffered());
-    log("open-site", "open-site", "");
+    log("open-site", ActionKind.OPEN_SITE, "");
     assertTrue(redirects.areOffered());
   }
 
@@ -65,7 +66,7 @@ final class PayoutRedirectsTest {
   void theHighestReturnedNumberWaitsUntilARedirectNamesIt() throws Exception {
     assertNull(redirects.failedAttempt(withdrawal));
     sendBack(5);
-    log(PayoutRedirects.key("anna", 0, "5"), PayoutRedirects.ACTION, "second account");
+    log("redirect-payout:anna:0:5", ActionKind.REDIRECT_PAYOUT, "second account");
     assertNull(redirects.failedAttempt(withdrawal));
     sendBack(7);
     sendBack(6);

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract tests that every ledger implementation must pass. */
-abstract class PrimaryLedgerContract implements WithdrawalRepositoryContract, RecoveryContract {
+abstract class PrimaryLedgerContract
+    implements WithdrawalRepositoryContract, RecoveryContract, RowsContract {
   private static final String DESK = "mp1desk";
   private static final String OTHER_DESK = "mp1other";
   private static final Credit ANNA = new Credit("a", "mp1anna", "USD", 1_000, "Anna");

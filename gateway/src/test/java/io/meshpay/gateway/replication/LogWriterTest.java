@@ -12,12 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
-import io.meshpay.gateway.ledger.CreditIds;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RowCodec;
+import io.meshpay.gateway.ledger.SiteFileTable;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.testing.Seed;
 import java.io.ByteArrayInputStream;
@@ -158,7 +158,7 @@ final class LogWriterTest {
     sql.update("INSERT INTO rollback_marker VALUES ('large', ?)", Long.MAX_VALUE);
     Files.writeString(folder.resolve("desk/plan"), "the new IBAN");
     disk("desk").storeSiteFiles(desk.ledger());
-    CreditIds.clear(desk.ledger().transactions()); // As in a ledger of 1.1.0.
+    new SiteFileTable(desk.ledger().transactions()).clearCreditIds(); // As in a ledger of 1.1.0.
     Files.writeString(disk("spare").siteFiles().get("plan"), "the old IBAN");
 
     assertTrue(writer("spare").takeOver());

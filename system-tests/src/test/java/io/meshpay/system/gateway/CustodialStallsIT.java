@@ -20,6 +20,7 @@ import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
@@ -131,7 +132,7 @@ final class CustodialStallsIT {
       UUID automatic = RefundId.of(payment, 255);
       site.custody
           .actions()
-          .record(automatic.toString(), "gateway", "auto-refund", STALL, 3_000, "");
+          .record(automatic.toString(), "gateway", ActionKind.AUTO_REFUND, STALL, 3_000, "");
       site.custody
           .accounts()
           .withStall(STALL, a -> a.transfer(automatic, "gateway", payment.payer(), 3_000));

@@ -1,15 +1,15 @@
 package io.meshpay.site.accounts.access;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.action.ActionLog;
 import io.meshpay.site.accounts.action.CustodialCard;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.accounts.key.CustodialKeys;
-import io.meshpay.site.accounts.plan.CustodyJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -89,35 +89,24 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
     }
     return actions.atomically(
         () -> {
+          String key = ActionKind.REGISTER_CARD.key(code.serial());
+          String subject = SiteAction.cardSubject(code.serial());
           actions.record(
-              registration(code.serial()),
-              SiteAction.GATEWAY,
-              SiteAction.REGISTER_CARD,
-              CustodialCard.SUBJECT_PREFIX + code.serial(),
-              0,
-              code.nonce());
+              key, SiteAction.GATEWAY, ActionKind.REGISTER_CARD, subject, 0, code.nonce());
           return verify(digits);
         });
   }
 
   /** Returns the nonce that is registered for a serial, or an empty string. */
   public String nonce(String serial) throws LedgerException {
-    SiteAction action =
-        CardCode.of(keys, serial).hasNonce() ? actions.find(registration(serial)) : null;
+    String key = ActionKind.REGISTER_CARD.key(serial);
+    SiteAction action = CardCode.of(keys, serial).hasNonce() ? actions.find(key) : null;
     return action == null ? "" : action.details();
-  }
-
-  private static String registration(String serial) {
-    return SiteAction.REGISTER_CARD + ":" + serial;
   }
 
   /** Returns the card with this serial; see {@link CardCode#of}. */
   public CustodialCard card(String serial) throws LedgerException {
-    CustodialCard blank = CustodialCard.blank(CardCode.of(keys, serial).serial());
-    SiteAction change = actions.lastChange(blank.subject());
-    return change == null
-        ? blank
-        : CustodyJson.MAPPER.readValue(change.stallJson(), CustodialCard.class);
+    return actions.card(CardCode.of(keys, serial).serial());
   }
 
   /** Returns the card that now stands for a serial, after all replacements. */
@@ -187,7 +176,7 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
     return change(
         key,
         caller,
-        blocked ? SiteAction.BLOCK_CARD : SiteAction.UNBLOCK_CARD,
+        blocked ? ActionKind.BLOCK_CARD : ActionKind.UNBLOCK_CARD,
         serial,
         old ->
             new CustodialCard(
@@ -208,7 +197,7 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
     return change(
         key,
         caller,
-        pin.isEmpty() ? SiteAction.CLEAR_CARD_PIN : SiteAction.SET_CARD_PIN,
+        pin.isEmpty() ? ActionKind.CLEAR_CARD_PIN : ActionKind.SET_CARD_PIN,
         serial,
         old ->
             new CustodialCard(
@@ -216,24 +205,24 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
   }
 
   private CustodialCard change(
-      String key, String caller, String action, String serial, UnaryOperator<CustodialCard> change)
+      String key, String caller, ActionKind kind, String serial, UnaryOperator<CustodialCard> edit)
       throws SiteRefusal, LedgerException {
     return actions.atomically(
         () -> {
           CustodialCard old = card(serial);
           SiteAction earlier = actions.find(key);
           if (earlier != null) {
-            if (!earlier.action().equals(action) || !earlier.stallId().equals(old.subject())) {
+            if (earlier.kind() != kind || !earlier.stallId().equals(old.subject())) {
               throw SiteRefusal.keyReused();
             }
             return old;
           }
-          if (action.equals(SiteAction.BLOCK_CARD) && old.blocked()) {
+          if (kind == ActionKind.BLOCK_CARD && old.blocked()) {
             return old;
           }
           requireNotReplaced(old);
-          CustodialCard changed = change.apply(old);
-          actions.change(key, caller, action, changed, "");
+          CustodialCard changed = edit.apply(old);
+          actions.change(key, caller, kind, changed);
           return changed;
         });
   }
@@ -278,13 +267,13 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
               actions.change(
                   ActionLog.randomKey(),
                   caller,
-                  SiteAction.ISSUE_CARD,
+                  ActionKind.ISSUE_CARD,
                   new CustodialCard(next.serial(), false, old.pinHash(), old.serial(), ""),
                   old.serial());
               actions.change(
                   ActionLog.randomKey(),
                   caller,
-                  SiteAction.REPLACE_CARD,
+                  ActionKind.REPLACE_CARD,
                   new CustodialCard(
                       old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
                   next.serial());
@@ -322,7 +311,7 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
   /** Only guesses since the PIN was last set count. Setting it needs proof, unlike blocking. */
   private void guess(GuessLimit limit, CustodialCard card, String caller, boolean isRight)
       throws SiteRefusal, LedgerException {
-    SiteAction change = actions.last(card.subject(), SiteAction.SET_CARD_PIN);
+    SiteAction change = actions.table().last(card.subject(), ActionKind.SET_CARD_PIN);
     limit.check(actions, card.subject(), change == null ? "blank" : change.key(), caller, isRight);
   }
 
@@ -332,8 +321,8 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
   }
 
   /** Records that money is about to leave a card other than at a till. */
-  public void record(String key, String caller, String action, String serial, long units)
+  public void record(String key, String caller, ActionKind kind, String serial, long units)
       throws LedgerException {
-    actions.record(key, caller, action, CustodialCard.SUBJECT_PREFIX + serial, units, "");
+    actions.record(key, caller, kind, SiteAction.cardSubject(serial), units);
   }
 }

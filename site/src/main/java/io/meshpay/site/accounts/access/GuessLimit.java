@@ -1,9 +1,9 @@
 package io.meshpay.site.accounts.access;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.action.ActionLog;
-import io.meshpay.site.accounts.action.SiteAction;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,19 +11,19 @@ import java.util.concurrent.TimeUnit;
  * grants no further guesses and the organiser sees them.
  */
 enum GuessLimit {
-  TILL_PIN(SiteAction.WRONG_PIN, "PIN", "WRONG_PIN", "PIN_LOCKED"),
-  CARD_PIN(SiteAction.WRONG_CARD_PIN, "PIN", "WRONG_PIN", "PIN_LOCKED"),
-  STUB_CODE(SiteAction.WRONG_STUB_CODE, "stub code", "WRONG_STUB_CODE", "STUB_CODE_LOCKED");
+  TILL_PIN(ActionKind.WRONG_PIN, "PIN", "WRONG_PIN", "PIN_LOCKED"),
+  CARD_PIN(ActionKind.WRONG_CARD_PIN, "PIN", "WRONG_PIN", "PIN_LOCKED"),
+  STUB_CODE(ActionKind.WRONG_STUB_CODE, "stub code", "WRONG_STUB_CODE", "STUB_CODE_LOCKED");
 
   private static final int WRONG_GUESSES_MAX = 5;
   private static final long WINDOW_MINUTES = 15;
 
-  private final String action;
+  private final ActionKind action;
   private final String noun;
   private final String wrongCode;
   private final String lockedCode;
 
-  GuessLimit(String action, String noun, String wrongCode, String lockedCode) {
+  GuessLimit(ActionKind action, String noun, String wrongCode, String lockedCode) {
     this.action = action;
     this.noun = noun;
     this.wrongCode = wrongCode;
@@ -46,11 +46,10 @@ enum GuessLimit {
             () -> {
               long wrong =
                   actions.recent(subject, action, windowMillis).stream()
-                      .filter(each -> each.key().startsWith(counter + "/"))
+                      .filter(each -> each.key().startsWith(action.keyPrefix(counter)))
                       .count();
               if (wrong < WRONG_GUESSES_MAX && !isRight) {
-                actions.record(
-                    counter + "/" + ActionLog.randomKey(), caller, action, subject, 0, "");
+                actions.record(action.key(counter), caller, action, subject, 0);
               }
               return wrong >= WRONG_GUESSES_MAX;
             });

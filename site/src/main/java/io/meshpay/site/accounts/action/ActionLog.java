@@ -1,18 +1,19 @@
 package io.meshpay.site.accounts.action;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.ActionTable.Action;
 import io.meshpay.gateway.ledger.LedgerClock;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payees;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.plan.CustodyJson;
+import io.meshpay.site.accounts.plan.StallSettings;
 import java.io.IOException;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * The record of who did what at a site, from which the {@link SiteState} follows. An action is
@@ -31,6 +34,14 @@ import org.jspecify.annotations.Nullable;
 public final class ActionLog {
 
   private static final int PAGE_ACTIONS_MAX = 1_000;
+
+  /** Only a stall with a pending payee has that field. */
+  private static final ObjectReader STALLS =
+      CustodyJson.MAPPER
+          .readerFor(CustodialStall.class)
+          .withoutFeatures(
+              DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+              DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
   private final TransactionRunner ledger;
   private final LogCopy copy;
@@ -65,19 +76,17 @@ public final class ActionLog {
   public static ActionLog open(SiteLedger ledger, LogCopy copy, String site)
       throws LedgerException, IOException {
     ActionLog log = new ActionLog(ledger, copy);
-    requireSite(site, log.find(SiteAction.OPEN_SITE), "the ledger");
+    requireSite(site, log.find(ActionKind.OPEN_SITE.key()), "the ledger");
     log.reconcile(site);
     log.committed = log.readAfter(log.committed);
     log.ledger.run(log::restorePayees);
     ledger.requests().beforeRepeat(log.publication);
-    log.record(SiteAction.OPEN_SITE, SiteAction.GATEWAY, SiteAction.OPEN_SITE, "", 0, site);
+    log.record(ActionKind.OPEN_SITE.key(), SiteAction.GATEWAY, ActionKind.OPEN_SITE, "", 0, site);
     return log;
   }
 
   private static void requireSite(String site, @Nullable SiteAction action, String source) {
-    if (action != null
-        && action.action().equals(SiteAction.OPEN_SITE)
-        && !action.details().equals(site)) {
+    if (action != null && action.kind() == ActionKind.OPEN_SITE && !action.hasDetails(site)) {
       throw new IllegalArgumentException(
           source + " belongs to a site with another secret or currency");
     }
@@ -86,9 +95,7 @@ public final class ActionLog {
   /** A site with many cards has a long log, so only its keys and the lost actions are in memory. */
   private void reconcile(String site) throws LedgerException, IOException {
     Map<String, Boolean> isCopied = new HashMap<>();
-    ledger
-        .query("SELECT request_key FROM site_action", row -> row.getString(1))
-        .forEach(key -> isCopied.put(key, false));
+    table().keys().forEach(key -> isCopied.put(key, false));
     List<SiteAction> lost = new ArrayList<>();
     copy.read(
         LogCopy.Kind.ACTION,
@@ -110,27 +117,7 @@ public final class ActionLog {
 
   private void restore(List<SiteAction> lost, long nowMillis) throws LedgerException {
     for (SiteAction each : lost) {
-      // An id is taken if the backup predates an earlier restore. The copy is then the newer one.
-      Long next =
-          ledger.first(
-              "SELECT (SELECT MAX(id) FROM site_action) + 1 FROM site_action WHERE id = ?",
-              row -> row.getLong(1),
-              each.id());
-      ledger.update(
-          """
-          INSERT INTO site_action
-            (id, request_key, at_millis, steady_millis, caller, action, stall_id, units, details, stall_json)
-          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (request_key) DO NOTHING""",
-          next == null ? each.id() : next,
-          each.key(),
-          each.atMillis(),
-          Math.min(each.atMillis(), nowMillis),
-          each.caller(),
-          each.action(),
-          each.stallId(),
-          each.units(),
-          each.details(),
-          each.stallJson());
+      table().restore(each, Math.min(each.atMillis(), nowMillis));
     }
   }
 
@@ -204,18 +191,18 @@ public final class ActionLog {
    *
    * @param stallId empty if the action concerns no stall
    * @param units the amount that it moved, or 0
-   * @param details a short text without sentences, which the console shows in any language
+   * @param details the values for the fields of the kind's details
    */
   public void record(
-      String key, String caller, String action, String stallId, long units, String details)
+      String key, String caller, ActionKind kind, String stallId, long units, Object... details)
       throws LedgerException {
-    append(new Action(key, caller, action, stallId, units, details), "");
+    append(new Action(key, caller, kind, stallId, units, details), "");
   }
 
   /** Records an action that needs no idempotency key and moves no money. */
-  public void record(String caller, String action, String stallId, String details)
+  public void record(String caller, ActionKind kind, String stallId, Object... details)
       throws LedgerException {
-    record(randomKey(), caller, action, stallId, 0, details);
+    record(randomKey(), caller, kind, stallId, 0, details);
   }
 
   /** Records a restore that nobody has announced, unless one is waiting for confirmation. */
@@ -223,35 +210,52 @@ public final class ActionLog {
     ledger.run(
         () -> {
           if (!refresh().isRestoreUnconfirmed()) {
-            record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
+            record(SiteAction.GATEWAY, ActionKind.RESTORE, "");
           }
         });
   }
 
   /** Records an action that creates or changes a stall. */
-  public void change(String key, String caller, String action, CustodialStall stall, String details)
+  public void change(
+      String key, String caller, ActionKind kind, CustodialStall stall, Object... details)
       throws LedgerException {
     ledger.run(
         () -> {
           append(
-              new Action(key, caller, action, stall.id(), 0, details),
+              new Action(key, caller, kind, stall.id(), 0, details),
               CustodyJson.MAPPER.writeValueAsString(stall));
           CustodialStall recorded = Objects.requireNonNull(refresh().find(stall.id()));
           new Payees(ledger).set(recorded.address(), recorded.payee());
         });
   }
 
-  public void change(String caller, String action, CustodialStall stall, String details)
+  public void change(String caller, ActionKind kind, CustodialStall stall, Object... details)
       throws LedgerException {
-    change(randomKey(), caller, action, stall, details);
+    change(randomKey(), caller, kind, stall, details);
+  }
+
+  /** Returns the stall after an action; null if it changed none. */
+  public static @Nullable CustodialStall stallAfter(SiteAction action) {
+    return action.stallJson().isEmpty() || action.card() != null
+        ? null
+        : STALLS.readValue(StallSettings.upgrade(CustodyJson.MAPPER.readTree(action.stallJson())));
   }
 
   /** Records an action that changes a card. */
-  public void change(String key, String caller, String action, CustodialCard card, String details)
+  public void change(
+      String key, String caller, ActionKind kind, CustodialCard card, Object... details)
       throws LedgerException {
     append(
-        new Action(key, caller, action, card.subject(), 0, details),
+        new Action(key, caller, kind, card.subject(), 0, details),
         CustodyJson.MAPPER.writeValueAsString(card));
+  }
+
+  /** Returns a card after its last change. */
+  public CustodialCard card(String serial) throws LedgerException {
+    SiteAction change = table().lastChange(SiteAction.cardSubject(serial));
+    return change == null
+        ? CustodialCard.blank(serial)
+        : CustodyJson.MAPPER.readValue(change.stallJson(), CustodialCard.class);
   }
 
   public static String randomKey() {
@@ -261,7 +265,7 @@ public final class ActionLog {
   private void append(Action action, String stallJson) throws LedgerException {
     ledger.run(
         () -> {
-          new ActionTable(ledger).append(action, stallJson, nowMillis(), clock.stamp());
+          table().append(action, stallJson, nowMillis(), clock.stamp());
           ledger.afterCommit(publication);
         });
   }
@@ -271,78 +275,22 @@ public final class ActionLog {
   }
 
   /** Returns a subject's actions of one kind in the last so many milliseconds of steady time. */
-  public List<SiteAction> recent(String subject, String action, long windowMillis)
+  public List<SiteAction> recent(String subject, ActionKind kind, long windowMillis)
       throws LedgerException {
-    return select(
-        "stall_id = ? AND action = ? AND steady_millis > ?",
-        subject,
-        action,
-        clock.steadyMillis() - windowMillis);
+    return table().since(subject, kind, clock.steadyMillis() - windowMillis);
   }
 
   /** Returns the action with this key, or null. */
   public @Nullable SiteAction find(String key) throws LedgerException {
-    return first("request_key = ?", key);
+    return table().find(key);
   }
 
-  /** Returns the last action that changed a stall or card, or null. */
-  public @Nullable SiteAction lastChange(String subject) throws LedgerException {
-    return first("stall_id = ? AND stall_json <> '' ORDER BY id DESC LIMIT 1", subject);
-  }
-
-  /** Returns the last action before this one that changed its stall or card, or null. */
-  public @Nullable SiteAction changeBefore(SiteAction action) throws LedgerException {
-    return first(
-        "stall_id = ? AND stall_json <> '' AND id < ? ORDER BY id DESC LIMIT 1",
-        action.stallId(),
-        action.id());
-  }
-
-  /** Returns the last action of one kind about a stall or card, or null. */
-  public @Nullable SiteAction last(String subject, String action) throws LedgerException {
-    return first("stall_id = ? AND action = ? ORDER BY id DESC LIMIT 1", subject, action);
-  }
-
-  /** Returns the newest actions before an id, newest first. Times can tie, so they cannot page. */
-  public List<SiteAction> before(long endId, int actionsMax) throws LedgerException {
-    return select("id < ? ORDER BY id DESC LIMIT ?", endId, actionsMax);
-  }
-
-  /** Returns a stall's actions of one kind, from one time up to but excluding another. */
-  public List<SiteAction> of(String stallId, String action, long fromMillis, long toMillis)
-      throws LedgerException {
-    return select(
-        "stall_id = ? AND action = ? AND at_millis >= ? AND at_millis < ?",
-        stallId,
-        action,
-        fromMillis,
-        toMillis);
+  /** Returns the table, for queries. Record through this class, which also writes the copy. */
+  public ActionTable table() {
+    return new ActionTable(ledger);
   }
 
   private List<SiteAction> after(long id) throws LedgerException {
-    return select("id > ? ORDER BY id LIMIT " + PAGE_ACTIONS_MAX, id);
-  }
-
-  private @Nullable SiteAction first(String condition, Object... parameters)
-      throws LedgerException {
-    return select(condition, parameters).stream().findFirst().orElse(null);
-  }
-
-  private List<SiteAction> select(String condition, Object... parameters) throws LedgerException {
-    return ledger.query(
-        "SELECT * FROM site_action WHERE " + condition, ActionLog::read, parameters);
-  }
-
-  private static SiteAction read(ResultSet row) throws SQLException {
-    return new SiteAction(
-        row.getLong("id"),
-        row.getString("request_key"),
-        row.getLong("at_millis"),
-        row.getString("caller"),
-        row.getString("action"),
-        row.getString("stall_id"),
-        row.getLong("units"),
-        row.getString("details"),
-        row.getString("stall_json"));
+    return table().after(id, PAGE_ACTIONS_MAX);
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.action;
 
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.site.contract.TillRequest.CardState;
 
 /**
@@ -13,8 +14,6 @@ import io.meshpay.site.contract.TillRequest.CardState;
  */
 public record CustodialCard(
     String serial, boolean blocked, String pinHash, String predecessor, String successor) {
-  /** What precedes a serial in the action log, where other entries have a stall's id. */
-  public static final String SUBJECT_PREFIX = "card:";
 
   public static CustodialCard blank(String serial) {
     return new CustodialCard(serial, false, "", "", "");
@@ -33,7 +32,7 @@ public record CustodialCard(
   }
 
   public String subject() {
-    return SUBJECT_PREFIX + serial;
+    return SiteAction.cardSubject(serial);
   }
 
   public CardState state() {

@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.action;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -28,7 +29,7 @@ public record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
       if (each.status() == Status.OPEN
           && CustodialStall.addedNumber(each.id()) == 0
           && !ids.contains(each.id())) {
-        actions.change(CALLER, SiteAction.REMOVE_STALL, each.with(Status.REMOVED), "");
+        actions.change(CALLER, ActionKind.REMOVE_STALL, each.with(Status.REMOVED));
       }
     }
     PriceLists prices = new PriceLists(actions);
@@ -44,7 +45,7 @@ public record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
     if (known == null) {
       CustodialStall added =
           CustodialStall.create(keys, planned.id(), Status.OPEN, planned.settings());
-      actions.change(CALLER, SiteAction.ADD_STALL, added, "");
+      actions.change(CALLER, ActionKind.ADD_STALL, added, "");
       return added;
     }
     boolean hasReturned = known.status() == Status.REMOVED;
@@ -53,7 +54,7 @@ public record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
     if (!next.equals(known)) {
       actions.change(
           CALLER,
-          hasReturned ? SiteAction.ADD_STALL : SiteAction.EDIT_STALL,
+          hasReturned ? ActionKind.ADD_STALL : ActionKind.EDIT_STALL,
           next,
           known.settings().changesTo(next.settings()));
     }
@@ -68,7 +69,7 @@ public record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
           && !each.revoked()
           && planned.stream().noneMatch(other -> other.loginHash().equals(each.loginHash()))) {
         stall = stall.with(each.revoke());
-        actions.change(CALLER, SiteAction.REVOKE_TERMINAL, stall, each.name());
+        actions.change(CALLER, ActionKind.REVOKE_TERMINAL, stall, each.name());
       }
     }
     for (PlannedTerminal each : planned) {
@@ -84,7 +85,7 @@ public record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
         stall = stall.with(wanted);
         actions.change(
             CALLER,
-            known == null ? SiteAction.ADD_TERMINAL : SiteAction.EDIT_STALL,
+            known == null ? ActionKind.ADD_TERMINAL : ActionKind.EDIT_STALL,
             stall,
             each.name());
       }
@@ -111,7 +112,7 @@ public record PlanImport(SitePlan plan, CustodialKeys keys, ActionLog actions) {
       }
       if (!renamed.equals(each)) {
         actions.change(
-            CALLER, SiteAction.EDIT_STALL, renamed, each.settings().changesTo(renamed.settings()));
+            CALLER, ActionKind.EDIT_STALL, renamed, each.settings().changesTo(renamed.settings()));
       }
     }
   }

@@ -1,6 +1,9 @@
 package io.meshpay.site.accounts.action;
 
+import static io.meshpay.gateway.ledger.ActionKind.EDIT_PRICES;
+
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.plan.CustodyJson;
 import io.meshpay.site.accounts.plan.PriceList;
@@ -23,7 +26,6 @@ import tools.jackson.databind.JsonNode;
  * a list does so in a transaction.
  */
 public final class PriceLists {
-  public static final String ACTION = "edit-prices";
 
   /** The details of an entry in the action log. */
   private record Revision(PriceList list, Changes changes) {
@@ -67,12 +69,13 @@ public final class PriceLists {
     History history = histories.get(stallId);
     if (history == null) {
       history = new History(PriceList.EMPTY, Set.of());
-      for (SiteAction each : actions.of(stallId, ACTION, Long.MIN_VALUE, Long.MAX_VALUE)) {
+      for (SiteAction each : actions.table().all(stallId, EDIT_PRICES)) {
         history = history.after(each);
       }
     }
     SiteAction next;
-    while ((next = actions.find(key(stallId, history.current.revision() + 1))) != null) {
+    while ((next = actions.find(EDIT_PRICES.key(stallId, history.current.revision() + 1)))
+        != null) {
       history = history.after(next);
     }
     if (!actions.isInTransaction()) {
@@ -149,7 +152,8 @@ public final class PriceLists {
       throws LedgerException {
     Changes changes = new Changes(onlyIn(known, next), onlyIn(next, known));
     String details = CustodyJson.MAPPER.writeValueAsString(new Revision(next, changes));
-    actions.record(key(stallId, next.revision()), caller, ACTION, stallId, 0, details);
+    String key = EDIT_PRICES.key(stallId, next.revision());
+    actions.record(key, caller, EDIT_PRICES, stallId, 0, details);
   }
 
   private static List<Product> onlyIn(PriceList list, PriceList other) {
@@ -169,9 +173,5 @@ public final class PriceLists {
     Changes changes = Revision.of(action).changes();
     return new ProductChange(
         PriceList.describe(changes.removed()), PriceList.describe(changes.added()));
-  }
-
-  private static String key(String stallId, int revision) {
-    return "prices:" + stallId + ":" + revision;
   }
 }

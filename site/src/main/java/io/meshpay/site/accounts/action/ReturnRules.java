@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.action;
 
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +26,12 @@ public record ReturnRules(
   static final ReturnRules EMPTY = new ReturnRules(null, Map.of(), Set.of(), Map.of());
 
   ReturnRules after(SiteAction action) {
-    return switch (action.action()) {
-      case SiteAction.END_SALES ->
-          hasEnded() || action.details().equals(SiteAction.RETURNS_CONTINUE)
-              ? this
-              : endedAt(action.atMillis());
-      case SiteAction.END_RETURNS -> endedAt(action.atMillis());
-      case SiteAction.RESUME_SALES, SiteAction.RESUME_RETURNS -> endedAt(null);
-      case PriceLists.ACTION -> listing(action.stallId(), PriceLists.depositsIn(action));
+    return switch (action.kind()) {
+      // In version 1.0.0 it had no details, and ended returns too.
+      case END_SALES -> hasEnded() || action.hasDetails() ? this : endedAt(action.atMillis());
+      case END_RETURNS -> endedAt(action.atMillis());
+      case RESUME_SALES, RESUME_RETURNS -> endedAt(null);
+      case EDIT_PRICES -> listing(action.stallId(), PriceLists.depositsIn(action));
       default -> this;
     };
   }

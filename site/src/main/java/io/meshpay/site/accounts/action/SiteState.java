@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.action;
 
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
@@ -71,20 +72,20 @@ public record SiteState(
     OrganiserAccount account = enteredAccount;
     ReturnRules rules = returns;
     for (SiteAction each : actions) {
-      CustodialStall stall = each.stall();
+      CustodialStall stall = ActionLog.stallAfter(each);
       rules = rules.after(each);
       if (stall != null) {
         byId.put(each.stallId(), stall);
         rules = rules.with(stall);
         lastNumber = Math.max(lastNumber, CustodialStall.addedNumber(each.stallId()));
       }
-      switch (each.action()) {
-        case SiteAction.END_SALES -> ended = true;
-        case SiteAction.RESUME_SALES -> ended = false;
-        case SiteAction.SET_BANK_ACCOUNT ->
+      switch (each.kind()) {
+        case END_SALES -> ended = true;
+        case RESUME_SALES -> ended = false;
+        case SET_BANK_ACCOUNT ->
             account = CustodyJson.MAPPER.readValue(each.details(), OrganiserAccount.class);
-        case SiteAction.CONFIRM_RESTORE -> unconfirmed = false;
-        case SiteAction.RESTORE -> {
+        case CONFIRM_RESTORE -> unconfirmed = false;
+        case RESTORE -> {
           unconfirmed = true;
           restored++;
           lastNumber += NUMBERS_SKIPPED;

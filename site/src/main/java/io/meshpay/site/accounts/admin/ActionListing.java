@@ -1,10 +1,11 @@
 package io.meshpay.site.accounts.admin;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.accounts.action.ActionLog;
 import io.meshpay.site.accounts.action.PriceLists;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.contract.StallRequest.Action;
@@ -29,7 +30,7 @@ record ActionListing(ActionLog actions) {
     int limit =
         Objects.requireNonNullElse(
             request.limit(), request.before() instanceof String ? PAGE_ACTIONS : LIMIT_DEFAULT);
-    List<SiteAction> found = actions.before(request.endId(), limit + 1);
+    List<SiteAction> found = actions.table().before(request.endId(), limit + 1);
     List<Action> page = new ArrayList<>();
     for (SiteAction each : found.subList(0, Math.min(limit, found.size()))) {
       page.add(describe(each));
@@ -44,8 +45,8 @@ record ActionListing(ActionLog actions) {
     CustodialStall stall = actions.state().find(action.stallId());
     String card = action.card();
     ProductChange products =
-        action.action().equals(PriceLists.ACTION) ? PriceLists.changesIn(action) : null;
-    String details = action.action().equals(SiteAction.OPEN_SITE) ? "" : action.details();
+        action.kind() == ActionKind.EDIT_PRICES ? PriceLists.changesIn(action) : null;
+    String details = action.kind() == ActionKind.OPEN_SITE ? "" : action.details();
     return new Action(
         action.id(),
         action.atMillis(),
@@ -62,15 +63,15 @@ record ActionListing(ActionLog actions) {
 
   /** Compares the stall that an action has stored with the one before it. */
   private @Nullable SettingsChange settingsChange(SiteAction action) throws LedgerException {
-    CustodialStall after = action.stall();
-    SiteAction previous = after == null ? null : actions.changeBefore(action);
-    CustodialStall before = previous == null ? null : previous.stall();
+    CustodialStall after = ActionLog.stallAfter(action);
+    SiteAction previous = after == null ? null : actions.table().changeBefore(action);
+    CustodialStall before = previous == null ? null : ActionLog.stallAfter(previous);
     if (before == null || after == null) {
       return null;
     }
-    return switch (action.action()) {
-      case SiteAction.REQUEST_PAYEE -> change(after.settings(), after.requestedSettings());
-      case SiteAction.CANCEL_PAYEE -> change(before.requestedSettings(), after.settings());
+    return switch (action.kind()) {
+      case REQUEST_PAYEE -> change(after.settings(), after.requestedSettings());
+      case CANCEL_PAYEE -> change(before.requestedSettings(), after.settings());
       default -> change(before.settings(), after.settings());
     };
   }

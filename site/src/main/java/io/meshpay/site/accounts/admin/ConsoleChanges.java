@@ -1,12 +1,13 @@
 package io.meshpay.site.accounts.admin;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.action.ActionLog;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState;
 import java.io.IOException;
 import java.util.List;
@@ -32,14 +33,14 @@ record ConsoleChanges(ActionLog actions, Requests requests) {
    * One request.
    *
    * @param key null if the caller has sent none
-   * @param name with the arguments, what a repeat has in common with it
+   * @param kind with the arguments, what a repeat has in common with it
    * @param isOwn whether it can have logged an action. The action log has the keys of 1.0.0, and
    *     those that a restored ledger has lost
    */
   record Call(
       String caller,
       @Nullable String key,
-      String name,
+      ActionKind kind,
       Object arguments,
       Predicate<SiteAction> isOwn) {
     Call {
@@ -48,10 +49,10 @@ record ConsoleChanges(ActionLog actions, Requests requests) {
       }
     }
 
-    /** Describes a request that logs an action with the first name, or with one of the others. */
-    static Call of(String caller, @Nullable String key, Object arguments, String... names) {
+    /** Describes a request that logs an action of the first kind, or of one of the others. */
+    static Call of(String caller, @Nullable String key, Object arguments, ActionKind... kinds) {
       return new Call(
-          caller, key, names[0], arguments, logged -> List.of(names).contains(logged.action()));
+          caller, key, kinds[0], arguments, logged -> List.of(kinds).contains(logged.kind()));
     }
   }
 
@@ -80,8 +81,8 @@ record ConsoleChanges(ActionLog actions, Requests requests) {
       throw SiteRefusal.keyReused();
     }
 
-    return requests
-        .decide(Requests.Key.of(key, call.caller(), call.name(), call.arguments()), type, decision)
-        .reply();
+    Requests.Key request =
+        Requests.Key.of(key, call.caller(), call.kind().text(), call.arguments());
+    return requests.decide(request, type, decision).reply();
   }
 }

@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.admin;
 
+import static io.meshpay.gateway.ledger.ActionKind.REVOKE_LOGIN;
+
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteOperations;
@@ -18,7 +20,6 @@ import java.util.List;
  * whose key contains the login's id, so a new code under the same name is not revoked.
  */
 record LoginRevocations(ActionLog actions, ConsoleChanges changes) {
-  private static final String ACTION = "revoke-login";
 
   void register(SiteOperations operations) {
     operations
@@ -29,7 +30,7 @@ record LoginRevocations(ActionLog actions, ConsoleChanges changes) {
   private List<String> revoked(List<String> ids) throws LedgerException {
     List<String> revoked = new ArrayList<>();
     for (String id : ids) {
-      if (actions.find(key(id)) != null) {
+      if (actions.find(REVOKE_LOGIN.key(id)) != null) {
         revoked.add(id);
       }
     }
@@ -39,7 +40,7 @@ record LoginRevocations(ActionLog actions, ConsoleChanges changes) {
   private Request.Done revoke(String caller, RecordRevocation request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, request.key(), request.id(), ACTION),
+        Call.of(caller, request.key(), request.id(), REVOKE_LOGIN),
         (_, _) -> {
           List<String> working = new ArrayList<>(request.fullIds());
           working.removeAll(revoked(request.fullIds()));
@@ -48,11 +49,8 @@ record LoginRevocations(ActionLog actions, ConsoleChanges changes) {
                 "LAST_LOGIN",
                 "this is the last login that can change anything; to replace it, run \"meshpay site build --new-login\"");
           }
-          actions.record(key(request.id()), caller, ACTION, "", 0, request.name());
+          actions.record(
+              REVOKE_LOGIN.key(request.id()), caller, REVOKE_LOGIN, "", 0, request.name());
         });
-  }
-
-  private static String key(String id) {
-    return ACTION + ":" + id;
   }
 }

@@ -2,10 +2,10 @@ package io.meshpay.site.accounts.admin;
 
 import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.bank.DebtorDetails;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodyJson;
 import io.meshpay.site.accounts.plan.OrganiserAccount;
@@ -23,9 +23,9 @@ record OrganiserAccountChanges(Custody site, ConsoleChanges changes) {
       throws SiteRefusal, LedgerException, IOException {
     String details = CustodyJson.MAPPER.writeValueAsString(checked(request.account()));
     return changes.once(
-        ConsoleChanges.Call.of(caller, request.key(), request, SiteAction.SET_BANK_ACCOUNT),
+        ConsoleChanges.Call.of(caller, request.key(), request, ActionKind.SET_BANK_ACCOUNT),
         (_, key) ->
-            site.actions().record(key, caller, SiteAction.SET_BANK_ACCOUNT, "", 0, details));
+            site.actions().record(key, caller, ActionKind.SET_BANK_ACCOUNT, "", 0, details));
   }
 
   private OrganiserAccount checked(PayoutRequest.BankAccount entered) {

@@ -2,11 +2,12 @@ package io.meshpay.site.accounts.admin;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.admin.ConsoleChanges.Call;
 import io.meshpay.site.accounts.custody.Custody;
@@ -75,12 +76,12 @@ record PayeeChanges(Custody site, ConsoleChanges changes) {
       return;
     }
     if (entered.equals(current) || (entered.paysCash() && current.paysCash())) {
-      String action = pending == null ? SiteAction.EDIT_STALL : SiteAction.CANCEL_PAYEE;
+      ActionKind action = pending == null ? ActionKind.EDIT_STALL : ActionKind.CANCEL_PAYEE;
       record(key, caller, action, stall.requestedSettings(), stall.with(entered).withPending(null));
     } else {
       entered.requirePayable(site.token().symbol());
       PendingPayee requested = new PendingPayee(entered.payeeName(), entered.iban(), caller);
-      record(key, caller, SiteAction.REQUEST_PAYEE, current, stall.withPending(requested));
+      record(key, caller, ActionKind.REQUEST_PAYEE, current, stall.withPending(requested));
     }
   }
 
@@ -106,7 +107,7 @@ record PayeeChanges(Custody site, ConsoleChanges changes) {
             till.caller(),
             request.key(),
             List.of(stallId, request.payeeName(), request.iban()),
-            SiteAction.CONFIRM_PAYEE),
+            ActionKind.CONFIRM_PAYEE),
         StallPayee.class,
         (state, key) -> {
           CustodialStall stall = state.stall(stallId);
@@ -122,9 +123,8 @@ record PayeeChanges(Custody site, ConsoleChanges changes) {
   }
 
   private boolean hasAdded(String organiser, Till till) throws LedgerException {
-    for (String action : List.of(SiteAction.ADD_STALL, SiteAction.ADD_TERMINAL)) {
-      for (SiteAction each :
-          site.actions().of(till.stall().id(), action, Long.MIN_VALUE, Long.MAX_VALUE)) {
+    for (ActionKind action : List.of(ActionKind.ADD_STALL, ActionKind.ADD_TERMINAL)) {
+      for (SiteAction each : site.actions().table().all(till.stall().id(), action)) {
         if (CustodialKeys.loginHash(site.keys().login(each.key()))
             .equals(till.terminal().loginHash())) {
           return isSamePerson(organiser, each.caller());
@@ -136,11 +136,11 @@ record PayeeChanges(Custody site, ConsoleChanges changes) {
 
   private void confirm(String key, String caller, CustodialStall stall) throws LedgerException {
     CustodialStall confirmed = stall.with(stall.requestedSettings()).withPending(null);
-    record(key, caller, SiteAction.CONFIRM_PAYEE, stall.settings(), confirmed);
+    record(key, caller, ActionKind.CONFIRM_PAYEE, stall.settings(), confirmed);
   }
 
   private void record(
-      String key, String caller, String action, StallSettings before, CustodialStall after)
+      String key, String caller, ActionKind action, StallSettings before, CustodialStall after)
       throws LedgerException {
     site.actions().change(key, caller, action, after, before.changesTo(after.requestedSettings()));
   }

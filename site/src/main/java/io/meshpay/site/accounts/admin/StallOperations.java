@@ -5,14 +5,15 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.bank.BankRecipient;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.action.ActionLog;
 import io.meshpay.site.accounts.action.PriceLists;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.admin.ConsoleChanges.Call;
@@ -96,9 +97,8 @@ public final class StallOperations {
   private Request.Done recordClockChange(String caller, RecordClockChange request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, /* key= */ null, request, "set-clock"),
-        (_, key) ->
-            actions.record(key, caller, "set-clock", "", 0, Long.toString(request.newMillis())));
+        Call.of(caller, /* key= */ null, request, ActionKind.SET_CLOCK),
+        (_, key) -> actions.record(key, caller, ActionKind.SET_CLOCK, "", 0, request.newMillis()));
   }
 
   private StallList stalls() throws LedgerException {
@@ -131,12 +131,13 @@ public final class StallOperations {
             requireNonNullElse(request.returnLimitUnits(), refundLimitUnits),
             town(request.town(), ""));
     Predicate<SiteAction> isOwn =
-        logged ->
-            logged.action().equals(SiteAction.ADD_STALL)
-                && logged.stall() != null
-                && logged.stall().planned().equals(settings);
+        logged -> {
+          CustodialStall added =
+              logged.kind() == ActionKind.ADD_STALL ? ActionLog.stallAfter(logged) : null;
+          return added != null && added.planned().equals(settings);
+        };
     return addLogin(
-        new Call(caller, request.key(), SiteAction.ADD_STALL, settings, isOwn),
+        new Call(caller, request.key(), ActionKind.ADD_STALL, settings, isOwn),
         (state, key) -> {
           if (state.hasSalesEnded()) {
             throw new SiteRefusal("SALES_ENDED", "sales have ended, so no stall can be added");
@@ -150,7 +151,7 @@ public final class StallOperations {
           CustodialStall stall = CustodialStall.create(site.keys(), id, Status.OPEN, settings);
           requireOwnName(stall, state);
           Terminal first = terminal(key, nextTerminalName(stall));
-          actions.change(key, caller, SiteAction.ADD_STALL, stall.with(first), "");
+          actions.change(key, caller, ActionKind.ADD_STALL, stall.with(first), "");
         });
   }
 
@@ -161,9 +162,9 @@ public final class StallOperations {
             caller,
             request.key(),
             request,
-            SiteAction.EDIT_STALL,
-            SiteAction.REQUEST_PAYEE,
-            SiteAction.CANCEL_PAYEE),
+            ActionKind.EDIT_STALL,
+            ActionKind.REQUEST_PAYEE,
+            ActionKind.CANCEL_PAYEE),
         Stall.class,
         (state, key) -> {
           CustodialStall known = state.stall(request.stallId());
@@ -177,7 +178,7 @@ public final class StallOperations {
             actions.change(
                 key,
                 caller,
-                SiteAction.EDIT_STALL,
+                ActionKind.EDIT_STALL,
                 stall,
                 known.settings().changesTo(stall.settings()));
           }
@@ -211,7 +212,7 @@ public final class StallOperations {
   private Stall confirmPayee(String caller, ConfirmPayee request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, request.key(), request, SiteAction.CONFIRM_PAYEE),
+        Call.of(caller, request.key(), request, ActionKind.CONFIRM_PAYEE),
         Stall.class,
         (state, key) ->
             payees.confirmInConsole(key, caller, state.stall(request.stallId()), request),
@@ -221,7 +222,7 @@ public final class StallOperations {
   private Stall revokeStall(String caller, RevokeStall request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, request.key(), request, SiteAction.REVOKE_STALL),
+        Call.of(caller, request.key(), request, ActionKind.REVOKE_STALL),
         Stall.class,
         (state, key) -> {
           CustodialStall known = state.stall(request.stallId());
@@ -231,7 +232,7 @@ public final class StallOperations {
                 "enter this stall's fee and payee first, so that it can be paid out");
           }
           if (known.status() != Status.REVOKED) {
-            actions.change(key, caller, SiteAction.REVOKE_STALL, known.with(Status.REVOKED), "");
+            actions.change(key, caller, ActionKind.REVOKE_STALL, known.with(Status.REVOKED));
           }
         },
         state -> describe(state.stall(request.stallId())));
@@ -246,7 +247,7 @@ public final class StallOperations {
       throws SiteRefusal, LedgerException, IOException {
     SiteJson.requireRange("position", request.position(), 0, SitePlan.PRODUCTS_MAX);
     return changes.once(
-        Call.of(caller, request.key(), request, PriceLists.ACTION),
+        Call.of(caller, request.key(), request, ActionKind.EDIT_PRICES),
         Prices.class,
         (state, _) -> editProduct(caller, state.stall(request.stallId()).id(), request),
         state -> prices(state, request.stallId()));
@@ -292,10 +293,9 @@ public final class StallOperations {
       throws SiteRefusal, LedgerException, IOException {
     Predicate<SiteAction> isOwn =
         logged ->
-            logged.action().equals(SiteAction.ADD_TERMINAL)
-                && logged.stallId().equals(request.stallId());
+            logged.kind() == ActionKind.ADD_TERMINAL && logged.stallId().equals(request.stallId());
     return addLogin(
-        new Call(caller, request.key(), SiteAction.ADD_TERMINAL, request, isOwn),
+        new Call(caller, request.key(), ActionKind.ADD_TERMINAL, request, isOwn),
         (state, key) -> {
           CustodialStall stall = state.stall(request.stallId());
           requireRoomForTill(stall);
@@ -303,7 +303,7 @@ public final class StallOperations {
               StallName.normalize(
                   requireNonNullElse(request.name(), nextTerminalName(stall)), "till name");
           actions.change(
-              key, caller, SiteAction.ADD_TERMINAL, stall.with(terminal(key, name)), name);
+              key, caller, ActionKind.ADD_TERMINAL, stall.with(terminal(key, name)), name);
         });
   }
 
@@ -340,7 +340,7 @@ public final class StallOperations {
   private Stall revokeTerminal(String caller, RevokeTerminal request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, request.key(), request, SiteAction.REVOKE_TERMINAL),
+        Call.of(caller, request.key(), request, ActionKind.REVOKE_TERMINAL),
         Stall.class,
         (state, key) -> {
           Till till = till(state, request.terminalId());
@@ -349,7 +349,7 @@ public final class StallOperations {
             actions.change(
                 key,
                 caller,
-                SiteAction.REVOKE_TERMINAL,
+                ActionKind.REVOKE_TERMINAL,
                 till.stall().with(terminal.revoke()),
                 terminal.name());
           }
@@ -368,13 +368,13 @@ public final class StallOperations {
   private SalesState endSales(String caller, EndSales request)
       throws SiteRefusal, LedgerException, IOException {
     boolean isEnding = requireNonNullElse(request.ended(), true);
-    String action = isEnding ? SiteAction.END_SALES : SiteAction.RESUME_SALES;
+    ActionKind action = isEnding ? ActionKind.END_SALES : ActionKind.RESUME_SALES;
     return changes.once(
         Call.of(caller, request.key(), request, action),
         SalesState.class,
         (state, key) -> {
           if (isEnding != state.hasSalesEnded()) {
-            actions.record(key, caller, action, "", 0, isEnding ? SiteAction.RETURNS_CONTINUE : "");
+            actions.record(key, caller, action, "", 0);
           }
         },
         state -> new SalesState(state.hasSalesEnded()));
@@ -383,12 +383,12 @@ public final class StallOperations {
   private Request.Done endReturns(String caller, StallRequest.EndReturns request)
       throws SiteRefusal, LedgerException, IOException {
     boolean isEnding = requireNonNullElse(request.ended(), true);
-    String action = isEnding ? SiteAction.END_RETURNS : SiteAction.RESUME_RETURNS;
+    ActionKind action = isEnding ? ActionKind.END_RETURNS : ActionKind.RESUME_RETURNS;
     return changes.once(
         Call.of(caller, request.key(), request, action),
         (state, key) -> {
           if (isEnding != state.returns().hasEnded()) {
-            actions.record(key, caller, action, "", 0, "");
+            actions.record(key, caller, action, "", 0);
           }
         });
   }
@@ -396,11 +396,11 @@ public final class StallOperations {
   private RestoreState confirmRestore(String caller, ConfirmRestore request)
       throws SiteRefusal, LedgerException, IOException {
     return changes.once(
-        Call.of(caller, request.key(), request, SiteAction.CONFIRM_RESTORE),
+        Call.of(caller, request.key(), request, ActionKind.CONFIRM_RESTORE),
         RestoreState.class,
         (state, key) -> {
           if (state.isRestoreUnconfirmed()) {
-            actions.record(key, caller, SiteAction.CONFIRM_RESTORE, "", 0, "");
+            actions.record(key, caller, ActionKind.CONFIRM_RESTORE, "", 0);
           }
         },
         state -> new RestoreState(state.isRestoreUnconfirmed()));

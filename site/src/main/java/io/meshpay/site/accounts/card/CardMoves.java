@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.card;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.KeptWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.Request;
@@ -56,7 +57,7 @@ public record CardMoves(Custody site, CardFunds funds) {
       throws SiteRefusal, LedgerException, IOException {
     return withdrawAll(
         request,
-        "pay-out-card",
+        ActionKind.PAY_OUT_CARD,
         () -> VisitorWithdrawals.requirePayable(site, request.recipient()));
   }
 
@@ -71,15 +72,15 @@ public record CardMoves(Custody site, CardFunds funds) {
             request.pin(),
             KeptWithdrawal.DONATION.recipient(),
             request.attempt()),
-        "donate-card",
+        ActionKind.DONATE_CARD,
         site::requireFinalized);
   }
 
   private MovedBalance withdrawAll(
-      DeskCardRequest.Holder.CardPayout request, String action, Precondition precondition)
+      DeskCardRequest.Holder.CardPayout request, ActionKind action, Precondition precondition)
       throws SiteRefusal, LedgerException, IOException {
     String serial = site.cards().register(request.card()).serial();
-    String key = action + ":" + serial + ":" + request.key();
+    String key = action.key(serial, request.key());
     // With the recipient in the order's id, a repeat cannot confirm a payout to another account.
     String requestId = key + ":" + request.recipient();
     Requests.Key attempt = attempt(serial, request.attempt(), request.key());
@@ -165,7 +166,7 @@ public record CardMoves(Custody site, CardFunds funds) {
       String caller,
       Authorization authorization)
       throws SiteRefusal, LedgerException, IOException {
-    String key = "move-card:" + serial + ":" + requestKey;
+    String key = ActionKind.MOVE_CARD.key(serial, requestKey);
     return signOrRefuse(
         serial,
         key,
@@ -186,7 +187,7 @@ public record CardMoves(Custody site, CardFunds funds) {
                 "NOT_A_VISITOR", "this is not the address of a visitor's wallet; scan the wallet");
           }
           long units = wholeBalance(account);
-          site.cards().record(key, caller, "move-card", serial, units);
+          site.cards().record(key, caller, ActionKind.MOVE_CARD, serial, units);
           return new MovedBalance(account.transfer(orderId, caller, wallet, units).amount(), false);
         });
   }
@@ -201,7 +202,7 @@ public record CardMoves(Custody site, CardFunds funds) {
     long number = request.sequenceNumber();
     long units = request.units();
     String recipient = request.recipient();
-    String key = "withdraw-card:%s:%d:%d:%s".formatted(serial, number, units, recipient);
+    String key = ActionKind.WITHDRAW_CARD.key(serial, number, units, recipient);
     return signOrRefuse(
         serial,
         key,
@@ -214,7 +215,7 @@ public record CardMoves(Custody site, CardFunds funds) {
           if (number == account.nextSequenceNumber()) {
             var _ = site.cards().cashable(serial);
             funds.requireBalance(account, units);
-            site.cards().record(key, caller, "withdraw-card", serial, units);
+            site.cards().record(key, caller, ActionKind.WITHDRAW_CARD, serial, units);
             var _ = account.withdrawInClear(key, units, recipient);
           }
           return new Request.Done();

@@ -1,5 +1,8 @@
 package io.meshpay.site.accounts.card;
 
+import static io.meshpay.gateway.ledger.ActionKind.EMPTY_CREW;
+import static io.meshpay.gateway.ledger.ActionKind.FUND_CREW;
+
 import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
@@ -9,6 +12,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -17,7 +21,6 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.action.CustodialCard;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts;
 import io.meshpay.site.accounts.custody.Custody;
@@ -57,8 +60,6 @@ import org.slf4j.LoggerFactory;
 public record CrewCards(
     Custody site, CustodialAccounts.SigningGuard guard, Runnable onCreditBooked) {
   private static final Logger LOG = LoggerFactory.getLogger(CrewCards.class);
-  private static final String FUND = "fund-crew";
-  private static final String EMPTY = "empty-crew";
 
   /** Serves the operations, after it has identified the credits that a restore has recovered. */
   public void register(SiteOperations operations) throws LedgerException {
@@ -77,7 +78,7 @@ public record CrewCards(
   private CrewChange fund(String caller, FundCrew request)
       throws SiteRefusal, LedgerException, IOException {
     CrewRange range = new CrewRange(request.first(), request.last());
-    String key = FUND + ":" + request.key();
+    String key = FUND_CREW.key(request.key());
     Requests.Preparation<CrewChange> preparation =
         _ -> {
           guard.check();
@@ -87,13 +88,14 @@ public record CrewCards(
             requireFundable(range, request.units());
           }
           return () -> {
-            site.actions().record(key, caller, FUND, "", request.units(), fundingDetails(range));
+            site.actions().record(key, caller, FUND_CREW, "", request.units(), rangesToFund(range));
             SiteAction funding = Objects.requireNonNull(site.actions().find(key));
             int cards = ledger().book(credits(funding), Channel.AID, Posting.CREW).size();
             return new CrewChange(cards, cards * funding.units());
           };
         };
-    CrewChange change = decide(Requests.Key.of(request.key(), caller, FUND, request), preparation);
+    CrewChange change =
+        decide(Requests.Key.of(request.key(), caller, FUND_CREW.text(), request), preparation);
     onCreditBooked.run();
     return change;
   }
@@ -125,17 +127,17 @@ public record CrewCards(
    * Names exactly the cards to fund, such as {@code 1-40, 43-50}. A replay must not work them out
    * again, because the restore may have lost a replacement.
    */
-  private String fundingDetails(CrewRange range) throws LedgerException {
+  private List<String> rangesToFund(CrewRange range) throws LedgerException {
     Set<String> holders = holders(range);
     return range
         .filter(number -> holders.contains(CardCode.crew(site.keys(), number).serial()))
         .stream()
         .map(CrewRange::text)
-        .collect(Collectors.joining(", "));
+        .toList();
   }
 
   private static Stream<CrewRange> fundedRanges(SiteAction funding) {
-    return Stream.of(funding.details().split(", ", -1)).map(CrewRange::parse);
+    return funding.detailValues().stream().map(CrewRange::parse);
   }
 
   /** A credit to a replaced card reaches its successor when that is next used. */
@@ -182,7 +184,7 @@ public record CrewCards(
   private CrewChange empty(String caller, EmptyCrew request)
       throws SiteRefusal, LedgerException, IOException {
     CrewRange range = new CrewRange(request.first(), request.last());
-    String key = EMPTY + ":" + request.key();
+    String key = EMPTY_CREW.key(request.key());
     Requests.Preparation<CrewChange> preparation =
         _ -> {
           site.requireFinalized();
@@ -191,7 +193,7 @@ public record CrewCards(
             requireEmptiable(range);
           }
           // The entry comes first, because the gateway finishes an interrupted order by itself.
-          site.actions().record(key, caller, EMPTY, "", 0, range.text());
+          site.actions().record(key, caller, EMPTY_CREW, "", 0, range.text());
           List<Long> amounts = new ArrayList<>();
           for (String holder : holders(range)) {
             long units = 0;
@@ -203,7 +205,7 @@ public record CrewCards(
           amounts.removeIf(each -> each == 0);
           return () -> new CrewChange(amounts.size(), amounts.stream().reduce(0L, Long::sum));
         };
-    return decide(Requests.Key.of(request.key(), caller, EMPTY, request), preparation);
+    return decide(Requests.Key.of(request.key(), caller, EMPTY_CREW.text(), request), preparation);
   }
 
   /** Refuses a range whose only money is on cards that cannot sign, and names those. */
@@ -379,7 +381,7 @@ public record CrewCards(
   }
 
   private List<SiteAction> fundings() throws LedgerException {
-    return site.actions().of("", FUND, Long.MIN_VALUE, Long.MAX_VALUE);
+    return site.actions().table().all("", FUND_CREW);
   }
 
   private String address(String serial) {

@@ -1,8 +1,10 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LedgerSchema;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -15,7 +17,6 @@ import io.meshpay.site.accounts.access.CardRegistry;
 import io.meshpay.site.accounts.access.TillLogins;
 import io.meshpay.site.accounts.action.ActionLog;
 import io.meshpay.site.accounts.action.PlanImport;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -110,14 +111,13 @@ public final class Custody implements AutoCloseable {
   /** The batch is in the action log before anybody has its keys, so they can be derived again. */
   public DeskNodeRequest.VoucherSecret vouchers(DeskNodeRequest.Vouchers request)
       throws SiteRefusal, LedgerException {
-    String key = "vouchers:" + request.batch();
-    String details =
-        "%s: %d × %s".formatted(request.batch(), request.count(), token().format(request.units()));
+    String key = ActionKind.VOUCHERS.key(request.batch());
+    Object[] details = {request.batch(), request.count(), token().format(request.units())};
     if (!request.isKnown()) {
-      site.actions().record(key, SiteAction.GATEWAY, "vouchers", "", 0, details);
+      site.actions().record(key, SiteAction.GATEWAY, ActionKind.VOUCHERS, "", 0, details);
     }
     SiteAction recorded = site.actions().find(key);
-    if (recorded == null || !recorded.details().equals(details)) {
+    if (recorded == null || !recorded.hasDetails(details)) {
       throw new SiteRefusal(
           "UNKNOWN_BATCH", "no batch has this id, count and amount; see the log in the console");
     }

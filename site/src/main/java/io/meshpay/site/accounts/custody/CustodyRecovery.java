@@ -1,11 +1,12 @@
 package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.action.ActionLog;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -61,7 +62,7 @@ final class CustodyRecovery implements AutoCloseable {
 
   /** Records a restore, after which every account is checked for lost orders. */
   private void markRestored() throws LedgerException {
-    actions.record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
+    actions.record(SiteAction.GATEWAY, ActionKind.RESTORE, "");
   }
 
   /**
@@ -100,9 +101,8 @@ final class CustodyRecovery implements AutoCloseable {
               StallSettings unknown = StallSettings.named("Recovered stall " + number);
               actions.change(
                   SiteAction.GATEWAY,
-                  SiteAction.RECOVER_STALL,
-                  CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown),
-                  "");
+                  ActionKind.RECOVER_STALL,
+                  CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown));
               return true;
             });
   }

@@ -1,14 +1,16 @@
 package io.meshpay.site.accounts.custody;
 
+import static io.meshpay.gateway.ledger.ActionKind.REFUND;
+
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.CupDepositId;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Outbox.Kind;
 import io.meshpay.site.accounts.custody.Outbox.Origin;
 import io.meshpay.site.accounts.key.CustodialKeys;
@@ -27,7 +29,7 @@ record OrderBookkeeper(CustodyContext site, String name) {
     long nowMillis = site.ledger().clock().stamp();
     SiteAction logged = loggedRefund(order);
     if (logged != null) {
-      Kind kind = kind(order, logged.action().equals(SiteAction.REFUND));
+      Kind kind = kind(order, logged.kind() == REFUND);
       return new Origin(logged.caller(), kind, Math.min(logged.atMillis(), nowMillis));
     }
     if (caller != null) {
@@ -43,7 +45,7 @@ record OrderBookkeeper(CustodyContext site, String name) {
   }
 
   private @Nullable SiteAction loggedRefund(Order order) throws LedgerException {
-    return isRefund(order) ? site.actions().find(order.orderId().toString()) : null;
+    return isRefund(order) ? site.actions().find(REFUND.key(order.orderId())) : null;
   }
 
   /** An automatic refund is not limited. It has its own action in the log, before it is signed. */
@@ -95,16 +97,10 @@ record OrderBookkeeper(CustodyContext site, String name) {
     }
     if (isRefund(order)) {
       String caller = site.outbox().caller(name, order);
-      String details = CupDepositId.marks(order) ? "deposits" : "";
+      String key = REFUND.key(order.orderId());
       String stallId = name.substring(CustodialKeys.STALL_PREFIX.length());
       site.actions()
-          .record(
-              order.orderId().toString(),
-              caller,
-              SiteAction.REFUND,
-              stallId,
-              order.amount(),
-              details);
+          .record(key, caller, REFUND, stallId, order.amount(), CupDepositId.marks(order));
     }
   }
 }

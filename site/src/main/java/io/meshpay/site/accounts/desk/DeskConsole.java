@@ -1,8 +1,13 @@
 package io.meshpay.site.accounts.desk;
 
+import static io.meshpay.gateway.ledger.ActionKind.COUNT_DRAWER;
+import static io.meshpay.gateway.ledger.ActionKind.MOVE_CASH;
+
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.api.LoginCodes;
@@ -15,7 +20,6 @@ import io.meshpay.site.contract.DrawerRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -97,8 +101,8 @@ record DeskConsole(DeskLedger desk, String token) {
       TransactionRunner.Decision<CashierLogin, SiteRefusal> login)
       throws SiteRefusal, LedgerException, IOException {
     DeskEntry draft = new EntryDraft(kind, key, cashier).units(units).organiser(caller).build();
-    String action = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    var _ = desk.perform(draft, _ -> () -> log(desk.add(draft, 0, login.run(), false), action, ""));
+    ActionKind action = ActionKind.valueOf(kind.name());
+    var _ = desk.perform(draft, _ -> () -> log(desk.add(draft, 0, login.run(), false), action));
   }
 
   ShiftTotals moveCash(String caller, DrawerRequest.MoveCash request)
@@ -111,12 +115,7 @@ record DeskConsole(DeskLedger desk, String token) {
             .sequenceNumber(Objects.requireNonNullElse(request.shift(), 0L))
             .organiser(caller)
             .build();
-    String direction =
-        switch (request.direction()) {
-          case FLOAT -> "float";
-          case FROM_SAFE -> "fromSafe";
-          case TO_SAFE -> "toSafe";
-        };
+
     return changeDrawer(
         draft,
         () -> {
@@ -127,7 +126,7 @@ record DeskConsole(DeskLedger desk, String token) {
                 "EXCEEDS_DRAWER",
                 "the drawer should hold less than that; check the amount, or record its float first");
           }
-          return log(desk.add(draft, shift, null, false), "move-cash", direction);
+          return log(desk.add(draft, shift, null, false), MOVE_CASH, request.direction());
         });
   }
 
@@ -143,8 +142,7 @@ record DeskConsole(DeskLedger desk, String token) {
             .build();
     return changeDrawer(
         draft,
-        () ->
-            log(desk.add(draft, shift(cashier, request.shift()), null, false), "count-drawer", ""));
+        () -> log(desk.add(draft, shift(cashier, request.shift()), null, false), COUNT_DRAWER));
   }
 
   /** Returns the shift that a request names, or else the open one. */
@@ -166,18 +164,14 @@ record DeskConsole(DeskLedger desk, String token) {
     return desk.drawers().totals(record.entry().cashier(), token, record.shift());
   }
 
-  private DeskRecord log(DeskRecord record, String action, String details) throws LedgerException {
+  private DeskRecord log(DeskRecord record, ActionKind kind, Object... details)
+      throws LedgerException {
     DeskEntry entry = record.entry();
     long units = Objects.requireNonNullElse(entry.countedUnits(), entry.units());
-    desk.log(
-        new ActionTable.Action(
-            action + ":" + entry.key(),
-            Objects.requireNonNullElse(entry.organiser(), ""),
-            action,
-            DeskLedger.SUBJECT_PREFIX + entry.cashier(),
-            units,
-            details),
-        entry.atMillis());
+    String key = kind.key(entry.key());
+    String caller = Objects.requireNonNullElse(entry.organiser(), "");
+    String subject = SiteAction.cashierSubject(entry.cashier());
+    desk.log(new ActionTable.Action(key, caller, kind, subject, units, details), entry.atMillis());
     return record;
   }
 

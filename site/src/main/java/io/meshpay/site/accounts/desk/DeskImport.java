@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.desk;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
@@ -10,6 +11,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -102,10 +104,10 @@ record DeskImport(DeskLedger desk) {
       adoptReleased(each, added);
     }
     for (DeskNodeRequest.NodeAction each : files.actions()) {
-      String subject = each.subject().isEmpty() ? "" : DeskLedger.SUBJECT_PREFIX + each.subject();
+      String subject = each.subject().isEmpty() ? "" : SiteAction.cashierSubject(each.subject());
       desk.log(
           new ActionTable.Action(
-              each.action() + ":" + each.key(),
+              ActionKind.OTHER.key(each.action(), each.key()),
               each.caller(),
               each.action(),
               subject,
@@ -201,7 +203,7 @@ record DeskImport(DeskLedger desk) {
             }
           }
           desk.log(
-              new ActionTable.Action(LoginCodes.newCode(), caller, "replay-desk", "", 0, ""),
+              new ActionTable.Action(LoginCodes.newCode(), caller, ActionKind.REPLAY_DESK, "", 0),
               desk.site().clock().wallMillis());
           return new DeskReplay(Math.toIntExact(desk.tables().countTopUps()), cashOuts, problems);
         });

@@ -26,9 +26,6 @@ record DeskLedger(SiteLedger site, LogCopy copy) {
   /** A cashier's limit bounds their top-ups in any period of this length. */
   static final long LIMIT_MILLIS = TimeUnit.HOURS.toMillis(24);
 
-  /** What precedes a cashier's name in the action log, where other entries have a stall's id. */
-  static final String SUBJECT_PREFIX = "cashier:";
-
   DeskTables tables() {
     return new DeskTables(site.transactions());
   }

@@ -1,14 +1,16 @@
 package io.meshpay.site.accounts.payout;
 
+import static io.meshpay.gateway.ledger.ActionKind.PAY_CASH;
+
 import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.text.SavedText;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import java.util.Objects;
@@ -40,14 +42,9 @@ record CashPayouts(Custody site, PrimaryLedger ledger) {
     }
     Payer payer = payer(key, caller);
     if (ledger.payouts().reserve(payout.id(), payer)) {
+      String actionKey = ManualPayouts.cashActionKey(stall.id(), payout);
       site.actions()
-          .record(
-              ManualPayouts.cashActionKey(stall.id(), payout),
-              caller,
-              "pay-cash",
-              stall.id(),
-              period.payoutUnits(),
-              "#" + period.number());
+          .record(actionKey, caller, PAY_CASH, stall.id(), period.payoutUnits(), period.number());
       return true;
     }
     BookedWithdrawal now = Objects.requireNonNull(ledger.withdrawals().find(payout.id()));

@@ -1,9 +1,11 @@
 package io.meshpay.site.accounts.payout;
 
+import static io.meshpay.gateway.ledger.ActionKind.SETTLE;
+
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteRefusal;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.StallPeriods;
@@ -60,7 +62,7 @@ record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits
    */
   Optional<PayoutPeriod> settle(String stallId, String key, String caller)
       throws SiteRefusal, LedgerException, IOException {
-    Requests.Key request = Requests.Key.of("settle:" + key + ":" + stallId, caller, "settle");
+    Requests.Key request = Requests.Key.of(SETTLE.key(key, stallId), caller, "settle");
     return site.accounts().withStall(stallId, account -> settle(stallId, account, request));
   }
 
@@ -97,12 +99,12 @@ record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits
   private Decided decideOnce(StallStatement before, CustodialAccount account, Requests.Key key)
       throws SiteRefusal, LedgerException {
     SiteAction earlier = site.actions().find(key.key());
-    if (earlier == null || earlier.details().equals(label(before.next()))) {
+    if (earlier == null || earlier.hasDetails(before.next().number())) {
       return decide(before, account, key);
     }
     return new Decided(
         before.settled().stream()
-            .filter(each -> label(each).equals(earlier.details()))
+            .filter(each -> earlier.hasDetails(each.number()))
             .mapToInt(PayoutPeriod::number)
             .findFirst()
             .orElse(0));
@@ -132,12 +134,7 @@ record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits
             period.payoutUnits(),
             stall.payee().recipient());
     site.actions()
-        .record(key.key(), key.caller(), "settle", stall.id(), period.payoutUnits(), label(period));
+        .record(key.key(), key.caller(), SETTLE, stall.id(), period.payoutUnits(), period.number());
     return new Decided(period.number());
-  }
-
-  /** Returns the details of a period's entries in the action log. */
-  static String label(PayoutPeriod period) {
-    return "#" + period.number();
   }
 }

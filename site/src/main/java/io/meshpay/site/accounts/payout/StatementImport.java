@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.payout;
 
+import static io.meshpay.gateway.ledger.ActionKind.IMPORT_STATEMENT;
+
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.bank.WaitingList;
@@ -17,7 +19,6 @@ import io.meshpay.site.contract.PayoutRequest.ImportStatement;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Books a bank statement that the treasurer has uploaded in the console. */
@@ -64,8 +65,7 @@ record StatementImport(Custody site) {
       }
     }
     if (topUps + found.paid().size() + found.returned().size() > 0) {
-      site.actions()
-          .record(UUID.randomUUID().toString(), caller, "import-statement", "", units, "");
+      site.actions().record(IMPORT_STATEMENT.key(), caller, IMPORT_STATEMENT, "", units);
     }
     WaitingList list = BankOperations.bookings(site).list();
     List<String> warnings = List.copyOf(problems);

@@ -1,14 +1,18 @@
 package io.meshpay.site.accounts.payout;
 
+import static io.meshpay.gateway.ledger.ActionKind.BOOK_UNCLAIMED;
+import static io.meshpay.gateway.ledger.ActionKind.REVERSE_UNCLAIMED;
+
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.value.Digest;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.card.CrewCards;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.sales.MoneySummary;
@@ -35,13 +39,11 @@ import java.util.Objects;
  * </ul>
  */
 public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew) {
-  private static final String BOOK = "book-unclaimed";
-  private static final String REVERSE = "reverse-unclaimed";
 
   /** Serves the operations, after it has posted what a restored ledger has forgotten. */
   public void register(SiteOperations operations) throws LedgerException {
-    for (String action : List.of(BOOK, REVERSE)) {
-      for (SiteAction each : site.actions().of("", action, Long.MIN_VALUE, Long.MAX_VALUE)) {
+    for (ActionKind kind : List.of(BOOK_UNCLAIMED, REVERSE_UNCLAIMED)) {
+      for (SiteAction each : site.actions().table().all("", kind)) {
         post(each);
       }
     }
@@ -62,7 +64,7 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
 
   private Request.Done book(String caller, BookUnclaimed request)
       throws SiteRefusal, LedgerException, IOException {
-    String key = BOOK + ":" + request.key();
+    String key = BOOK_UNCLAIMED.key(request.key());
     Requests.Preparation<Request.Done> preparation =
         _ -> {
           if (site.actions().find(key) != null) {
@@ -73,15 +75,14 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
           }
           return () -> {
             long units = request.units() - bookedUnits();
-            site.actions().record(key, caller, units < 0 ? REVERSE : BOOK, "", Math.abs(units), "");
+            ActionKind kind = units < 0 ? REVERSE_UNCLAIMED : BOOK_UNCLAIMED;
+            site.actions().record(key, caller, kind, "", Math.abs(units));
             post(Objects.requireNonNull(site.actions().find(key)));
             return new Request.Done();
           };
         };
-    return site.requests()
-        .prepareAndDecide(
-            Requests.Key.of(request.key(), caller, BOOK, request), Request.Done.class, preparation)
-        .reply();
+    Requests.Key repeat = Requests.Key.of(request.key(), caller, BOOK_UNCLAIMED.text(), request);
+    return site.requests().prepareAndDecide(repeat, Request.Done.class, preparation).reply();
   }
 
   private void requireUnclaimed(long units) throws SiteRefusal, LedgerException, IOException {
@@ -140,7 +141,7 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
             Posting.WRITTEN_OFF,
             Posting.UNCLAIMED,
             site.token().symbol(),
-            booking.action().equals(BOOK) ? booking.units() : -booking.units(),
+            booking.kind() == BOOK_UNCLAIMED ? booking.units() : -booking.units(),
             booking.atMillis());
     journal().postOnce(posting, Digest.sha256(StandardCharsets.UTF_8.encode(booking.key())));
   }

@@ -1,20 +1,23 @@
 package io.meshpay.site.accounts.payout;
 
+import static io.meshpay.gateway.ledger.ActionKind.PAY_WITHDRAWAL;
+
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
+import io.meshpay.gateway.ledger.ActionKind.PayoutKey;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout.Payer;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.PayoutMethod;
 import io.meshpay.site.contract.PayoutRequest.Proof;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * in the action log, and so outlives a restore.
  */
 record VisitorPayouts(Custody site, BankOrders orders) {
-  private static final String ACTION = "pay-withdrawal";
 
   /** Returns what must be shown for a withdrawal; null if it cannot be paid in this way. */
   static @Nullable Proof proofOf(Due due, BankOrders orders) throws LedgerException {
@@ -63,9 +65,9 @@ record VisitorPayouts(Custody site, BankOrders orders) {
       throw SiteRefusal.ofProof(
           "WRONG_PROOF", "this pickup code or card belongs to another withdrawal; pay nothing");
     }
-    String method = request.method().name().toLowerCase(Locale.ROOT);
-    String key = ACTION + ":" + booked.withdrawal().account() + ":" + request.number();
-    long earlier = manualTransfers(booked);
+    PayoutMethod method = request.method();
+    var key =
+        new PayoutKey(booked.withdrawal().account(), request.number(), manualTransfers(booked));
     if (needed == null
         || !orders.ledger().payouts().reserve(booked.id(), payer(method, request.key(), caller))) {
       throw new SiteRefusal(
@@ -73,29 +75,19 @@ record VisitorPayouts(Custody site, BankOrders orders) {
           "pay nothing: this withdrawal is paid or on hold, or is paid in another way");
     }
     site.actions()
-        .record(
-            earlier == 0 ? key : key + ":" + earlier,
-            caller,
-            ACTION,
-            "",
-            booked.withdrawal().amount(),
-            method);
+        .record(key.text(), caller, PAY_WITHDRAWAL, "", booked.withdrawal().amount(), method);
     return new PayoutRequest.PaidWithdrawal(
         booked.withdrawal().amount(), request.method(), orders.clockMillis().getAsLong(), false);
   }
 
   /** Records the payouts that the action log shows and a restored ledger has forgotten. */
   void recover() throws LedgerException {
-    for (SiteAction each : site.actions().of("", ACTION, Long.MIN_VALUE, Long.MAX_VALUE)) {
-      String[] key = each.key().split(":", -1);
-      BookedWithdrawal booked = orders.ledger().withdrawals().find(key[1], Long.parseLong(key[2]));
-      long earlier = key.length > 3 ? Long.parseLong(key[3]) : 0;
-      if (booked != null && booked.isUnpaid() && manualTransfers(booked) <= earlier) {
-        var _ =
-            orders
-                .ledger()
-                .payouts()
-                .record(booked.id(), payer(each.details(), "restored", each.caller()));
+    for (SiteAction each : site.actions().table().all("", PAY_WITHDRAWAL)) {
+      PayoutKey key = PayoutKey.of(each);
+      BookedWithdrawal booked = orders.ledger().withdrawals().find(key.account(), key.number());
+      if (booked != null && booked.isUnpaid() && manualTransfers(booked) <= key.earlier()) {
+        Payer payer = payer(each.detail(PayoutMethod.class), "restored", each.caller());
+        var _ = orders.ledger().payouts().record(booked.id(), payer);
       }
     }
   }
@@ -107,9 +99,10 @@ record VisitorPayouts(Custody site, BankOrders orders) {
         .count();
   }
 
-  private static Payer payer(String method, String key, String caller) {
+  private static Payer payer(PayoutMethod method, String key, String caller) {
     Payer safe = CashPayouts.payer(key, caller);
-    return method.equals("cash") ? safe : new Payer(Channel.BANK, safe.caller(), "by hand:" + key);
+    boolean isCash = method == PayoutMethod.CASH;
+    return isCash ? safe : new Payer(Channel.BANK, safe.caller(), "by hand:" + key);
   }
 
   private boolean isProven(Proof needed, WithdrawalRecord withdrawal, String proof) {

@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.payout;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Channel;
@@ -41,8 +42,8 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
   /** Records a held withdrawal as paid, or releases it. Call it in a transaction. */
   HeldWithdrawal end(String key, String caller, String account, long number, Finding finding)
       throws SiteRefusal, LedgerException {
-    String action = finding == Finding.UNPAID ? "hold-release" : "hold-paid";
-    String actionKey = action + ":" + key;
+    ActionKind kind = finding == Finding.UNPAID ? ActionKind.HOLD_RELEASE : ActionKind.HOLD_PAID;
+    String actionKey = kind.key(key);
     Due held = find(account, number);
     BookedWithdrawal booked = held.withdrawal();
     // The log outlives a restore, which may have put the withdrawal on hold again after it was
@@ -67,14 +68,9 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
     } else if (finding == Finding.PAID_ON_TERMINAL) {
       requireRefundable(held);
     }
+    String stall = held.payee() == null ? "" : held.payee().stall();
     site.actions()
-        .record(
-            actionKey,
-            caller,
-            action,
-            held.payee() == null ? "" : held.payee().stall(),
-            booked.withdrawal().amount(),
-            "#" + booked.id());
+        .record(actionKey, caller, kind, stall, booked.withdrawal().amount(), booked.id());
     var _ =
         switch (isReversed ? Finding.PAID_ON_TERMINAL : finding) {
           case UNPAID -> withdrawals.release(booked.id());

@@ -1,6 +1,7 @@
 package io.meshpay.site.accounts.refund;
 
-import static io.meshpay.site.accounts.action.SiteAction.GATEWAY;
+import static io.meshpay.gateway.ledger.ActionKind.AUTO_REFUND;
+import static io.meshpay.gateway.ledger.SiteAction.GATEWAY;
 
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -48,8 +49,6 @@ import java.util.stream.IntStream;
 public final class AutomaticRefunds {
   /** The pause between two rounds of a running gateway. */
   public static final long ROUND_MILLIS = 1_000;
-
-  private static final String ACTION = "auto-refund";
 
   /** A round holds the stall's account, for which its tills wait. */
   private static final int REFUNDS_PER_ROUND_MAX = 20;
@@ -181,7 +180,8 @@ public final class AutomaticRefunds {
     UUID orderId = RefundId.of(entry.payment(), number.getAsInt());
     String paymentNumber = entry.payment().orderId().toString().substring(0, 8);
     // The entry comes first, because the gateway finishes an interrupted order by itself.
-    site.actions().record(orderId.toString(), GATEWAY, ACTION, stall.id(), units, paymentNumber);
+    site.actions()
+        .record(AUTO_REFUND.key(orderId), GATEWAY, AUTO_REFUND, stall.id(), units, paymentNumber);
     var _ = account.transfer(orderId, GATEWAY, entry.payment().sender(), units);
   }
 

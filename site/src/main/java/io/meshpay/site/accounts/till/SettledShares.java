@@ -1,8 +1,10 @@
 package io.meshpay.site.accounts.till;
 
+import static io.meshpay.gateway.ledger.ActionKind.SETTLE_SHARES;
+
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.site.accounts.action.ActionLog;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.plan.CustodyJson;
 import io.meshpay.site.accounts.sales.index.StallShares;
 import java.util.Comparator;
@@ -16,8 +18,6 @@ import java.util.TreeMap;
 public record SettledShares(long settledUnits, long tipUnits, long basketUnits, long baskets) {
   public static final SettledShares NONE = new SettledShares(0, 0, 0, 0);
 
-  private static final String ACTION = "settle-shares";
-
   public static SettledShares of(StallShares shares) {
     return shares.settledUnits() == 0 && shares.tipUnits() == 0 && shares.basketUnits() == 0
         ? NONE
@@ -30,14 +30,14 @@ public record SettledShares(long settledUnits, long tipUnits, long basketUnits, 
       throws LedgerException {
     NavigableMap<Integer, SettledShares> byPeriod = new TreeMap<>();
     byPeriod.put(0, NONE);
-    actions.of(stallId, ACTION, Long.MIN_VALUE, Long.MAX_VALUE).stream()
+    actions.table().all(stallId, SETTLE_SHARES).stream()
         .sorted(Comparator.comparingLong(SiteAction::id))
-        .map(each -> each.details().split(" ", 2))
+        .map(SiteAction::detailValues)
         .forEach(
             parts ->
                 byPeriod.put(
-                    Integer.valueOf(parts[0]),
-                    CustodyJson.MAPPER.readValue(parts[1], SettledShares.class)));
+                    Integer.valueOf(parts.get(0)),
+                    CustodyJson.MAPPER.readValue(parts.get(1), SettledShares.class)));
     return byPeriod;
   }
 
@@ -45,8 +45,8 @@ public record SettledShares(long settledUnits, long tipUnits, long basketUnits, 
   public void record(ActionLog actions, String caller, String stallId, int period)
       throws LedgerException {
     if (!equals(read(actions, stallId).lastEntry().getValue())) {
-      String details = period + " " + CustodyJson.MAPPER.writeValueAsString(this);
-      actions.record(caller, ACTION, stallId, details);
+      String json = CustodyJson.MAPPER.writeValueAsString(this);
+      actions.record(caller, SETTLE_SHARES, stallId, period, json);
     }
   }
 }

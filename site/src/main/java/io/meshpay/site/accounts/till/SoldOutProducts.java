@@ -1,10 +1,12 @@
 package io.meshpay.site.accounts.till;
 
+import static io.meshpay.gateway.ledger.ActionKind.SOLD_OUT;
+
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.action.PriceLists;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
@@ -21,11 +23,9 @@ record SoldOutProducts(Custody site, PriceLists prices) {
   /** Keeps a till from filling the action log. */
   static final int CHANGES_PER_HOUR_MAX = 200;
 
-  private static final String ACTION = "sold-out";
-
   List<String> of(String stallId) throws LedgerException {
-    SiteAction last = site.actions().last(stallId, ACTION);
-    return last == null ? List.of() : last.details().lines().toList();
+    SiteAction last = site.actions().table().last(stallId, SOLD_OUT);
+    return last == null ? List.of() : last.detailValues();
   }
 
   Request.Done mark(String login, TillRequest.SoldOut request) throws SiteRefusal, LedgerException {
@@ -45,7 +45,7 @@ record SoldOutProducts(Custody site, PriceLists prices) {
     if (before.contains(request.name()) == request.soldOut()) {
       return new Request.Done();
     }
-    if (site.actions().recent(stallId, ACTION, TimeUnit.HOURS.toMillis(1)).size()
+    if (site.actions().recent(stallId, SOLD_OUT, TimeUnit.HOURS.toMillis(1)).size()
         >= CHANGES_PER_HOUR_MAX) {
       throw new SiteRefusal(
           "TOO_MANY", "this stall has marked too many products; try again in an hour");
@@ -54,7 +54,7 @@ record SoldOutProducts(Custody site, PriceLists prices) {
         listed.stream()
             .filter(name -> name.equals(request.name()) ? request.soldOut() : before.contains(name))
             .toList();
-    site.actions().record(till.caller(), ACTION, stallId, String.join("\n", after));
+    site.actions().record(till.caller(), SOLD_OUT, stallId, after);
     return new Request.Done();
   }
 }

@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.till;
 
+import static io.meshpay.gateway.ledger.ActionKind.REFUND_ITEMS;
+
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LedgerSchema;
@@ -163,14 +165,9 @@ record TillRefunds(Custody site, CupDeposits deposits) {
     List<NamedItems> entries = NamedItems.entries(site.ledger().transactions(), orderId);
     if (!named.equals(entries.isEmpty() ? NamedItems.NONE : entries.getLast())) {
       site.actions().refresh().requireRestoreConfirmed();
+      String key = REFUND_ITEMS.key(orderId, entries.size());
       site.actions()
-          .record(
-              NamedItems.key(orderId, entries.size()),
-              till.caller(),
-              NamedItems.ACTION,
-              till.stall().id(),
-              0,
-              SiteJson.write(named));
+          .record(key, till.caller(), REFUND_ITEMS, till.stall().id(), 0, SiteJson.write(named));
     }
   }
 

@@ -1,9 +1,12 @@
 package io.meshpay.site.accounts.withdrawal;
 
+import static io.meshpay.gateway.ledger.ActionKind.REDIRECT_PAYOUT;
+
 import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.bank.PayoutRedirects;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.GatewaySite.LedgerCheck;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.Requests;
@@ -18,7 +21,6 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.contract.SiteDomain;
 import io.meshpay.site.contract.WithdrawalRequest.NewAccount;
@@ -137,7 +139,7 @@ public record VisitorWithdrawals(Custody site, SigningKey gateway, LedgerCheck l
   private Request.Done record(
       PublicKey account, BookedWithdrawal booked, NewAccount to, String recipient)
       throws SiteRefusal, LedgerException {
-    String key = PayoutRedirects.key(Address.format(account), to.number(), to.failedAttempt());
+    String key = REDIRECT_PAYOUT.key(Address.format(account), to.number(), to.failedAttempt());
     SiteAction earlier = site.actions().find(key);
     if (earlier != null && earlier.details().equals(recipient)) {
       return new Request.Done();
@@ -150,7 +152,7 @@ public record VisitorWithdrawals(Custody site, SigningKey gateway, LedgerCheck l
           "the account is unchanged, because this transfer is not waiting for one; look at the withdrawal again");
     }
     long units = booked.withdrawal().amount();
-    site.actions().record(key, HOLDER, PayoutRedirects.ACTION, "", units, recipient);
+    site.actions().record(key, HOLDER, REDIRECT_PAYOUT, "", units, recipient);
     site.ledger().ledger().withdrawals().redirect(booked.id(), recipient);
     return new Request.Done();
   }

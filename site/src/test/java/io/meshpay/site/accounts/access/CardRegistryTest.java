@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.action.ActionLog;
 import io.meshpay.site.accounts.action.CustodialCard;
 import io.meshpay.site.accounts.action.LogCopy;
 import io.meshpay.site.accounts.action.LogCopyFile;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.accounts.plan.CustodyJson;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class CardRegistryTest {
     try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("restored"), () -> 0)) {
       ActionLog log = log(ledger);
       CardRegistry cards = new CardRegistry(KEYS, log);
-      List<SiteAction> before = log.before(Long.MAX_VALUE, 10);
+      List<SiteAction> before = log.table().before(Long.MAX_VALUE, 10);
 
       assertRefused("UNKNOWN_CARD", () -> cards.scanned(TWIN.digits()));
       assertRefused("UNKNOWN_CARD", () -> cards.register(TWIN.digits()));
@@ -57,7 +57,7 @@ final class CardRegistryTest {
           () -> cards.replace("Ann", serial(1), TWIN.digits(), CardRegistry.Candidate.UNUSED));
       assertEquals(FIRST.account(), cards.payee(FIRST.digits()));
       assertEquals(serial(1), cards.register(CardCode.of(KEYS, serial(1)).digits()).serial());
-      assertEquals(before, log.before(Long.MAX_VALUE, 10));
+      assertEquals(before, log.table().before(Long.MAX_VALUE, 10));
     }
   }
 
@@ -159,15 +159,7 @@ final class CardRegistryTest {
     CustodialCard card = new CustodialCard(serial(number), true, "", "", "");
     String json = CustodyJson.MAPPER.writeValueAsString(card);
     return new SiteAction(
-        number,
-        ActionLog.randomKey(),
-        0,
-        "cashier-1",
-        SiteAction.BLOCK_CARD,
-        card.subject(),
-        0,
-        "",
-        json);
+        number, ActionLog.randomKey(), 0, "cashier-1", "block-card", card.subject(), 0, "", json);
   }
 
   private static String serial(int number) {

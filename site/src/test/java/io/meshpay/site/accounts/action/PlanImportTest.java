@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.session.Waiting;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -61,7 +63,7 @@ final class PlanImportTest {
   }
 
   private static List<SiteAction> actions(ActionLog log) throws Exception {
-    return log.before(Long.MAX_VALUE, 100);
+    return log.table().before(Long.MAX_VALUE, 100);
   }
 
   private static CustodialStall coffee(ActionLog log) throws Exception {
@@ -76,7 +78,7 @@ final class PlanImportTest {
   void onlyAnEditOfThePlanOverridesTheConsole() throws Exception {
     ActionLog log = start(stall("coffee", COFFEE));
     StallSettings console = new StallSettings("Coffee", 300, "", "", 100);
-    log.change("organiser-1", SiteAction.EDIT_STALL, coffee(log).with(console), "");
+    log.change("organiser-1", ActionKind.EDIT_STALL, coffee(log).with(console), "");
     assertEquals(actions(log), actions(start(stall("coffee", COFFEE))));
 
     StallSettings edited =
@@ -90,7 +92,7 @@ final class PlanImportTest {
   void onlyANewPayeeInThePlanReplacesAPendingOne() throws Exception {
     ActionLog log = start(stall("coffee", COFFEE));
     PendingPayee pending = new PendingPayee("", "", "organiser-1");
-    log.change("organiser-1", SiteAction.REQUEST_PAYEE, coffee(log).withPending(pending), "");
+    log.change("organiser-1", ActionKind.REQUEST_PAYEE, coffee(log).withPending(pending), "");
     assertEquals(pending, coffee(start(stall("coffee", COFFEE.withName("Tea")))).pendingPayee());
 
     StallSettings planned = COFFEE.withPayee("Anna", "DE02120300000000202051");
@@ -104,7 +106,7 @@ final class PlanImportTest {
     PlannedStall all = stall("coffee", COFFEE, "stolen", "dropped", "kept");
     ActionLog log = start(all);
     Terminal stolen = coffee(log).terminals().getFirst();
-    log.change("organiser-1", SiteAction.REVOKE_TERMINAL, coffee(log).with(stolen.revoke()), "");
+    log.change("organiser-1", ActionKind.REVOKE_TERMINAL, coffee(log).with(stolen.revoke()), "");
     assertEquals(List.of("kept"), activeTills(start(stall("coffee", COFFEE, "stolen", "kept"))));
     assertEquals(List.of("kept"), activeTills(start(all)));
     ActionLog moved = start(stall("other", COFFEE, "stolen"));
@@ -119,7 +121,7 @@ final class PlanImportTest {
     ActionLog log = start(planned);
     assertEquals(before, coffee(log));
 
-    log.change("organiser-1", SiteAction.REVOKE_STALL, before.with(Status.REVOKED), "");
+    log.change("organiser-1", ActionKind.REVOKE_STALL, before.with(Status.REVOKED));
     start();
     assertEquals(Status.REVOKED, coffee(start(planned)).status());
   }
@@ -128,7 +130,7 @@ final class PlanImportTest {
   void aNameFromTheConsoleYieldsToThePlan() throws Exception {
     CustodialStall added =
         CustodialStall.create(KEYS, "added-1", Status.OPEN, StallSettings.named("COFFEE"));
-    start().change("organiser-1", SiteAction.ADD_STALL, added, "");
+    start().change("organiser-1", ActionKind.ADD_STALL, added, "");
     assertEquals(
         List.of("COFFEE (2)", "Coffee"),
         start(stall("coffee", COFFEE)).state().stalls().stream()
@@ -158,11 +160,11 @@ final class PlanImportTest {
           LedgerDatabase.openServer(postgres.newDatabase(), PostgresProcess.USER, null, () -> 0)) {
         ActionLog restored = open(server, "site");
         assertEquals(original.state(), restored.state());
-        restored.record("key", "till\0", SiteAction.REFUND, "coffee", 700, "");
-        restored.record("key", "till\0", SiteAction.REFUND, "coffee", 700, "");
+        restored.record("key", "till\0", ActionKind.REFUND, "coffee", 700, false);
+        restored.record("key", "till\0", ActionKind.REFUND, "coffee", 700, false);
         assertEquals(
             List.of(700L),
-            restored.of("coffee", SiteAction.REFUND, 0, 1).stream()
+            restored.table().all("coffee", ActionKind.REFUND).stream()
                 .map(SiteAction::units)
                 .toList());
       }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -13,7 +15,6 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.FakeMesh;
 import io.meshpay.site.accounts.SiteFixture;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.DeskCardRequest.CardWithdraw;
@@ -48,8 +49,8 @@ final class CardMovesTest extends SiteFixture {
     return new CardWithdraw(CARD.serial(), number, units, CashRecipients.CARD_RECIPIENT);
   }
 
-  private List<Long> loggedUnits(String action) throws LedgerException {
-    return custody().actions().of("card:" + CARD.serial(), action, 0, Long.MAX_VALUE).stream()
+  private List<Long> loggedUnits(ActionKind kind) throws LedgerException {
+    return custody().actions().table().all("card:" + CARD.serial(), kind).stream()
         .map(SiteAction::units)
         .toList();
   }
@@ -64,7 +65,7 @@ final class CardMovesTest extends SiteFixture {
     assertEquals(new MovedBalance(7_00, true), call("", request));
     assertRefused("KEY_REUSED", "", move(request.key(), OTHER_CARD.account()));
     assertEquals(7_00, mesh.balance(WALLET));
-    assertEquals(List.of(7_00L), loggedUnits("move-card"));
+    assertEquals(List.of(7_00L), loggedUnits(ActionKind.MOVE_CARD));
   }
 
   @Test
@@ -115,7 +116,7 @@ final class CardMovesTest extends SiteFixture {
         ledger().withdrawals().payable(9).stream()
             .map(each -> each.withdrawal().recipient())
             .toList());
-    assertEquals(List.of(7_00L), loggedUnits("pay-out-card"));
+    assertEquals(List.of(7_00L), loggedUnits(ActionKind.PAY_OUT_CARD));
   }
 
   private DeskCardRequest.Holder.CardDonate donation(String stubCode) {
@@ -132,7 +133,7 @@ final class CardMovesTest extends SiteFixture {
 
     assertEquals(List.of(), ledger().withdrawals().unpaid(9));
     assertEquals(-7_00, accountBalance(Posting.DONATIONS));
-    assertEquals(List.of(7_00L), loggedUnits("donate-card"));
+    assertEquals(List.of(7_00L), loggedUnits(ActionKind.DONATE_CARD));
     assertEquals(
         true, call("", new TillRequest.CardHistory(CARD.digits())).payments().getFirst().kept());
   }
@@ -181,7 +182,7 @@ final class CardMovesTest extends SiteFixture {
     call(ORGANISER, withdrawal(0, 2_00));
 
     assertEquals(6_00, mesh.balance(CARD.account()));
-    assertEquals(List.of(1_00L), loggedUnits("withdraw-card"));
+    assertEquals(List.of(1_00L), loggedUnits(ActionKind.WITHDRAW_CARD));
   }
 
   @Test

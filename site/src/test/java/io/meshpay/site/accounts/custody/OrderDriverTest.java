@@ -16,6 +16,7 @@ import io.meshpay.client.net.ScriptedFlows;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.bank.DebtorDetails;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.Journal;
 import io.meshpay.gateway.ledger.Posting;
@@ -31,7 +32,6 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.site.accounts.action.LogCopyFile;
-import io.meshpay.site.accounts.action.SiteAction;
 import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.plan.CardLimits;
 import io.meshpay.site.accounts.plan.SitePlan;
@@ -236,7 +236,7 @@ final class OrderDriverTest {
   void aRestoredLedgerAsksAllAuthoritiesUntilItIsConfirmed() throws Exception {
     site.actions().suspectRollback();
     assertPaid();
-    site.actions().record("organiser", SiteAction.CONFIRM_RESTORE, "", "");
+    site.actions().record("organiser", ActionKind.CONFIRM_RESTORE, "");
     mesh.hidden.add(foreign(20, 0));
     assertPaid(20);
     assertFalse(isSuspended());
@@ -698,7 +698,7 @@ final class OrderDriverTest {
 
   private void restore() throws Exception {
     site.actions().suspectRollback();
-    site.actions().record("organiser", SiteAction.CONFIRM_RESTORE, "", "");
+    site.actions().record("organiser", ActionKind.CONFIRM_RESTORE, "");
   }
 
   private void assertFails(String reason) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.bank.PayoutEndToEndId;
-import io.meshpay.gateway.bank.PayoutRedirects;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.BankEntry;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Payout;
@@ -280,7 +280,7 @@ final class VisitorWithdrawalsTest extends SiteFixture {
     return List.of(
         booked(),
         ledger().payouts().of(id),
-        custody().actions().of("", PayoutRedirects.ACTION, 0, Long.MAX_VALUE));
+        custody().actions().table().all("", ActionKind.REDIRECT_PAYOUT));
   }
 
   private BookedWithdrawal booked() throws Exception {

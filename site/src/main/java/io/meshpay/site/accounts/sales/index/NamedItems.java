@@ -1,6 +1,10 @@
 package io.meshpay.site.accounts.sales.index;
 
+import static io.meshpay.gateway.ledger.ActionKind.REFUND_ITEMS;
+
+import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.site.accounts.sales.index.SaleItem.Kind;
@@ -21,27 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record NamedItems(List<Line> lines) {
   public static final NamedItems NONE = new NamedItems(List.of());
-  public static final String ACTION = "refund-items";
-
-  /** Returns the key in the action log of a refund's nth entry, counting from 0. */
-  public static String key(UUID refundId, int index) {
-    return ACTION + ":" + refundId + ":" + index;
-  }
 
   /** Returns the entries for a refund, oldest first. */
   public static List<NamedItems> entries(TransactionRunner ledger, UUID refundId)
       throws LedgerException {
     List<NamedItems> entries = new ArrayList<>();
     while (true) {
-      String details =
-          ledger.first(
-              "SELECT details FROM site_action WHERE request_key = ?",
-              row -> row.getString(1),
-              key(refundId, entries.size()));
-      if (details == null) {
+      SiteAction entry = new ActionTable(ledger).find(REFUND_ITEMS.key(refundId, entries.size()));
+      if (entry == null) {
         return entries;
       }
-      entries.add(SiteJson.read(details, NamedItems.class));
+      entries.add(SiteJson.read(entry.details(), NamedItems.class));
     }
   }
 

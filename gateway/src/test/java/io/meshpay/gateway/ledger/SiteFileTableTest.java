@@ -8,16 +8,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-final class ImportedListsTest {
+final class SiteFileTableTest {
   @AutoClose private final InMemoryLedger database = new InMemoryLedger(() -> 0);
-  private final ImportedLists lists = new ImportedLists(database.open());
+  private final PrimaryLedger ledger = database.open();
+  private final SiteFileTable lists = new SiteFileTable(ledger.transactions());
 
   private void pay(String file, String... keys) throws LedgerException {
-    lists.record(
+    lists.recordList(
         file,
-        lists
-            .ledger()
-            .book(Stream.of(keys).map(key -> new Credit(key, "anna", "USD", 1, "")).toList()));
+        ledger.book(Stream.of(keys).map(key -> new Credit(key, "anna", "USD", 1, "")).toList()));
   }
 
   @Test
@@ -26,9 +25,9 @@ final class ImportedListsTest {
     pay("a.csv", "a: 2", "a: 1");
     pay("a.csv", "a: 2");
 
-    assertTrue(lists.has(List.of("a: 1", "a: 2")));
-    assertFalse(lists.has(List.of("a: 1")));
-    assertFalse(lists.has(List.of("a: 2")));
+    assertTrue(lists.hasList(List.of("a: 1", "a: 2")));
+    assertFalse(lists.hasList(List.of("a: 1")));
+    assertFalse(lists.hasList(List.of("a: 2")));
   }
 
   @Test
@@ -37,7 +36,7 @@ final class ImportedListsTest {
     pay("other.csv", "a: 3");
     pay("renamed.csv", "a: 1", "a: 2");
 
-    assertFalse(lists.has(List.of("a: 1")));
-    assertTrue(lists.has(List.of("a: 3")));
+    assertFalse(lists.hasList(List.of("a: 1")));
+    assertTrue(lists.hasList(List.of("a: 3")));
   }
 }
