@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Runs a temporary PostgreSQL server for tests, from the system's packages, on the loopback
@@ -52,11 +53,13 @@ public final class PostgresProcess implements AutoCloseable {
     }
   }
 
-  /** Starts a server in a new temporary directory. Returns null if PostgreSQL is not installed. */
-  public static @Nullable PostgresProcess start(int port) throws Exception {
+  /**
+   * Starts a server in a new temporary directory. Skips the test if PostgreSQL is not installed.
+   */
+  public static PostgresProcess start(int port) throws Exception {
     Path binDirectory = binDirectory();
     if (binDirectory == null) {
-      return null;
+      throw new TestAbortedException("PostgreSQL is not installed: apt-get install postgresql");
     }
     Path directory = Files.createTempDirectory("meshpay-postgres");
     boolean isRoot = System.getProperty("user.name").equals("root");

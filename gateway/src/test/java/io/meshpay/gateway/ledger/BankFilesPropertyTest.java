@@ -2,7 +2,6 @@ package io.meshpay.gateway.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.bank.CamtFixtures;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,9 +45,7 @@ final class BankFilesPropertyTest {
   @Tag("system")
   @Test
   void invariantsHoldInPostgresql() throws Exception {
-    try (PostgresServer started = PostgresServer.start()) {
-      assumeTrue(started != null, "PostgreSQL isn't installed");
-      PostgresServer server = Objects.requireNonNull(started);
+    try (PostgresServer server = PostgresServer.start()) {
       for (int round = 0; round < Seed.rounds(1, 2); round++) {
         run(() -> server.open(server.newDatabase(), () -> 0));
       }

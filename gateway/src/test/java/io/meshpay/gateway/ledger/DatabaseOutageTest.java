@@ -3,7 +3,6 @@ package io.meshpay.gateway.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.credit.CreditIssuer;
 import io.meshpay.gateway.credit.CreditWorker;
@@ -51,9 +50,7 @@ final class DatabaseOutageTest {
 
   @Test
   void noCreditIsLostOrPaidTwice() throws Exception {
-    PostgresServer server = PostgresServer.start();
-    assumeTrue(server != null, "PostgreSQL isn't installed");
-    try (server) {
+    try (PostgresServer server = PostgresServer.start()) {
       URI direct = URI.create(server.newDatabase().substring("jdbc:".length()));
       try (BreakableTcpProxy cable = new BreakableTcpProxy(direct.getPort());
           PrimaryLedger ledger =

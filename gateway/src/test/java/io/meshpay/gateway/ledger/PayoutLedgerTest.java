@@ -3,7 +3,6 @@ package io.meshpay.gateway.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import java.math.BigInteger;
@@ -55,8 +54,7 @@ final class PayoutLedgerTest {
   @Test
   void payoutsWorkInPostgresqlAsUnprivilegedUser() throws Exception {
     try (PostgresServer started = PostgresServer.start()) {
-      assumeTrue(started != null, "PostgreSQL is not installed");
-      String admin = Objects.requireNonNull(started).newDatabase();
+      String admin = started.newDatabase();
       String server = admin.substring(0, admin.lastIndexOf('/') + 1);
       execute(admin, "postgres", "CREATE USER desk", "CREATE DATABASE first OWNER desk");
       createVersion3(server + "first", "desk", "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.bank.TreasurerScenario;
 import io.meshpay.node.file.FormatLevel;
@@ -45,9 +44,7 @@ final class PostgresLedgerTest extends PrimaryLedgerContract {
   }
 
   private static PostgresServer server() {
-    PostgresServer started = server;
-    assumeTrue(started != null, "PostgreSQL isn't installed");
-    return Objects.requireNonNull(started);
+    return Objects.requireNonNull(server);
   }
 
   @BeforeEach

@@ -16,10 +16,9 @@ final class PostgresServer implements AutoCloseable {
     this.process = process;
   }
 
-  /** Starts a server; returns null if PostgreSQL is not installed. */
-  static @Nullable PostgresServer start() throws Exception {
-    PostgresProcess process = PostgresProcess.start(FreePorts.onLoopback(1).getFirst());
-    return process == null ? null : new PostgresServer(process);
+  /** Starts a server; skips the test if PostgreSQL is not installed. */
+  static PostgresServer start() throws Exception {
+    return new PostgresServer(PostgresProcess.start(FreePorts.onLoopback(1).getFirst()));
   }
 
   /** Creates a database and returns its URL. */

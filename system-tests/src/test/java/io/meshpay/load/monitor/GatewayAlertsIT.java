@@ -135,9 +135,7 @@ final class GatewayAlertsIT {
 
   @Test
   void databaseStops(@Proves("MeshPayGatewayBooksAway") AlertProof alert) throws Exception {
-    try (PostgresProcess database =
-        Objects.requireNonNull(
-            PostgresProcess.start(TestSite.freePort()), "apt-get install postgresql")) {
+    try (PostgresProcess database = PostgresProcess.start(TestSite.freePort())) {
       List<String> ledger =
           List.of("--books=" + database.newDatabase(), "--books-user=" + PostgresProcess.USER);
       try (Server gateway = site.gateway(3).start(ledger)) {

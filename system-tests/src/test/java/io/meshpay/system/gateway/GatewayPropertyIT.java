@@ -1,7 +1,5 @@
 package io.meshpay.system.gateway;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.meshpay.client.MeshPay;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.PostgresProcess;
@@ -30,7 +28,6 @@ final class GatewayPropertyIT {
   @Test
   void invariantsHoldWithPostgresql() throws Exception {
     try (PostgresProcess postgres = PostgresProcess.start(TestSite.freePort())) {
-      assumeTrue(postgres != null, "PostgreSQL is not installed");
       play(postgres);
     }
   }

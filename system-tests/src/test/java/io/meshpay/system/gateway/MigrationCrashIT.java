@@ -1,13 +1,11 @@
 package io.meshpay.system.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.PostgresProcess;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A crash during a schema migration must not leave a ledger that cannot be opened. */
@@ -17,9 +15,8 @@ final class MigrationCrashIT {
   @Test
   void aPostgresqlLedgerOpensAfterACrash() throws Exception {
     try (PostgresProcess started = PostgresProcess.start(TestSite.freePort())) {
-      assumeTrue(started != null, "PostgreSQL is not installed");
       for (int point = 0; point < CRASH_POINTS; point++) {
-        String url = Objects.requireNonNull(started).newDatabase();
+        String url = started.newDatabase();
         try (CrashingDriver driver = CrashingDriver.install(url)) {
           var _ = driver.crashAt(point);
           try {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
@@ -341,7 +340,6 @@ final class StallPayoutIT {
   @Test
   void theBankPaysEachWithdrawalOnceWithPostgresql() throws Exception {
     try (PostgresProcess postgres = PostgresProcess.start(TestSite.freePort())) {
-      assumeTrue(postgres != null, "PostgreSQL is not installed");
       PayoutOrganiser other = new PayoutOrganiser(directory, postgres);
       try {
         payByBank(other);

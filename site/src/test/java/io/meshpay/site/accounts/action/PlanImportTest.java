@@ -7,7 +7,6 @@ import static io.meshpay.site.accounts.plan.SitePlanTest.stall;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.client.session.Waiting;
 import io.meshpay.gateway.ledger.ActionKind;
@@ -155,7 +154,6 @@ final class PlanImportTest {
   void theLogIsRestoredIntoPostgresql() throws Exception {
     ActionLog original = start(stall("coffee", COFFEE, "first"));
     try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst())) {
-      assumeTrue(postgres != null, "PostgreSQL is not installed");
       try (PrimaryLedger server =
           LedgerDatabase.openServer(postgres.newDatabase(), PostgresProcess.USER, null, () -> 0)) {
         ActionLog restored = open(server, "site");

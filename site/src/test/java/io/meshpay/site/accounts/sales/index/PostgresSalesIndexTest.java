@@ -1,7 +1,6 @@
 package io.meshpay.site.accounts.sales.index;
 
 import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -22,7 +21,6 @@ final class PostgresSalesIndexTest implements SalesContract {
   @BeforeAll
   static void start() throws Exception {
     server = PostgresProcess.start(FreePorts.onLoopback(1).getFirst());
-    assumeTrue(server != null, "PostgreSQL isn't installed");
   }
 
   @BeforeEach
