@@ -57,10 +57,9 @@
     <tests.concurrent>true</tests.concurrent>
     <!-- The JUnit extensions of protocol/src/testing that apply to every test. -->
     <tests.extensions>io.meshpay.testing.CheapPassphrases</tests.extensions>
-    <tests.timer>None</tests.timer>
     <tests.order>
       junit.jupiter.extensions.autodetection.enabled = true
-      junit.jupiter.extensions.autodetection.include = ${tests.extensions},${tests.timer}
+      junit.jupiter.extensions.autodetection.include = ${tests.extensions}
       junit.jupiter.execution.parallel.enabled = ${tests.concurrent}
       junit.jupiter.execution.parallel.mode.default = same_thread
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -482,6 +481,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -960,7 +964,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- For .ci/test-times: runs one class at a time in each JVM, and loads CpuTimeRecorder. -->
+      <!-- For .ci/test-times: runs one class at a time in each JVM. -->
       <id>timed</id>
       <activation>
         <property>
@@ -968,7 +972,6 @@
         </property>
       </activation>
       <properties>
-        <tests.timer>io.meshpay.testing.CpuTimeRecorder</tests.timer>
         <tests.concurrent>false</tests.concurrent>
       </properties>
     </profile>

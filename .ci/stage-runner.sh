@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Runs the stages of .ci/run. It logs each in target/ci/NAME.log, measures it, and enforces its row of budgets.tsv.
+source .ci/outcomes.sh
 
 readonly REPORT=target/ci/report.tsv FAILURE=target/ci/failure.txt
 
@@ -21,13 +22,15 @@ begin_run() {
   MESHPAY_RUN_DIR=$(mktemp -d)
   export MESHPAY_RUN_DIR
   trap 'rm -rf --one-file-system "$MESHPAY_RUN_DIR"' EXIT
-  printf 'stage\tresult\twall s\tCPU s\tJVMs\tsites\tcontexts\n' >"$REPORT"
+  printf 'stage\tresult\twall s\tCPU s\tJVMs\tsites\tcontexts\ttests\tskips\n' >"$REPORT"
   trap 'stop_lanes; exit 130' INT TERM HUP
 }
 
 print_report() {
   echo
-  awk -F '\t' '{ printf "%-14s %-7s %7s %7s %5s %6s %9s\n", $1, $2, $3, $4, $5, $6, $7 }' "$REPORT"
+  awk -F '\t' '{ printf "%-14s %-7s %7s %7s %5s %6s %9s %6s %6s\n", $1, $2, $3, $4, $5, $6, $7, $8, $9 }
+    NR > 1 { cpu += $4; tests += $8; skips += $9 }
+    END { printf "%d tests ran and %d were skipped, with %d s of CPU time.\n", tests, skips, cpu }' "$REPORT"
   echo "The run took $((SECONDS / 60)) min $((SECONDS % 60)) s. The logs are in target/ci."
 }
 
@@ -61,8 +64,9 @@ print_children_ticks() {
 run_stage() {
   local stage=$1 lane_pid=$BASHPID log=target/ci/$1.log status=0 result=passed start_seconds=$SECONDS start_ticks counter wall cpu
   start_ticks=$(print_children_ticks "$lane_pid")
-  export MESHPAY_BUDGET_LOG=$PWD/target/ci/$stage.budget
+  export MESHPAY_BUDGET_LOG=$PWD/target/ci/$stage.budget MESHPAY_OUTCOME_LOG=$PWD/target/ci/$stage.outcomes
   : >"$log"
+  : >"$MESHPAY_OUTCOME_LOG"
   : >"$MESHPAY_BUDGET_LOG"
   node system-tests/count-jvms.mjs &
   counter=$!
@@ -80,11 +84,11 @@ run_stage() {
   if [ $status != 0 ]; then
     explanation=$(.ci/explain-failure "$log")
     result=FAILED
-  elif ! explanation=$(check_budget "$stage"); then
+  elif ! explanation=$(check_skips "$stage" && check_budget "$stage"); then
     result=FAILED
   fi
   wall=$((SECONDS - start_seconds)) cpu=$((($(print_children_ticks "$lane_pid") - start_ticks) / $(getconf CLK_TCK)))
-  printf '%s\t%s\t%s\t%s\t%s\n' "$stage" $result $wall $cpu "$(print_counts "$stage")" >>"$REPORT"
+  printf '%s\t%s\t%s\t%s\t%s\t%s\n' "$stage" $result $wall $cpu "$(print_counts "$stage")" "$(print_outcome_counts "$stage")" >>"$REPORT"
   echo "$stage: $result after $wall s, with $cpu s of CPU time"
   [ $result = FAILED ] || return 0
 

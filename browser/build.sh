@@ -4,10 +4,16 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 
+# Usage: skip NAME REASON. The gate fails because of the record; see .ci/outcomes.sh.
+skip() {
+  echo "[WARNING] $2"
+  printf 'skipped\t%s\t%s\n' "$1" "$2" >>"${MESHPAY_OUTCOME_LOG:-/dev/null}"
+}
+
 # Vite 8 requires Node.js 20.19, or 22.12 or newer (its package.json, "engines").
 if ! command -v npm >/dev/null ||
   ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 22 || (a === 22 && b >= 12) || (a === 20 && b >= 19) ? 0 : 1)' 2>/dev/null; then
-  echo "[WARNING] Node.js 20.19, or 22.12 or newer, was not found, so the browser pages are neither built nor tested. Everything except \"meshpay web\" works."
+  skip 'browser pages' "Node.js 20.19, or 22.12 or newer, was not found, so the browser pages are neither built nor tested. Everything except \"meshpay web\" works."
   exit 0
 fi
 
@@ -19,7 +25,7 @@ playwright() {
   if command -v chromium >/dev/null; then
     (cd ../system-tests && node_modules/.bin/playwright test "$@")
   else
-    echo '[WARNING] Chromium was not found, so the browser tests are skipped.'
+    skip 'browser tests' 'Chromium was not found, so the browser tests are skipped.'
   fi
 }
 

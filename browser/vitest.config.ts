@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { recordOutcome } from './client/test/outcomes.js';
 import { rounds } from './client/test/seed.js';
 
 const WALLET = 'client/test/wallet';
@@ -11,6 +12,16 @@ export default defineConfig({
   },
   test: {
     testTimeout: 120_000,
+    reporters: [
+      'default',
+      {
+        onTestCaseResult(test) {
+          const result = test.result();
+          const skipReason = result.state === 'skipped' ? (result.note ?? '') : undefined;
+          recordOutcome(test.module.moduleId, test.fullName, skipReason);
+        },
+      },
+    ],
     // The client's tests leave no global state, so their files share loaded and optimized code.
     projects: [
       { name: 'pages', include: ['pages/**/*.test.ts'] },

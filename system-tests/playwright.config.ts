@@ -15,7 +15,11 @@ export default defineConfig<SiteOptions>({
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: 30_000 },
-  reporter: [['list'], ['junit', { outputFile: 'target/playwright-reports/TEST-browser.xml' }]],
+  reporter: [
+    ['list'],
+    ['./browser/outcome-reporter.ts'],
+    ['junit', { outputFile: 'target/playwright-reports/TEST-browser.xml' }],
+  ],
   use: {
     viewport: { width: 390, height: 844 },
     locale: 'en-US',

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Builds and caches the lab kernel, and prints its path. It is User-Mode Linux with mac80211's IEEE 802.11s mesh and simulated
 # radios. Requires Debian's or Ubuntu's kernel source package. Set MESHPAY_LAB_KERNEL to use your own kernel instead.
+# The exit code is 3 if this processor or operating system cannot run the kernel, and 2 if something else is missing.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 cache=${1:?missing cache directory}
 
 fail() {
   echo "meshpay lab: $1" >&2
-  exit 2
+  exit "${2:-2}"
 }
 
 if [ -n "${MESHPAY_LAB_KERNEL:-}" ]; then
@@ -16,6 +17,11 @@ if [ -n "${MESHPAY_LAB_KERNEL:-}" ]; then
   exit
 fi
 
+[ "$(uname -s)/$(uname -m)" = Linux/x86_64 ] || fail "the lab kernel requires Linux on x86-64, but this machine is $(uname -sm)" 3
+# Debian 12's User-Mode Linux reserves 2,696 bytes for CPU register state (arch/x86/um/user-offsets.c), too little for AMX, and
+# the host kernel accepts only the complete state (xstateregs_set in arch/x86/kernel/fpu/regset.c).
+! grep -qw amx_tile /proc/cpuinfo || fail "the lab kernel does not run on CPUs with AMX; set MESHPAY_LAB_KERNEL to a kernel that does" 3
+
 # The cache key is the configuration's hash, so changing the configuration triggers a rebuild.
 kernel=$cache/linux-$(sha256sum "$here/kernel.config" | cut -c1-12)
 if [ -x "$kernel" ]; then
@@ -23,10 +29,6 @@ if [ -x "$kernel" ]; then
   exit
 fi
 
-[ "$(uname -s)/$(uname -m)" = Linux/x86_64 ] || fail "the lab kernel requires Linux on x86-64, but this machine is $(uname -sm)"
-# Debian 12's User-Mode Linux reserves 2,696 bytes for CPU register state (arch/x86/um/user-offsets.c), too little for AMX, and
-# the host kernel accepts only the complete state (xstateregs_set in arch/x86/kernel/fpu/regset.c).
-! grep -qw amx_tile /proc/cpuinfo || fail "the lab kernel does not run on CPUs with AMX; set MESHPAY_LAB_KERNEL to a kernel that does"
 missing=()
 for tool in gcc make flex bison bc xz apt-get dpkg-deb; do
   command -v "$tool" >/dev/null || missing+=("$tool")
