@@ -27,8 +27,6 @@ import io.meshpay.gateway.site.Operation;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -359,16 +357,14 @@ final class ArchitectureTest {
               "java\\.time\\.(Clock|InstantSource)|java\\.util\\.concurrent\\.ThreadLocalRandom");
 
   /** The modules that hold everything that decides a vote, which an auditor must read. */
-  private static final List<String> CORE_MODULES =
+  static final List<String> CORE_MODULES =
       List.of("protocol", "state-store", "ingest-pipeline", "authority-core");
-
-  private static final int CORE_LINES_MAX = 31_000;
 
   /**
    * Client code that is in {@code protocol} only because releases published it there. It is fenced
-   * off, and its lines do not count.
+   * off, and {@link SizeLimitTest} does not count it towards the core.
    */
-  private static final String RELEASED_CLIENT_CODE =
+  static final String RELEASED_CLIENT_CODE =
       "protocol.(console.Progress|delivery.(Courier|DeliveryCursor|DeliverySettings|Recipient))";
 
   private static final DescribedPredicate<JavaClass> CORE =
@@ -432,34 +428,6 @@ final class ArchitectureTest {
             "%s/pom.xml brings %s:%s into the core".formatted(module, group, artifact));
       }
     }
-  }
-
-  @ArchTest
-  static void coreStaysSmallEnoughToAudit(JavaClasses unused) throws IOException {
-    long lines = 0;
-    for (String module : CORE_MODULES) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-          if (!file.toString().matches(".*/" + RELEASED_CLIENT_CODE + "\\.java")) {
-            lines += codeLines(Files.readString(file));
-          }
-        }
-      }
-    }
-    assertTrue(
-        lines <= CORE_LINES_MAX,
-        "the core has %d code lines, more than %d; move out or delete what decides no vote"
-            .formatted(lines, CORE_LINES_MAX));
-  }
-
-  /** Counts the lines of a formatted source file, without comments, imports and blank lines. */
-  private static long codeLines(String source) {
-    return source
-        .replaceAll("(?ms)^ */\\*.*?\\*/", "")
-        .lines()
-        .map(String::strip)
-        .filter(line -> !line.isEmpty() && !line.matches("(//|import |package ).*"))
-        .count();
   }
 
   /**
