@@ -75,10 +75,10 @@
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
     <jdk.bin/>
 
-    <!-- The first tier, mvn verify, leaves out the system tests and the static checks; the profiles "system" and "checks" add them. -->
-    <excludedGroups>system</excludedGroups>
+    <!-- The quick tier, mvn verify, leaves out the costly tests and the static checks; the profiles "system" and "checks" add them. -->
+    <excludedGroups>slow,system</excludedGroups>
     <system.tests.groups>story</system.tests.groups>
-    <browser.tests>story</browser.tests>
+    <playwright.skip>true</playwright.skip>
     <browser.skip>${skipTests}</browser.skip>
     <japicmp.skip>true</japicmp.skip>
     <maven.compiler.proc>none</maven.compiler.proc>
@@ -835,20 +835,12 @@
       </build>
     </profile>
     <profile>
-      <!-- Fast feedback: mvn -Pquick test. Skips the tests tagged "slow" (more than about a second). -->
-      <id>quick</id>
-      <properties>
-        <excludedGroups>slow,system</excludedGroups>
-        <browser.skip>true</browser.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Also runs every system test: those tagged "system", the module system-tests and the browser tests. -->
+      <!-- Also runs the tests tagged "slow" or "system", the module system-tests and the browser tests. -->
       <id>system</id>
       <properties>
         <excludedGroups/>
         <system.tests.groups/>
-        <browser.tests>all</browser.tests>
+        <playwright.skip>${browser.skip}</playwright.skip>
       </properties>
     </profile>
     <profile>
@@ -976,7 +968,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Mutation testing. .ci/mutation runs it with the profile "quick", whose excluded tags PIT also skips, and passes the scope. -->
+      <!-- Mutation testing. .ci/mutation passes the scope, and PIT runs only the tests of the quick tier. -->
       <id>mutation</id>
       <build>
         <plugins>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the Node.js steps of the Maven build. Without Node.js it says what is left out and succeeds, so that the Java parts still build.
-# Usage: build.sh install | pages OUTPUT_DIRECTORY | test | lint | browser-tests story|all|long [PLAYWRIGHT_OPTION]...
+# Usage: build.sh install | pages OUTPUT_DIRECTORY | test | lint | browser-tests all|long [PLAYWRIGHT_OPTION]...
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -33,10 +33,9 @@ case $* in
   install) ;;
   pages\ *) npm run --silent build -- --outDir "$2" --logLevel warn ;;
   test | lint) npm run --silent "$1" ;;
-  'browser-tests story') playwright --project=all --grep @story ;;
   'browser-tests all'* | 'browser-tests long'*) playwright --project="$2" "${@:3}" ;;
   *)
-    echo "browser/build.sh: unknown arguments \"$*\": expected install, pages DIRECTORY, test, lint, or browser-tests with story, all or long" >&2
+    echo "browser/build.sh: unknown arguments \"$*\": expected install, pages DIRECTORY, test, lint, or browser-tests with all or long" >&2
     exit 2
     ;;
 esac

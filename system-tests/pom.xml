@@ -80,11 +80,11 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${browser.skip}</skip>
+              <skip>${playwright.skip}</skip>
               <executable>${root.dir}/browser/build.sh</executable>
               <arguments>
                 <argument>browser-tests</argument>
-                <argument>${browser.tests}</argument>
+                <argument>all</argument>
               </arguments>
             </configuration>
           </execution>

@@ -3,7 +3,7 @@ import { ENGINES, test } from './engines.js';
 import { expect } from './site.js';
 
 for (const [name, engine] of Object.entries(ENGINES)) {
-  test.describe(name, { tag: name === 'Chromium' ? ['@https', '@story'] : '@https' }, () => {
+  test.describe(name, { tag: '@https' }, () => {
     test.use({ engine });
     test.describe.configure({ timeout: 600_000 });
 

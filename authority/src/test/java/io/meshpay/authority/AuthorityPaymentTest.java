@@ -17,12 +17,10 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests payments through a complete authority over real sockets. */
-@Tag("slow")
 final class AuthorityPaymentTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
 

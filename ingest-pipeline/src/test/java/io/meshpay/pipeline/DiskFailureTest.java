@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that when the disk fails at run time, the pipeline sends no response that depends on
  * non-durable state.
  */
-@Tag("slow")
 final class DiskFailureTest {
   @ParameterizedTest
   @CsvSource({"true, false", "false, false", "true, true", "false, true"})

@@ -23,8 +23,7 @@ public final class GeneratedPage {
 
   /** It builds one module at a time, because several modules write to one page. */
   private static final String COMMAND =
-      "mvn -T1 -Pquick test -DexcludedGroups=none -Dgroups=docs -Dtest='*Test,*IT'"
-          + " -Dsurefire.failIfNoSpecifiedTests=false -Dmeshpay.docs=write";
+      "mvn -T1 test -Dgroups=docs -Dtest='*Test,*IT' -Dmeshpay.docs=write";
 
   /** Code spans, options, URLs and words with characters that Markdown would interpret. */
   private static final Pattern LITERAL =

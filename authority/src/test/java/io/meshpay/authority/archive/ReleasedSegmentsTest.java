@@ -13,12 +13,10 @@ import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Segments of an older format are backed up and archived as they were written. */
-@Tag("slow")
 final class ReleasedSegmentsTest {
   private static final int OLD = JournalFormat.VERSION_OF_TRANSFERS;
 

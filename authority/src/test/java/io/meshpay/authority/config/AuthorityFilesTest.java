@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 final class AuthorityFilesTest {
   private static final char[] PASSPHRASE = "correct horse".toCharArray();
 

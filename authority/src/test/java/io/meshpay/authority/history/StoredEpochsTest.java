@@ -20,12 +20,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests reading the genesis epoch's data directory from the next epoch. */
-@Tag("slow")
 final class StoredEpochsTest {
   @TempDir Path temporary;
   private AuthorityFixture folder;

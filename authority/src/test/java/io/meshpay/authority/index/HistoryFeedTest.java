@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the history index together with a real journal. */
-@Tag("slow")
 final class HistoryFeedTest {
   private static final int ACCOUNTS = 5;
   private static final Signature SIGNATURE = Signature.of(new byte[Signature.BYTES]);

@@ -19,13 +19,11 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests {@code wallet takings} with payments on both sides of midnight. */
-@Tag("slow")
 final class WalletTakingsCommandTest {
   private static final SigningKey STALL = TestCommittee.key(1);
   private static final SigningKey GUEST = TestCommittee.key(2);

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
  * every certificate must be valid, and no Byzantine authority may prevail over honest ones. {@code
  * -Dmeshpay.rounds} lengthens the test.
  */
-@Tag("slow")
 final class HostileNetworkTest {
   private static final SigningKey ALICE = TestCommittee.key(1);
   private static final SigningKey BOB = TestCommittee.key(2);

@@ -20,11 +20,9 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.testing.TestCommittee;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a payment through an honest committee that may be slow or unreachable. */
-@Tag("slow")
 final class PaymentFlowTest {
   private final PaymentFixture payment = new PaymentFixture();
   private final TestCommittee committee = payment.committee;

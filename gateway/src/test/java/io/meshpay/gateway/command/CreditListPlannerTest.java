@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that an already credited list is recognized by its contents, even if it is renamed or
  * reordered.
  */
+@Tag("slow")
 final class CreditListPlannerTest {
   private static final Token EUR = new Token(1, "EUR", 0);
   private static final String A = Address.format(TestCommittee.key(1).publicKey());

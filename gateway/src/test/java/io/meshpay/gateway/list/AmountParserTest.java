@@ -11,6 +11,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +127,7 @@ final class AmountParserTest {
         "KWD|3|1.2500|1250",
         "KWD|3|١٫٢٥|1250"
       })
+  @Tag("slow")
   void parsesTheSignsAndDecimalsOfOtherCurrencies(
       String code, int decimals, String text, long units) {
     assertEquals(units, AmountParser.parse(text, new Token(1, code, decimals)));
@@ -145,6 +147,7 @@ final class AmountParserTest {
   }
 
   @Test
+  @Tag("slow")
   void parsesWhatEveryLocaleWritesInItsOwnCurrency() {
     List<String> countries = List.of(Locale.getISOCountries());
     List<String> wrong = new ArrayList<>();

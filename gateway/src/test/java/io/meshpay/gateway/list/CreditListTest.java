@@ -10,6 +10,7 @@ import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ final class CreditListTest {
   }
 
   @Test
+  @Tag("slow")
   void fuzzedListIsParsedOrRejected() throws Exception {
     SplittableRandom random = Seed.splittable();
     String parts = "name,amount\nAnna,12.50\n\";\t\r'\u00a0é€|";

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RecipientListTest {
@@ -105,6 +106,7 @@ final class RecipientListTest {
   }
 
   @Test
+  @Tag("slow")
   void damagedListsAreRefusedOrNameNobodyTwice() throws IOException {
     SplittableRandom random = Seed.splittable();
     String pieces = ",;\"\n\t 01.-é\u0000";

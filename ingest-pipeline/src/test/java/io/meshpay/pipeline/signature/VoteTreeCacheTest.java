@@ -21,14 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks, with certificates whose votes belong to large Merkle trees, that caching never changes a
  * verdict.
  */
-@Tag("slow")
 final class VoteTreeCacheTest {
   private static final int LEAVES = 23;
   private static final int ROUNDS = 60;

@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the corpus workload with batches, against an in-memory authority and a manual clock. */
+@Tag("slow")
 final class BlockBatcherTest {
   /** Gives a block with a repeated payer, and none with more than two busy payers. */
   private static final long SEED = 2;

@@ -138,6 +138,7 @@ final class TillForwardingTest {
   }
 
   @Test
+  @Tag("slow")
   void wrongLoginsDoNotDelayATillThatHasLoggedIn() throws Exception {
     try (TestWebNode site = TestWebNode.start(folder, settings)) {
       assertEquals(200, logIn(site, LOGIN));

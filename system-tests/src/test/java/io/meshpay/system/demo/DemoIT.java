@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -59,6 +60,7 @@ final class DemoIT {
   }
 
   @Test
+  @Tag("story")
   void demoPaysAndConservesMoney() throws Exception {
     Path file = folder.resolve("demo.json");
     Process demo = demo("--duration", "2", "--json", file.toString());

@@ -11,12 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/start/first-steps.md verbatim in a temporary directory. */
-@Tag("story")
 final class WalkthroughIT {
   private static final Pattern WALKTHROUGH =
       Pattern.compile("<!-- walkthrough -->(.*)<!-- /walkthrough -->", Pattern.DOTALL);
