@@ -70,7 +70,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Test helpers shared with gateway and web. -->
+            <!-- Test helpers shared with client, gateway and web. -->
             <id>add-shared-testing</id>
             <phase>generate-test-sources</phase>
             <goals>
@@ -78,7 +78,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${root.dir}/client/src/testing/java</source>
+                <source>${root.dir}/client/src/fixtures/java</source>
                 <source>${root.dir}/gateway/src/testing/java</source>
                 <source>${root.dir}/web/src/testing/java</source>
               </sources>
