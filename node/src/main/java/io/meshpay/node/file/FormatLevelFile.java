@@ -54,7 +54,7 @@ public record FormatLevelFile(Path directory) {
     if (!text.matches()) {
       throw OperatorException.configuration(
           ("%s is damaged, so it is unknown whether the last upgrade was finalized. Delete the file,"
-                  + " and finalize again if it was; see docs/operate/upgrade.md#finalize")
+                  + " and finalize again with the release that last did; see docs/operate/upgrade.md#finalize")
               .formatted(file()));
     }
     FormatLevel level = FormatLevel.of(Integer.parseInt(text.group(1)));
