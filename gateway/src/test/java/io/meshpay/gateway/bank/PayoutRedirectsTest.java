@@ -77,6 +77,15 @@ final class PayoutRedirectsTest {
   }
 
   @Test
+  void anotherActionWithARedirectsKeyIsNoRedirect() throws Exception {
+    sendBack(5);
+    log("redirect-payout:anna:0:5", ActionKind.OPEN_SITE, "no account");
+
+    assertEquals("5", redirects.failedAttempt(withdrawal));
+    assertNull(redirects.recipient(withdrawal));
+  }
+
+  @Test
   void aReplacedTransferNeedsNoNewAccount() throws Exception {
     sendBack(1);
     payouts.order(withdrawal, "order", "olga");
