@@ -26,25 +26,33 @@ final class SizeLimitTest {
   /** The other pages of the manual are the reference and the specification. */
   private static final String GUIDES = "docs/(?!reference/|spec/|target/|node_modules/).*\\.md";
 
+  private static final Pattern ADDED_SOURCES = Pattern.compile("(?s)>add-source<.*?</sources>");
+  private static final Pattern SOURCE = Pattern.compile("<source>\\$\\{root\\.dir}/([^<]+)<");
+
   private static final Pattern BLOCK_COMMENT = Pattern.compile("(?ms)^ */\\*.*?\\*/");
   private static final Pattern NO_CODE = Pattern.compile("(//|-- |import |package ).*|");
 
   @Test
   void everyPartIsWithinItsLimit() throws IOException {
     List<String> violations = violations(sizes(), Files.readAllLines(ROOT.resolve(LIMITS)));
-    assertTrue(violations.isEmpty(), () -> String.join(" ", violations));
+    assertTrue(
+        violations.isEmpty(),
+        () ->
+            "Delete as much as a part has grown, or see %s for how to raise its limit: %s."
+                .formatted(LIMITS, String.join("; ", violations)));
   }
 
   @Test
   void reportsPartsThatAreTooLargeUnlistedOrGone() {
-    List<String> violations =
+    assertEquals(
+        List.of(
+            "guides has 12 words, but may have 10",
+            "large has 11 code lines, but may have 10",
+            "new has 5 code lines, but no limit",
+            "gone has a limit, but does not exist"),
         violations(
-            new TreeMap<>(Map.of("full", 10L, "large", 11L, "new", 5L)),
-            List.of("# A comment.", "", "full\t10", "large\t10", "gone\t10"));
-    assertEquals(3, violations.size(), violations.toString());
-    assertTrue(violations.get(0).startsWith("The size of large is 11, but " + LIMITS));
-    assertTrue(violations.get(1).startsWith("Add the part new to " + LIMITS));
-    assertTrue(violations.get(2).startsWith("Remove the part gone from " + LIMITS));
+            new TreeMap<>(Map.of("full", 10L, "guides", 12L, "large", 11L, "new", 5L)),
+            List.of("# A comment.", "", "full\t10", "guides\t10", "large\t10", "gone\t10")));
   }
 
   @Test
@@ -82,17 +90,17 @@ final class SizeLimitTest {
     sizes.forEach(
         (part, size) -> {
           Long limit = limits.remove(part);
-          if (limit == null) {
+          if (limit == null || size > limit) {
             violations.add(
-                "Add the part %s to %s, with its size %d.".formatted(part, LIMITS, size));
-          } else if (size > limit) {
-            violations.add(
-                ("The size of %s is %d, but %s allows %d. Delete as much there, or raise the limit"
-                        + " in a commit that says why, and what you deleted first.")
-                    .formatted(part, size, LIMITS, limit));
+                "%s has %d %s, but %s"
+                    .formatted(
+                        part,
+                        size,
+                        part.equals("guides") ? "words" : "code lines",
+                        limit == null ? "no limit" : "may have " + limit));
           }
         });
-    limits.keySet().forEach(part -> violations.add("Remove the part " + part + " from " + LIMITS));
+    limits.keySet().forEach(part -> violations.add(part + " has a limit, but does not exist"));
     return violations;
   }
 
@@ -101,8 +109,12 @@ final class SizeLimitTest {
     for (String module : modules()) {
       String sources = module + "/src/main";
       long javaLines = sum(sources, JAVA, SizeLimitTest::codeLines);
-      sizes.put(module, javaLines + sum(sources, OTHER_CODE, SizeLimitTest::codeLines));
-      sizes.merge("all Java", javaLines, Long::sum);
+      long allJavaLines = javaLines;
+      for (String directory : furtherSources(module)) {
+        allJavaLines += sum(directory, JAVA, SizeLimitTest::codeLines);
+      }
+      sizes.put(module, allJavaLines + sum(sources, OTHER_CODE, SizeLimitTest::codeLines));
+      sizes.merge("all Java", allJavaLines, Long::sum);
       if (ArchitectureTest.CORE_MODULES.contains(module)) {
         String exempt = ".*/" + ArchitectureTest.RELEASED_CLIENT_CODE + "\\.java";
         sizes.merge("core", javaLines - sum(sources, exempt, SizeLimitTest::codeLines), Long::sum);
@@ -113,6 +125,19 @@ final class SizeLimitTest {
     }
     sizes.put("guides", sum("docs", GUIDES, text -> text.strip().split("\\s+").length));
     return sizes;
+  }
+
+  /** Returns a module's code generators, and the other modules' directories that it ships. */
+  private static List<String> furtherSources(String module) throws IOException {
+    Stream<String> shipped =
+        ADDED_SOURCES
+            .matcher(Files.readString(ROOT.resolve(module + "/pom.xml")))
+            .results()
+            .flatMap(sources -> SOURCE.matcher(sources.group()).results())
+            .map(source -> source.group(1));
+    return Stream.concat(shipped, Stream.of(module + "/src/generator"))
+        .filter(directory -> Files.isDirectory(ROOT.resolve(directory)))
+        .toList();
   }
 
   private static List<String> modules() throws IOException {
