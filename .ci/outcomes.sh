@@ -25,22 +25,30 @@ print_outcome_counts() {
   awk -F '\t' '{ n[$1]++ } END { printf "%d\t%d\n", n["ran"], n["skipped"] }' "target/ci/$1.outcomes"
 }
 
-# Fails with an explanation if stage $1 has skipped a test that is not listed with a reason.
+# Fails with an explanation if the log has a skipped test that is not listed with a reason.
 check_skips() {
   awk -F '\t' -v list="$ALLOWED_SKIPS" '
     FILENAME == list { if ($2 ~ /[^ ]/) isAllowed[$1] = 1; next }
     $1 == "skipped" && !isAllowed[$2] && !seen[$2]++ && ++unlisted <= 16 { print "Skipped: " $2 ($3 ? " (" $3 ")" : "") }
     END {
       if (unlisted > 16) print "The file " FILENAME " has " unlisted - 16 " more."
-      if (unlisted) print "The gate allows only the skips in " list ". Provide what each test needs. If the gate cannot, add the test to that file with the reason."
+      if (unlisted) print "Only the skips in " list " are allowed. Provide what each test needs. If that is impossible, add a line with its name, a tab and the reason."
       exit unlisted > 0
-    }' "$ALLOWED_SKIPS" "target/ci/$1.outcomes"
+    }' "$ALLOWED_SKIPS" "$MESHPAY_OUTCOME_LOG"
+}
+
+# Fails if the log lacks a test that the gate leaves to the part $1 of .ci/long.
+check_part_ran_its_tests() {
+  awk -F '\t' -v list="$ALLOWED_SKIPS" -v claim="\".ci/long $1\" runs it" '
+    FILENAME != list { if ($1 == "ran") { hasRun[$2] = 1; sub(/[#$].*/, "", $2); hasRun[$2] = 1 } next }
+    index($2, claim) && !hasRun[$1] { print "This part has not run " $1 ". Correct its pattern in .ci/long, or the reason in " list "."; failed = 1 }
+    END { exit failed }' "$MESHPAY_OUTCOME_LOG" "$ALLOWED_SKIPS"
 }
 
 # Prints each Java test class and each TypeScript test file.
 print_test_suites() {
   find ./*/src/test/java \( -name '*Test.java' -o -name '*IT.java' \) ! -name '*UnderTest.java' | sed 's#.*/src/test/java/##; s#\.java$##; y#/#.#'
-  find browser/client/test browser/pages system-tests/browser \( -name '*.test.ts' -o -name '*.spec.ts' \)
+  find browser/client/test browser/pages system-tests/browser \( -name '*.test.*' -o -name '*.spec.*' \)
 }
 
 # Fails if the tags and patterns of these stages have left out a class or a file, or if an allowed skip names a test that no longer exists.

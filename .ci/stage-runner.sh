@@ -84,7 +84,7 @@ run_stage() {
   if [ $status != 0 ]; then
     explanation=$(.ci/explain-failure "$log")
     result=FAILED
-  elif ! explanation=$(check_skips "$stage" && check_budget "$stage"); then
+  elif ! explanation=$(check_skips && check_budget "$stage"); then
     result=FAILED
   fi
   wall=$((SECONDS - start_seconds)) cpu=$((($(print_children_ticks "$lane_pid") - start_ticks) / $(getconf CLK_TCK)))
@@ -94,6 +94,7 @@ run_stage() {
 
   local repeat=".ci/run $stage"
   [ "$stage" != install ] || repeat=.ci/install
+  [ "$stage" != completeness ] || repeat=.ci/run
   printf '\nFAILED: stage %s. Its log is %s.\n%s\nTo repeat the stage: %s\n' "$stage" "$log" "$explanation" "$repeat" >"$FAILURE"
   exit 1
 }

@@ -23,7 +23,7 @@ taskset -c "$core" "$kernel" mem="${MESHPAY_LAB_MEMORY:-4G}" root=/dev/root root
   mac80211_hwsim.radios="$radios" quiet loglevel=2 con=null con0=fd:0,fd:1 ssl=null \
   lab_folder="$dir" lab_scenario="$scenario" lab_radios="$radios" lab_java="${MESHPAY_JAVA_HOME:-}" || true
 [ -e "$dir/booted" ] || {
-  echo "meshpay lab: the lab kernel did not boot" >&2
+  echo "meshpay lab: the lab kernel $kernel did not boot; unset MESHPAY_LAB_KERNEL if it names that file, or delete the file to have it built again" >&2
   exit 2
 }
 [ -r "$dir/result" ] || {

@@ -41,6 +41,9 @@ public final class OutcomeRecorder implements TestExecutionListener {
       append("skipped", test, result.getThrowable().map(Throwable::getMessage).orElse(""));
     } else if (test.isTest()) {
       append("ran", test, "");
+    } else if (test.getSource().orElse(null) instanceof MethodSource
+        && Objects.requireNonNull(plan).getChildren(test).isEmpty()) {
+      append("skipped", test, "it has no arguments to run with");
     }
   }
 
