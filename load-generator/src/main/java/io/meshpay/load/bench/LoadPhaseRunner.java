@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The warm-up can understate a closed loop's rate by far, because the target compiles code and
  * precomputes keys meanwhile. The number of orders is therefore checked against the run-in. If they
  * still run out, the measurement is repeated with more, because signing during it would distort it.
+ * A stall can also use up orders, so a discarded measurement is reported, and must meet the
+ * thresholds too.
  *
  * <p>The generators of a group meet before the warm-up, around each run-in, and at the start of the
  * measurement. They do not communicate once the measurement has started, and so never repeat it.
@@ -105,6 +107,7 @@ final class LoadPhaseRunner {
    * @param warmUp null if it lasted for a fixed time
    * @param steps all steps of the ramp; empty if there was no ramp
    * @param connections the hostile connections of all steps, by kind
+   * @param discarded the earlier measurements of this load, whose orders ran out
    */
   record Measurement(
       LoadPhaseResult stretch,
@@ -113,14 +116,16 @@ final class LoadPhaseRunner {
       LoadCost cost,
       List<LoadResult.RampStep> steps,
       SequencedMap<String, HostileConnectionTotals> connections,
-      LoadResult.@Nullable WarmUp warmUp) {
+      LoadResult.@Nullable WarmUp warmUp,
+      List<LoadTotals> discarded) {
 
     LoadResult.Conditions conditions(boolean isInterrupted, long failedInAllPhases) {
       return new LoadResult.Conditions(
           isInterrupted,
           warmUp,
           stretch.reading().mainUnbatchedCause(),
-          Math.max(0, failedInAllPhases - failed(stretch)));
+          Math.max(0, failedInAllPhases - failed(stretch)),
+ discarded);
     }
   }
 
@@ -180,6 +185,7 @@ final class LoadPhaseRunner {
         OrderBudget.of(load, perSecond, runInSeconds)
             .plus(OrderBudget.of(load, perSecond, seconds));
     Measurement measured = null;
+    List<LoadTotals> discarded = new ArrayList<>();
     for (int attempt = 1; ; attempt++) {
       OrderBudget wanted = budget;
       LoadTarget.MeasuredPhase ready =
@@ -189,7 +195,7 @@ final class LoadPhaseRunner {
       if (ready == null || meter == null) {
         return measured;
       }
-      measured = measureOnce(ready, meter, load, seconds, what, step);
+      measured = measureOnce(ready, meter, load, seconds, what, step, discarded);
       LoadPhaseResult phaseResult = measured.stretch();
       // Repeating a measurement with failures would hide them.
       if (!phaseResult.isExhausted()
@@ -205,6 +211,7 @@ final class LoadPhaseRunner {
       if (!hasSpace(budget)) {
         return measured;
       }
+      discarded.add(totals(phaseResult));
       progress.note(
           String.format(
               Locale.ROOT,
@@ -257,7 +264,8 @@ final class LoadPhaseRunner {
       LoadSpec load,
       double seconds,
       String what,
-      int step)
+      int step,
+      List<LoadTotals> discarded)
       throws IOException, CommandFailure, InterruptedException {
     try (meter;
         @Nullable ProfilingSession profiles = profiles()) {
@@ -283,7 +291,8 @@ final class LoadPhaseRunner {
           cost,
           List.of(),
           connections.read(),
-          warmUp);
+          warmUp,
+          List.copyOf(discarded));
     }
   }
 
@@ -366,7 +375,7 @@ final class LoadPhaseRunner {
         break;
       }
       last = measured;
-      boolean isMet = isMet(ramping, totals(last.stretch()));
+      boolean isMet = isMet(ramping, last);
       steps.add(step(rate, last, isMet));
       if (isMet && rate > ramp.met()) {
         best = last;
@@ -387,11 +396,13 @@ final class LoadPhaseRunner {
         shown.cost(),
         List.copyOf(steps),
         connections.read(),
-        warmUp);
+        warmUp,
+        shown.discarded());
   }
 
-  private boolean isMet(LoadSpec.Ramping ramping, LoadTotals step) {
-    return step.check(ramping.criteria()).stream().allMatch(Threshold.Verdict::isMet)
+  private boolean isMet(LoadSpec.Ramping ramping, Measurement measured) {
+    LoadTotals step = totals(measured.stretch());
+    return step.check(ramping.criteria(), measured.discarded()).stream().allMatch(Threshold.Verdict::isMet)
         && step.failed() <= target.failureShareMax() * step.payments();
   }
 

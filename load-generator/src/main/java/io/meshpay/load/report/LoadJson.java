@@ -148,6 +148,14 @@ public final class LoadJson {
           .put("steady", warmUp.isSteady());
     }
     root.put("unmeasuredFailures", result.conditions().unmeasuredFailures());
+    ArrayNode discarded = root.putArray("discarded");
+    for (LoadTotals each : result.conditions().discarded()) {
+      discarded
+          .addObject()
+          .put("durationSeconds", rounded(each.nanos() / 1e9))
+          .put("paymentsPerSecond", rounded(each.paymentsPerSecond()))
+          .put("maxMicros", each.latency().getMaxValue());
+    }
     Bottleneck bottleneck = Bottleneck.of(result);
     if (bottleneck != null) {
       root.putObject("bottleneck")

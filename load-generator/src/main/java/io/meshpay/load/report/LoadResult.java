@@ -77,12 +77,14 @@ public record LoadResult(
    * @param warmUp null if it lasted for a fixed time
    * @param unbatchedCause the most frequent reason why a payment was not batched
    * @param unmeasuredFailures the payments that failed in the warm-up, or in other steps of a ramp
+   * @param discarded the measurements that were repeated because their orders ran out
    */
   public record Conditions(
       boolean isInterrupted,
       @Nullable WarmUp warmUp,
       @Nullable UnbatchedCause unbatchedCause,
-      long unmeasuredFailures) {}
+      long unmeasuredFailures,
+ List<LoadTotals> discarded) {}
 
   /** A warm-up that was to last until the rate was steady. */
   public record WarmUp(double seconds, boolean isSteady) {}
@@ -222,7 +224,7 @@ public record LoadResult(
   }
 
   public List<Threshold.Verdict> verdicts() {
-    return conditions.isInterrupted() ? List.of() : totals().check(thresholds);
+    return conditions.isInterrupted() ? List.of() : totals().check(thresholds, conditions.discarded());
   }
 
   public long failed() {

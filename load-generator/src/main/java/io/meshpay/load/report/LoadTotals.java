@@ -68,6 +68,19 @@ public record LoadTotals(
     return thresholds.stream().map(each -> new Threshold.Verdict(each, value(each))).toList();
   }
 
+  /** Also checks discarded measurements of the same load. The first miss decides a verdict. */
+  public List<Threshold.Verdict> check(List<Threshold> thresholds, List<LoadTotals> discarded) {
+    return check(thresholds).stream()
+        .map(
+            last ->
+                discarded.stream()
+                    .map(each -> new Threshold.Verdict(last.threshold(), each.value(last.threshold())))
+                    .filter(verdict -> !verdict.isMet())
+                    .findFirst()
+                    .orElse(last))
+        .toList();
+  }
+
   /**
    * Returns the value that a threshold limits. It is NaN if there is none, and infinite for the
    * latency of a payment that timed out, which may be any longer than its wait.

@@ -78,6 +78,13 @@ public final class TerminalSummary {
           "failed       %,d outside this measurement; their accounts were not used again%n",
           result.conditions().unmeasuredFailures());
     }
+    for (LoadTotals discarded : result.conditions().discarded()) {
+      text.format(
+          "discarded    %.1f s whose orders ran out: %,.0f payments/s, max %,.2f ms; thresholds apply to them too%n",
+          discarded.nanos() / 1e9,
+          discarded.paymentsPerSecond(),
+          discarded.latency().getMaxValue() / MICROS_PER_MILLI);
+    }
     result
         .hostile()
         .forEach(

@@ -78,6 +78,9 @@ function verdict(run) {
   if (run.unmeasuredFailures) {
     warnings.push(formatted(run.unmeasuredFailures) + " payments failed outside this measurement. Their accounts were not used again.");
   }
+  (run.discarded || []).forEach((each) =>
+    warnings.push("An earlier measurement ran out of orders. Its slowest payment took " + formatted(Math.round(each.maxMicros / 1000)) + " ms."),
+  );
   if (run.late) {
     warnings.push(formatted(run.late) + " payments started more than a millisecond late.");
   }

@@ -15,6 +15,7 @@ import io.meshpay.load.hostile.HostileConnectionPlan;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.report.LoadResult;
+import io.meshpay.load.report.LoadTotals;
 import io.meshpay.load.report.Threshold;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.protocol.console.Progress;
@@ -102,6 +103,21 @@ final class LoadPhaseRunnerTest {
   }
 
   @Test
+  void repetitionDoesNotHideAStall() throws Exception {
+    FakeTarget target = new FakeTarget(500, 500, 9_000);
+    target.stallNanos = 25_000_000_000L;
+    LoadPhaseRunner.Measurement measured = run(target, new LoadSpec.Closed(8), SECONDS, false);
+    LoadTotals last = LoadPhaseRunner.totals(measured.stretch());
+    List<Threshold> thresholds = List.of(Threshold.parse("max<15s"), Threshold.parse("rate>8000"));
+    assertTrue(last.check(thresholds).getFirst().isMet(), "the repetition has no stall");
+
+    List<Threshold.Verdict> verdicts = last.check(thresholds, measured.discarded());
+    assertFalse(verdicts.getFirst().isMet());
+    assertEquals(25e6, verdicts.getFirst().value(), 25e4);
+    assertTrue(verdicts.getLast().isMet());
+  }
+
+  @Test
   void keepsMeasurementWithFailures() throws Exception {
     FakeTarget target = new FakeTarget(500, 500, 9_000);
     target.isFailing = true;
@@ -181,6 +197,10 @@ final class LoadPhaseRunnerTest {
     int measurements;
     long ordersMax = Long.MAX_VALUE;
     boolean isFailing;
+
+    /** The latency of one payment in each phase whose orders run out. */
+    long stallNanos;
+
     double growth = 1;
     Runnable onSigning = () -> {};
     private int warmUps;
@@ -199,8 +219,11 @@ final class LoadPhaseRunnerTest {
       if (isFailing) {
         recorder.count(LoadOutcomeCodes.NO_QUORUM);
       }
+      recorder.record(0, paid < wanted ? stallNanos : 0);
+      LoadAggregator reading = new LoadAggregator(List.of(recorder), 3);
+      reading.sample();
       return new LoadPhaseResult(
-          new LoadAggregator(List.of(recorder), 3),
+          reading,
           paid * 1_000_000_000L / rate,
           paid,
           paid < wanted);

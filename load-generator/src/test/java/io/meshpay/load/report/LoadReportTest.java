@@ -63,7 +63,8 @@ final class LoadReportTest {
       String shortage,
       List<PerSecondSample> series,
       SequencedMap<String, ProcessCost> authorities,
-      LoadResult.StateCheck check) {
+      LoadResult.StateCheck check,
+      LoadTotals... discarded) {
     SequencedMap<String, Object> settings = new LinkedHashMap<>();
     settings.put("inFlight", 64);
     settings.put("wallets", 200);
@@ -100,9 +101,9 @@ final class LoadReportTest {
         new VerificationSpeed("accp", 30_000),
         new OpenSslSpeed(0, "cannot run openssl"),
         MachineInfo.current(),
-        List.of(),
+        discarded.length == 0 ? List.of() : List.of(Threshold.parse("max<1s")),
         null,
-        new LoadResult.Conditions(false, null, null, 0));
+        new LoadResult.Conditions(false, null, null, 0, List.of(discarded)));
   }
 
   private static LoadResult result(long payments, Map<String, Long> failures) {
@@ -156,6 +157,17 @@ final class LoadReportTest {
     assertTrue(text.contains("machine stalls: 3, the longest 101 ms"), text);
     assertTrue(text.contains("settings     inFlight 64, wallets 200"), text);
     assertFalse(text.contains("results are invalid"), text);
+  }
+
+  @Test
+  void aDiscardedMeasurementIsReportedAndCanMissAThreshold() {
+    LoadTotals stalled = new LoadTotals(4_000_000_000L, 1_000, 1_000, 0, 0, 0, latencies(2_000));
+    LoadResult result = result(4000, Map.of(), "", List.of(), authorities(1), RIGHT, stalled);
+    String text = TerminalSummary.write(result);
+    assertTrue(text.contains("4.0 s whose orders ran out: 250 payments/s, max 2,00"), text);
+    assertTrue(text.contains("NOT MET"), text);
+    assertEquals(2e6, json(result).at("/discarded/0/maxMicros").asDouble(), 2e3);
+    assertFalse(json(result).at("/thresholds/0/met").asBoolean());
   }
 
   private static String textOf(long... paymentsOfSeconds) {
