@@ -19,7 +19,7 @@ import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +134,7 @@ final class LoadPhaseRunner {
     try (@Nullable IntervalLog opened =
         plan.intervalLog() == null
             ? null
-            : IntervalLog.create(plan.intervalLog(), InstantSource.system())) {
+            : IntervalLog.create(plan.intervalLog(), Instant.now(), System::nanoTime)) {
       log = opened;
       LoadSpec load = plan.load();
       target.requireSpace(OrderBudget.of(plan, target.expectedPaymentsPerSecond()));

@@ -2,6 +2,7 @@ package io.meshpay.load.bench;
 
 import io.meshpay.load.machine.HiccupMeter;
 import io.meshpay.load.machine.MachineLoad;
+import io.meshpay.load.machine.ProcessSnapshot;
 import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.load.machine.ProcessorTime;
 import io.meshpay.load.machine.PrometheusScrape;
@@ -31,7 +32,7 @@ final class ResourceUsageMeter implements AutoCloseable {
   private static final double MILLIS_PER_SECOND = 1e3;
 
   private final List<Target> targets = new ArrayList<>();
-  private final ProcessUsage ownBefore;
+  private final ProcessSnapshot ownBefore;
   private final ProcessorTime processorsBefore;
   private final long beginNanos;
   private final HiccupMeter hiccups = HiccupMeter.start(System::nanoTime);
@@ -42,13 +43,13 @@ final class ResourceUsageMeter implements AutoCloseable {
 
   /** A target process with its counters at the start of the measurement. */
   private record Target(
-      TargetProcess process, ProcessUsage before, @Nullable PrometheusScrape metricsBefore) {}
+      TargetProcess process, ProcessSnapshot before, @Nullable PrometheusScrape metricsBefore) {}
 
   private ResourceUsageMeter(List<TargetProcess> processes)
       throws IOException, InterruptedException {
     for (TargetProcess process : alive(processes)) {
       PrometheusScrape metrics = metrics(process);
-      Target target = new Target(process, process.usage(metrics), metrics);
+      Target target = new Target(process, process.snapshot(metrics), metrics);
       if (process.name().equals(TargetProcess.WEB_NODE)) {
         webTarget = target;
       } else {
@@ -58,7 +59,7 @@ final class ResourceUsageMeter implements AutoCloseable {
     gcCountBefore = gcCount();
     gcMillisBefore = gcMillis();
     allocatedBefore = allocated();
-    ownBefore = ProcessUsage.read(ProcessHandle.current());
+    ownBefore = ProcessSnapshot.read(ProcessHandle.current());
     processorsBefore = ProcessorTime.read();
     beginNanos = System.nanoTime();
   }
@@ -86,7 +87,7 @@ final class ResourceUsageMeter implements AutoCloseable {
         ProcessorTime.read().since(processorsBefore, System.nanoTime() - beginNanos);
     ProcessCost generator =
         new ProcessCost(
-            ProcessUsage.read(ProcessHandle.current()).since(ownBefore),
+            ProcessSnapshot.read(ProcessHandle.current()).since(ownBefore),
             gcMillis() - gcMillisBefore,
             gcCount() - gcCountBefore,
             allocated() - allocatedBefore);
@@ -111,7 +112,7 @@ final class ResourceUsageMeter implements AutoCloseable {
       // Local processes are read before any scrape, which would add to their usage.
       TargetProcess process = target.process();
       used.add(
-          process.usage(process.handle() == null ? metrics(process) : null).since(target.before()));
+          process.snapshot(process.handle() == null ? metrics(process) : null).since(target.before()));
     }
     SequencedMap<String, ProcessCost> authorities = new LinkedHashMap<>();
     List<PrometheusScrape> before = new ArrayList<>();
@@ -170,13 +171,13 @@ final class ResourceUsageMeter implements AutoCloseable {
       return null;
     }
     ProcessHandle handle = Objects.requireNonNull(webTarget.process().handle());
-    ProcessUsage used = ProcessUsage.read(handle).since(webTarget.before());
+    ProcessUsage used = ProcessSnapshot.read(handle).since(webTarget.before());
     return cost(
         new ProcessUsage(
-            used.cpuMicros(),
+            used.cpuMicros(), used.compilerMicros(),
             used.voluntarySwitches(),
             used.involuntarySwitches(),
-            ProcessUsage.peakBytes(handle)),
+            ProcessSnapshot.peakBytes(handle)),
         null,
         null);
   }

@@ -10,7 +10,7 @@ import io.meshpay.committee.local.ClusterException;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.local.LocalCluster;
 import io.meshpay.load.machine.MachineInfo;
-import io.meshpay.load.machine.ProcessUsage;
+import io.meshpay.load.machine.ProcessSnapshot;
 import io.meshpay.load.report.Threshold;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.console.Progress;
@@ -145,7 +145,7 @@ final class RestartBenchCommand extends BaseCommand {
         LocalCluster.start(List.of(authority), logs, jvmOptions, READY_MILLIS, progress);
     double seconds = (System.nanoTime() - startedNanos) / 1e9;
     AuthorityProcess process = running.authorities().getFirst();
-    starts.add(new Start(seconds, ProcessUsage.peakBytes(process.handle())));
+    starts.add(new Start(seconds, ProcessSnapshot.peakBytes(process.handle())));
     return running;
   }
 

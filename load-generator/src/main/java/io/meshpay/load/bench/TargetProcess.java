@@ -2,7 +2,7 @@ package io.meshpay.load.bench;
 
 import io.meshpay.committee.local.AuthorityProcess;
 import io.meshpay.load.machine.ListeningProcess;
-import io.meshpay.load.machine.ProcessUsage;
+import io.meshpay.load.machine.ProcessSnapshot;
 import io.meshpay.load.machine.PrometheusScrape;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.committee.Committee;
@@ -34,14 +34,14 @@ record TargetProcess(
     return handle == null || handle.isAlive();
   }
 
-  /** Returns its resource usage so far. That of a remote process is taken from its metrics. */
-  ProcessUsage usage(@Nullable PrometheusScrape metrics) {
+  /** Returns its counters. Those of a remote process are taken from its metrics. */
+  ProcessSnapshot snapshot(@Nullable PrometheusScrape metrics) {
     if (handle != null) {
-      return ProcessUsage.read(handle);
+      return ProcessSnapshot.read(handle);
     }
     double nanos =
         Objects.requireNonNull(metrics).values().getOrDefault("process_cpu_time_ns_total", 0.0);
-    return ProcessUsage.ofRemote((long) (nanos / 1e3));
+    return ProcessSnapshot.ofRemote((long) (nanos / 1e3));
   }
 
   /** Returns whether the process is one machine of a cluster. */

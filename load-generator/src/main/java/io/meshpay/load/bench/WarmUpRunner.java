@@ -3,13 +3,14 @@ package io.meshpay.load.bench;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
-import io.meshpay.load.machine.CompilerTime;
+import io.meshpay.load.machine.ProcessSnapshot;
 import io.meshpay.load.report.LoadResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Warms up the target of a load test, either for a fixed time or until its rate is steady. */
 final class WarmUpRunner {
@@ -80,15 +81,18 @@ final class WarmUpRunner {
         break;
       }
       target.prepare(budget.orders());
-      double compiledBefore = compilerSeconds();
+      List<ProcessHandle> local = localProcesses();
+ List<ProcessSnapshot> before = local.stream().map(ProcessSnapshot::read).toList();
       LoadPhaseResult phase = run("warming up, round " + round, model, ROUND_SECONDS);
       seconds += phase.nanos() / 1e9;
       if (LoadPhaseRunner.failed(phase) > 0) {
         break;
       }
-      // The total falls when HotSpot retires a compiler thread, which is no evidence of idleness.
-      detector.addRound(
-          phase.paymentsPerSecond(), Math.abs(compilerSeconds() - compiledBefore) / ROUND_SECONDS);
+      long compilerMicros = 0;
+      for (int i = 0; i < local.size(); i++) {
+        compilerMicros += ProcessSnapshot.read(local.get(i)).since(before.get(i)).compilerMicros();
+      }
+      detector.addRound(phase.paymentsPerSecond(), compilerMicros / 1e6 / ROUND_SECONDS);
       if (System.nanoTime() - deadlineNanos > 0) {
         break; // Signing and draining count too.
       }
@@ -106,13 +110,12 @@ final class WarmUpRunner {
   }
 
   /** Includes the generator, whose compilers use the same cores. */
-  private double compilerSeconds() {
+  private List<ProcessHandle> localProcesses() {
     List<ProcessHandle> local =
         target.processes().stream().map(TargetProcess::handle).filter(Objects::nonNull).toList();
     return local.isEmpty()
-        ? 0
-        : CompilerTime.seconds(ProcessHandle.current())
-            + local.stream().mapToDouble(CompilerTime::seconds).sum();
+        ? local
+        : Stream.concat(local.stream(), Stream.of(ProcessHandle.current())).toList();
   }
 
   private LoadPhaseResult run(String label, LoadModel model, double seconds)

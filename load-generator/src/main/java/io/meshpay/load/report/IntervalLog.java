@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.InstantSource;
+import java.time.Instant;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
@@ -17,13 +18,13 @@ public final class IntervalLog implements AutoCloseable {
   private static final double MICROS_PER_MILLI = 1e3;
 
   private final HistogramLogWriter writer;
-  private final InstantSource clock;
-  private final long baseMillis;
+  private final LongSupplier nanoClock;
+  private final long baseNanos;
 
-  private IntervalLog(HistogramLogWriter writer, InstantSource clock) {
+  private IntervalLog(HistogramLogWriter writer, long baseMillis, LongSupplier nanoClock) {
     this.writer = writer;
-    this.clock = clock;
-    baseMillis = clock.millis();
+    this.nanoClock = nanoClock;
+    baseNanos = nanoClock.getAsLong();
     writer.outputLogFormatVersion();
     writer.outputComment("[Latencies of payments in microseconds]");
     writer.setBaseTime(baseMillis);
@@ -32,14 +33,18 @@ public final class IntervalLog implements AutoCloseable {
     writer.outputLegend();
   }
 
-  /** Creates the log file, overwriting any existing one. */
-  public static IntervalLog create(Path file, InstantSource clock) throws FileNotFoundException {
-    return new IntervalLog(new HistogramLogWriter(file.toFile()), clock);
+  /**
+   * Creates the log file, overwriting any existing one.
+   *
+   * @param nanoClock times the intervals, because the wall clock can be stepped during a run
+   */
+  public static IntervalLog create(Path file, Instant now, LongSupplier nanoClock) throws FileNotFoundException {
+    return new IntervalLog(new HistogramLogWriter(file.toFile()), now.toEpochMilli(), nanoClock);
   }
 
   /** Appends the histogram of an interval that lasted {@code nanos} and ends now. */
   public void add(Histogram interval, long nanos) {
-    double end = (clock.millis() - baseMillis) / 1e3;
+    double end = (nanoClock.getAsLong() - baseNanos) / 1e9;
     writer.outputIntervalHistogram(Math.max(0, end - nanos / 1e9), end, interval, MICROS_PER_MILLI);
   }
 

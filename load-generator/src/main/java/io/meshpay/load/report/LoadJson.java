@@ -208,6 +208,7 @@ public final class LoadJson {
   private static void putCost(ObjectNode node, ProcessCost cost) {
     node.put("cpuSeconds", rounded(cost.used().cpuMicros() / 1e6));
     if (!cost.used().isRemote()) {
+      node.put("compilerCpuSeconds", rounded(cost.used().compilerMicros() / 1e6));
       node.put("voluntarySwitches", cost.used().voluntarySwitches());
       node.put("involuntarySwitches", cost.used().involuntarySwitches());
       node.put("residentBytes", cost.used().residentBytes());

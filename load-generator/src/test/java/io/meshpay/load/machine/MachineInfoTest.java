@@ -38,14 +38,14 @@ final class MachineInfoTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void measuresProcessUsage() {
-    ProcessUsage before = ProcessUsage.read(ProcessHandle.current());
+  void measuresProcessSnapshot() {
+    ProcessSnapshot before = ProcessSnapshot.read(ProcessHandle.current());
     long sum = 0;
     long cpuMicros = 0;
     while (cpuMicros < 20_000) {
       sum += System.nanoTime();
-      cpuMicros = ProcessUsage.read(ProcessHandle.current()).since(before).cpuMicros();
+      cpuMicros = ProcessSnapshot.read(ProcessHandle.current()).since(before).cpuMicros();
     }
-    assertTrue(ProcessUsage.read(ProcessHandle.current()).residentBytes() > 0, "burnt " + sum);
+    assertTrue(ProcessSnapshot.read(ProcessHandle.current()).residentBytes() > 0, "burnt " + sum);
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class BottleneckTest {
   private static ProcessCost cores(double cores) {
-    return new ProcessCost(new ProcessUsage((long) (cores * 1e6), 0, 0, 1), -1, -1, -1);
+    return new ProcessCost(new ProcessUsage((long) (cores * 1e6), 0, 0, 0, 1), -1, -1, -1);
   }
 
   @ParameterizedTest

@@ -28,7 +28,7 @@ final class ClusterCostTest {
     }
     return new MachineCost(
         name,
-        new ProcessCost(new ProcessUsage(cpuMicros, 0, 0, 0), 0, 0, 0),
+        new ProcessCost(new ProcessUsage(cpuMicros, cpuMicros / 50, 0, 0, 0), 0, 0, 0),
         PrometheusScrape.parse(""),
         PrometheusScrape.parse(after.toString()));
   }

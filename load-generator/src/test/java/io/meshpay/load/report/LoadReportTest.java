@@ -43,7 +43,7 @@ final class LoadReportTest {
     for (long micros : cpuMicros) {
       authorities.put(
           "authority-" + (authorities.size() + 1),
-          new ProcessCost(new ProcessUsage(micros, 10, 0, 100 << 20), -1, -1, -1));
+          new ProcessCost(new ProcessUsage(micros, micros / 50, 10, 0, 100 << 20), -1, -1, -1));
     }
     return authorities;
   }
@@ -87,7 +87,7 @@ final class LoadReportTest {
         series,
         List.of(),
         new LoadCost(
-            new ProcessCost(new ProcessUsage(49_360, 10, 0, 100 << 20), 0, 0, 0),
+            new ProcessCost(new ProcessUsage(49_360, 49_360 / 50, 10, 0, 100 << 20), 0, 0, 0),
             authorities,
             new LinkedHashMap<>(),
             List.of(),
@@ -153,6 +153,7 @@ final class LoadReportTest {
     assertTrue(text.startsWith("2,000 payments/s"), text);
     assertTrue(text.contains("failed       2 with OVERLOADED"), text);
     assertTrue(text.contains("the mean of 2; µs of CPU per payment for each: 10, 30"), text);
+    assertTrue(text.contains("JIT compilers: 2.0 % of that CPU time"), text);
     assertTrue(text.contains("CPU steal time: 13 % went to other guests of the host"), text);
     assertTrue(text.contains("machine stalls: 3, the longest 101 ms"), text);
     assertTrue(text.contains("settings     inFlight 64, wallets 200"), text);

@@ -10,6 +10,7 @@ import io.meshpay.load.corpus.TestCorpus;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSchedule;
+import io.meshpay.load.machine.ProcessSnapshot;
 import io.meshpay.load.machine.ProcessUsage;
 import java.io.BufferedReader;
 import java.net.InetAddress;
@@ -87,8 +88,8 @@ final class GeneratorOverheadBenchmark {
                 ? new LoadModel.Open(LoadSchedule.constant(rate), 65_536, 100_000)
                 : new LoadModel.Closed(inFlight);
         for (double phaseSeconds : new double[] {3, 3, seconds}) {
-          ProcessUsage before = ProcessUsage.read(ProcessHandle.current());
-          ProcessUsage theirsBefore = ProcessUsage.read(stub.toHandle());
+          ProcessSnapshot before = ProcessSnapshot.read(ProcessHandle.current());
+          ProcessSnapshot theirsBefore = ProcessSnapshot.read(stub.toHandle());
           long allocated = allocated();
           LoadPhaseResult done =
               threads.run(
@@ -98,8 +99,8 @@ final class GeneratorOverheadBenchmark {
                   outbox -> SideTraffic.NONE,
                   (long) (phaseSeconds * 1e9),
                   (reading, unitsInFlight) -> {});
-          ProcessUsage used = ProcessUsage.read(ProcessHandle.current()).since(before);
-          ProcessUsage theirs = ProcessUsage.read(stub.toHandle()).since(theirsBefore);
+          ProcessUsage used = ProcessSnapshot.read(ProcessHandle.current()).since(before);
+          ProcessUsage theirs = ProcessSnapshot.read(stub.toHandle()).since(theirsBefore);
           System.out.printf(
               "%,.0f/s; %.2f µs, %.3f switches, %.1f bytes allocated a payment; stub %.2f µs;"
                   + " p50 %.2f p99 %.2f p99.9 %.2f ms, late %d, failures %s%s%n",

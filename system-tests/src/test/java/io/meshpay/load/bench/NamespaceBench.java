@@ -25,7 +25,7 @@ import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.engine.LoadSchedule;
-import io.meshpay.load.machine.ProcessUsage;
+import io.meshpay.load.machine.ProcessSnapshot;
 import io.meshpay.load.target.AccountProgress;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.load.target.LoadThreads;
@@ -238,7 +238,7 @@ public final class NamespaceBench implements AutoCloseable {
   }
 
   private static long cpuMicros(List<ProcessHandle> processes) {
-    return processes.stream().mapToLong(each -> ProcessUsage.read(each).cpuMicros()).sum();
+    return processes.stream().mapToLong(each -> ProcessSnapshot.read(each).cpuMicros()).sum();
   }
 
   /** Runs an open loop. The listener runs on the calling thread, and does not hold up the load. */
