@@ -49,6 +49,7 @@ final class MeshPayCommandTest {
         "bench compare",
         "bench corpus",
         "bench duet",
+        "bench scaling",
         "bench merge",
         "bench report",
         "bench restarts",

@@ -72,6 +72,12 @@ final class BenchCommandTest {
           --rate 5 --in-flight 3                       | --in-flight is for a closed loop
           --metrics-port 65536                         | --metrics-port must be 0 to 65535
           --metrics-port 0 --metrics-host a.invalid    | --metrics-host: cannot resolve a.invalid
+          scaling --machines 0                         | --machines must be 1 to
+          scaling --machines 1,2 --replicas 3          | three replicas need at least three
+          scaling --replicas 2                         | --replicas must be 1 or 3
+          scaling --cpu-quota 0.01                     | --cpu-quota must be at least 0.1
+          scaling --cpu-quota 5000                     | leave the generator too little
+          scaling --chart /nowhere/chart.svg           | --chart: no such directory
           --hlog /nowhere/log                          | --hlog: no such directory
           """)
   void rejectsInvalidOptionByName(String words, String message) {

@@ -180,7 +180,7 @@ final class AuthorityBench {
    */
   private LoadPhaseRunner.Measurement measure(TargetAuthority target, AuthorityLoadTarget loaded)
       throws IOException, CommandFailure, InterruptedException {
-    try {
+    try (loaded) {
       LoadPhaseRunner.Measurement measured =
           new LoadPhaseRunner(
                   plan.load(), loaded, GeneratorGroup.ALONE, statistics, interruption, progress)

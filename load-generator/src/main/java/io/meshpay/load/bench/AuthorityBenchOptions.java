@@ -109,6 +109,7 @@ final class AuthorityBenchOptions {
         corpus,
         verifyOneIn,
         hostile == null ? HostileTrafficMix.NONE : HostileTrafficMix.parse(hostile),
+        /* quotaCores= */ 0,
         settings);
   }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param corpus a file of pre-signed orders, created if missing; null for a temporary file
  * @param verifyOneIn one in this many responses is verified; 0 for none
  * @param hostility the hostile messages sent alongside valid payments during the measurement
+ * @param quotaCores the CPU quota of each machine after the warm-up; 0 for none
  * @param settings the settings as given, for the report
  */
 record AuthorityBenchPlan(
@@ -31,6 +32,7 @@ record AuthorityBenchPlan(
     @Nullable Path corpus,
     int verifyOneIn,
     HostileTrafficMix hostility,
+    double quotaCores,
     SequencedMap<String, Object> settings) {
   static final int CONNECTIONS_MAX = 5_000;
 

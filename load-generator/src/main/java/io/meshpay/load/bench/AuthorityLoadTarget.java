@@ -11,6 +11,7 @@ import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.hostile.AttackCounters;
 import io.meshpay.load.hostile.HostileMessageSender;
+import io.meshpay.load.machine.CpuQuota;
 import io.meshpay.load.machine.PrometheusScrape;
 import io.meshpay.load.machine.VerificationSpeed;
 import io.meshpay.load.report.AttackTotals;
@@ -23,11 +24,12 @@ import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** A single authority as a load target, driven with pre-signed orders from a corpus. */
-final class AuthorityLoadTarget implements LoadTarget {
+final class AuthorityLoadTarget implements LoadTarget, AutoCloseable {
   /**
    * Expected payments per single-signature verification on one core; above 1 because batch
    * verification is cheaper.
@@ -47,6 +49,7 @@ final class AuthorityLoadTarget implements LoadTarget {
   private final AccountProgress accountProgress;
   private final AttackCounters attackCounts = new AttackCounters();
   private long failed;
+  private @Nullable CpuQuota quota;
 
   AuthorityLoadTarget(
       AuthorityBenchPlan plan,
@@ -133,6 +136,29 @@ final class AuthorityLoadTarget implements LoadTarget {
   public LoadPhaseResult warmUp(LoadModel model, long nanos, LoadSampleListener watch)
       throws InterruptedException {
     return run(model, outbox -> SideTraffic.NONE, nanos, watch);
+  }
+
+  @Override
+  public double endWarmUp(double bestPerSecond) throws IOException {
+    if (plan.quotaCores() == 0) {
+      return LoadTarget.super.endWarmUp(bestPerSecond);
+    }
+    CpuQuota opened = CpuQuota.open(plan.quotaCores());
+    quota = opened;
+    for (TargetProcess machine : processes()) {
+      opened.limit(Objects.requireNonNull(machine.handle()));
+    }
+    // The run-in corrects this estimate if the warm-up did not use all cores.
+    double cores = plan.quotaCores() * processes().size();
+    return bestPerSecond * cores / Runtime.getRuntime().availableProcessors();
+  }
+
+  /** Lifts the CPU quota, if there is one. */
+  @Override
+  public void close() {
+    if (quota != null) {
+      quota.close();
+    }
   }
 
   @Override

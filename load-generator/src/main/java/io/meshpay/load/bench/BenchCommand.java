@@ -57,6 +57,7 @@ import picocli.CommandLine.Spec;
       ReportCommand.class,
       RecoveryBenchCommand.class,
       RestartBenchCommand.class,
+      ScalingCommand.class,
       ServeCommand.class
     },
     footer = {

@@ -86,7 +86,7 @@ public final class CommitteeBench {
             new LoadSpec.Closed(inFlight),
             durationSeconds,
             warmupSeconds,
-            /* warmsUpUntilSteady= */ false,
+            /* steadyWarmUp= */ null,
             1,
             HostileConnectionPlan.NONE,
             null,

@@ -46,7 +46,7 @@ final class LoadOptions {
       defaultValue = "10",
       description =
           "Duration of the unmeasured warm-up. By default, it lasts until the rate is steady, at most "
-              + WarmUpRunner.SECONDS_MAX
+              + LoadPlan.SteadyWarmUp.DEFAULT_SECONDS_MAX
               + " s; with --committee, --corpus or --burst, it lasts ${DEFAULT-VALUE} s.")
   private double warmupSeconds;
 
@@ -160,7 +160,7 @@ final class LoadOptions {
         load,
         durationSeconds,
         warmupSeconds,
-        mayExtendWarmUp && burst == null,
+        mayExtendWarmUp && burst == null ? LoadPlan.SteadyWarmUp.DEFAULT : null,
         threads == null ? 0 : threads,
         intrusions,
         intervalLog,
@@ -187,7 +187,7 @@ final class LoadOptions {
   SequencedMap<String, Object> settings(LoadPlan plan) {
     SequencedMap<String, Object> settings = new LinkedHashMap<>();
     settings.put("load", plan.load().text());
-    if (plan.warmsUpUntilSteady()) {
+    if (plan.steadyWarmUp() != null) {
       settings.put("warmup", "until steady");
     }
     if (slo != null) {

@@ -125,7 +125,7 @@ final class LoadPhaseRunner {
           warmUp,
           stretch.reading().mainUnbatchedCause(),
           Math.max(0, failedInAllPhases - failed(stretch)),
- discarded);
+          discarded);
     }
   }
 
@@ -142,7 +142,7 @@ final class LoadPhaseRunner {
       double runInSeconds =
           load instanceof LoadSpec.Ramping ? 0 : Math.min(RUN_IN_SECONDS, warmUpSeconds / 2);
       double best = warmUp(warmUpSeconds - runInSeconds);
-      double perSecond = Math.max(target.expectedPaymentsPerSecond(), best);
+      double perSecond = target.endWarmUp(best);
       Measurement measured =
           load instanceof LoadSpec.Ramping ramping
               ? ramp(ramping, Math.max(1, best * RAMP_START))
@@ -162,8 +162,8 @@ final class LoadPhaseRunner {
             plan.load(),
             target,
             label -> watch(label, null, LoadPhase.WARM_UP, plan.load(), NO_RAMP));
-    if (plan.warmsUpUntilSteady()) {
-      warmUp = runner.runUntilSteady(plan.durationSeconds());
+    if (plan.steadyWarmUp() != null) {
+      warmUp = runner.runUntilSteady(plan.steadyWarmUp(), plan.durationSeconds());
     } else {
       runner.runFor(fixedSeconds, group);
     }
@@ -402,7 +402,8 @@ final class LoadPhaseRunner {
 
   private boolean isMet(LoadSpec.Ramping ramping, Measurement measured) {
     LoadTotals step = totals(measured.stretch());
-    return step.check(ramping.criteria(), measured.discarded()).stream().allMatch(Threshold.Verdict::isMet)
+    return step.check(ramping.criteria(), measured.discarded()).stream()
+            .allMatch(Threshold.Verdict::isMet)
         && step.failed() <= target.failureShareMax() * step.payments();
   }
 

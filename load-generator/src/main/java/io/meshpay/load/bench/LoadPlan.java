@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The load model and duration of a load test.
  *
- * @param warmsUpUntilSteady whether the warm-up lasts until the rate is steady, and not for {@code
- *     warmupSeconds}
+ * @param steadyWarmUp null if the warm-up lasts for {@code warmupSeconds}
  * @param threads the number of generator threads; 0 for the target's default
  * @param intervalLog the file for per-second latencies; null for none
  * @param intrusions the hostile connections to add
@@ -24,7 +23,7 @@ record LoadPlan(
     LoadSpec load,
     double durationSeconds,
     double warmupSeconds,
-    boolean warmsUpUntilSteady,
+    @Nullable SteadyWarmUp steadyWarmUp,
     int threads,
     HostileConnectionPlan intrusions,
     @Nullable Path intervalLog,
@@ -34,6 +33,18 @@ record LoadPlan(
 
   /** A shorter run is not worth the two seconds that OpenSSL takes. */
   private static final double OPENSSL_RUN_SECONDS_MIN = 10;
+
+  /**
+   * A warm-up that lasts until the rate is steady.
+   *
+   * @param compilerCoresMax what the local JIT compilers may still use in a steady state
+   */
+  record SteadyWarmUp(int secondsMax, double compilerCoresMax) {
+    /** Keeps a run with the default duration within five minutes. */
+    static final int DEFAULT_SECONDS_MAX = 120;
+
+    static final SteadyWarmUp DEFAULT = new SteadyWarmUp(DEFAULT_SECONDS_MAX, 0.1);
+  }
 
   LoadPlan {
     require(durationSeconds > 0, "--duration must be above 0");

@@ -38,6 +38,16 @@ interface LoadTarget {
       throws CommandFailure, InterruptedException;
 
   /**
+   * Puts the target into the state in which it is measured.
+   *
+   * @param bestPerSecond the best one-second rate of the warm-up
+   * @return the throughput to sign orders for
+   */
+  default double endWarmUp(double bestPerSecond) throws IOException {
+    return Math.max(expectedPaymentsPerSecond(), bestPerSecond);
+  }
+
+  /**
    * Prepares a measured phase.
    *
    * @param payments the maximum number of payments in the phase

@@ -112,7 +112,9 @@ final class ResourceUsageMeter implements AutoCloseable {
       // Local processes are read before any scrape, which would add to their usage.
       TargetProcess process = target.process();
       used.add(
-          process.snapshot(process.handle() == null ? metrics(process) : null).since(target.before()));
+          process
+              .snapshot(process.handle() == null ? metrics(process) : null)
+              .since(target.before()));
     }
     SequencedMap<String, ProcessCost> authorities = new LinkedHashMap<>();
     List<PrometheusScrape> before = new ArrayList<>();
@@ -174,7 +176,8 @@ final class ResourceUsageMeter implements AutoCloseable {
     ProcessUsage used = ProcessSnapshot.read(handle).since(webTarget.before());
     return cost(
         new ProcessUsage(
-            used.cpuMicros(), used.compilerMicros(),
+            used.cpuMicros(),
+            used.compilerMicros(),
             used.voluntarySwitches(),
             used.involuntarySwitches(),
             ProcessSnapshot.peakBytes(handle)),

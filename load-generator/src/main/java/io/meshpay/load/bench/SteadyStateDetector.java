@@ -11,16 +11,20 @@ final class SteadyStateDetector {
   /** A round counts as a rise if it exceeds the best earlier one by this factor. */
   private static final double RISE_FACTOR = 1.05;
 
-  private static final double COMPILER_CORES_MAX = 0.1;
   private static final int STEADY_ROUNDS = 2;
 
+  private final double compilerCoresMax;
   private double bestPerSecond;
   private int steadyRounds;
+
+  SteadyStateDetector(double compilerCoresMax) {
+    this.compilerCoresMax = compilerCoresMax;
+  }
 
   /** Adds a round, with the mean number of cores that were compiling during it. */
   void addRound(double perSecond, double compilerCores) {
     boolean isLevel = perSecond > 0 && perSecond <= RISE_FACTOR * bestPerSecond;
-    steadyRounds = isLevel && compilerCores <= COMPILER_CORES_MAX ? steadyRounds + 1 : 0;
+    steadyRounds = isLevel && compilerCores <= compilerCoresMax ? steadyRounds + 1 : 0;
     bestPerSecond = Math.max(bestPerSecond, perSecond);
   }
 

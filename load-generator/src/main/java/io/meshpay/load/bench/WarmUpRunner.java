@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 
 /** Warms up the target of a load test, either for a fixed time or until its rate is steady. */
 final class WarmUpRunner {
-  /** Keeps a run with the default duration within five minutes. */
-  static final int SECONDS_MAX = 120;
-
   private static final int ROUND_SECONDS = 5;
 
   /**
@@ -59,21 +56,23 @@ final class WarmUpRunner {
   }
 
   /**
-   * Runs rounds until the rate is steady. It gives up after {@link #SECONDS_MAX}, after a failed
-   * payment, or if another round would leave no space for the measurement.
+   * Runs rounds until the rate is steady. It gives up at its time limit, after a failed payment, or
+   * if another round would leave no space for the measurement.
    */
-  LoadResult.WarmUp runUntilSteady(double measuredSeconds)
+  LoadResult.WarmUp runUntilSteady(LoadPlan.SteadyWarmUp limits, double measuredSeconds)
       throws IOException, CommandFailure, InterruptedException {
     LoadModel model =
         load.model() instanceof LoadModel.Open open
             ? new LoadModel.Open(open.schedule(), ROUND_BACKLOG_MAX, ROUND_BACKLOG_MAX)
             : load.model();
-    SteadyStateDetector detector = new SteadyStateDetector();
+    SteadyStateDetector detector = new SteadyStateDetector(limits.compilerCoresMax());
     target.awaitIdle();
     double seconds = 0;
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(limits.secondsMax());
 
-    for (int round = 1; round <= SECONDS_MAX / ROUND_SECONDS && !detector.isSteady(); round++) {
+    for (int round = 1;
+        round <= Math.ceilDiv(limits.secondsMax(), ROUND_SECONDS) && !detector.isSteady();
+        round++) {
       double perSecond = Math.max(target.expectedPaymentsPerSecond(), bestPerSecond);
       OrderBudget budget = OrderBudget.of(load, perSecond, ROUND_SECONDS);
       // The second round allows for the run-in, and for a rate that still rises.
@@ -82,7 +81,7 @@ final class WarmUpRunner {
       }
       target.prepare(budget.orders());
       List<ProcessHandle> local = localProcesses();
- List<ProcessSnapshot> before = local.stream().map(ProcessSnapshot::read).toList();
+      List<ProcessSnapshot> before = local.stream().map(ProcessSnapshot::read).toList();
       LoadPhaseResult phase = run("warming up, round " + round, model, ROUND_SECONDS);
       seconds += phase.nanos() / 1e9;
       if (LoadPhaseRunner.failed(phase) > 0) {

@@ -38,7 +38,8 @@ public final class IntervalLog implements AutoCloseable {
    *
    * @param nanoClock times the intervals, because the wall clock can be stepped during a run
    */
-  public static IntervalLog create(Path file, Instant now, LongSupplier nanoClock) throws FileNotFoundException {
+  public static IntervalLog create(Path file, Instant now, LongSupplier nanoClock)
+      throws FileNotFoundException {
     return new IntervalLog(new HistogramLogWriter(file.toFile()), now.toEpochMilli(), nanoClock);
   }
 

@@ -84,7 +84,7 @@ public record LoadResult(
       @Nullable WarmUp warmUp,
       @Nullable UnbatchedCause unbatchedCause,
       long unmeasuredFailures,
- List<LoadTotals> discarded) {}
+      List<LoadTotals> discarded) {}
 
   /** A warm-up that was to last until the rate was steady. */
   public record WarmUp(double seconds, boolean isSteady) {}
@@ -224,7 +224,9 @@ public record LoadResult(
   }
 
   public List<Threshold.Verdict> verdicts() {
-    return conditions.isInterrupted() ? List.of() : totals().check(thresholds, conditions.discarded());
+    return conditions.isInterrupted()
+        ? List.of()
+        : totals().check(thresholds, conditions.discarded());
   }
 
   public long failed() {

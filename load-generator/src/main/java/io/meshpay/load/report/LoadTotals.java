@@ -74,7 +74,9 @@ public record LoadTotals(
         .map(
             last ->
                 discarded.stream()
-                    .map(each -> new Threshold.Verdict(last.threshold(), each.value(last.threshold())))
+                    .map(
+                        each ->
+                            new Threshold.Verdict(last.threshold(), each.value(last.threshold())))
                     .filter(verdict -> !verdict.isMet())
                     .findFirst()
                     .orElse(last))

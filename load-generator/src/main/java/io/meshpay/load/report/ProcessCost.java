@@ -23,7 +23,7 @@ public record ProcessCost(
     return new ProcessCost(
         new ProcessUsage(
             mean(costs, cost -> cost.used().cpuMicros()),
-mean(costs, cost -> cost.used().compilerMicros()),
+            mean(costs, cost -> cost.used().compilerMicros()),
             mean(costs, cost -> cost.used().voluntarySwitches()),
             mean(costs, cost -> cost.used().involuntarySwitches()),
             mean(costs, cost -> cost.used().residentBytes())),
@@ -37,7 +37,7 @@ mean(costs, cost -> cost.used().compilerMicros()),
     return new ProcessCost(
         new ProcessUsage(
             sum(costs, cost -> cost.used().cpuMicros()),
-sum(costs, cost -> cost.used().compilerMicros()),
+            sum(costs, cost -> cost.used().compilerMicros()),
             sum(costs, cost -> cost.used().voluntarySwitches()),
             sum(costs, cost -> cost.used().involuntarySwitches()),
             sum(costs, cost -> cost.used().residentBytes())),

@@ -234,7 +234,8 @@ public final class TerminalSummary {
       text.format(
           " and %.2f context switches per payment, %,d MB resident%n",
           cost.switchesPerPayment(payments), cost.used().residentBytes() >> 20);
-      text.format("             JIT compilers: %.1f %% of that CPU time%n", cost.used().compilerPercent());
+      text.format(
+          "             JIT compilers: %.1f %% of that CPU time%n", cost.used().compilerPercent());
     }
     if (cost.gcPauses() >= 0) {
       text.format(

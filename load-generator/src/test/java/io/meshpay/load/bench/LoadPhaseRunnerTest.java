@@ -52,7 +52,7 @@ final class LoadPhaseRunnerTest {
             load,
             (double) seconds,
             10,
-            untilSteady,
+            untilSteady ? LoadPlan.SteadyWarmUp.DEFAULT : null,
             1,
             HostileConnectionPlan.NONE,
             null,
@@ -179,10 +179,10 @@ final class LoadPhaseRunnerTest {
   void onlyRunsOfTenSecondsMeasureOpenSsl() {
     LoadSpec load = new LoadSpec.Closed(8);
     assertTrue(
-        new LoadPlan(load, 10, 0, false, 1, HostileConnectionPlan.NONE, null, null, List.of())
+        new LoadPlan(load, 10, 0, null, 1, HostileConnectionPlan.NONE, null, null, List.of())
             .measuresOpenSsl());
     assertFalse(
-        new LoadPlan(load, 9, 60, false, 1, HostileConnectionPlan.NONE, null, null, List.of())
+        new LoadPlan(load, 9, 60, null, 1, HostileConnectionPlan.NONE, null, null, List.of())
             .measuresOpenSsl());
   }
 
@@ -222,11 +222,7 @@ final class LoadPhaseRunnerTest {
       recorder.record(0, paid < wanted ? stallNanos : 0);
       LoadAggregator reading = new LoadAggregator(List.of(recorder), 3);
       reading.sample();
-      return new LoadPhaseResult(
-          reading,
-          paid * 1_000_000_000L / rate,
-          paid,
-          paid < wanted);
+      return new LoadPhaseResult(reading, paid * 1_000_000_000L / rate, paid, paid < wanted);
     }
 
     @Override

@@ -17,7 +17,7 @@ final class SteadyStateDetectorTest {
         "0:0 0:0 0:0 9:0 9:0 9:0"
       })
   void needsTwoLevelRoundsWithoutCompilation(String rounds) {
-    SteadyStateDetector detector = new SteadyStateDetector();
+    SteadyStateDetector detector = new SteadyStateDetector(0.1);
     for (String round : rounds.split(" ")) {
       assertFalse(detector.isSteady());
       String[] values = round.split(":");

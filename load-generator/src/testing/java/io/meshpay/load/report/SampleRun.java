@@ -59,7 +59,10 @@ public final class SampleRun {
     authorities.put(
         "authority-1",
         new ProcessCost(
-            new ProcessUsage(61_000_000, 61_000_000 / 50, 900_000, 40_000, 700L << 20), 61.2, 30, 8L << 30));
+            new ProcessUsage(61_000_000, 61_000_000 / 50, 900_000, 40_000, 700L << 20),
+            61.2,
+            30,
+            8L << 30));
     return new LoadResult(
         "authority 1 of 4, committee b74f24d20964fec5",
         "ramp",
@@ -85,7 +88,10 @@ public final class SampleRun {
             new LoadResult.RampStep(10_500, 10_450, 39_000, 83_000, 120_000, 71.5, false)),
         new LoadCost(
             new ProcessCost(
-                new ProcessUsage(2_900_000, 2_900_000 / 50, 250_000, 3_000, 61L << 20), 42.5, 12, 90L << 20),
+                new ProcessUsage(2_900_000, 2_900_000 / 50, 250_000, 3_000, 61L << 20),
+                42.5,
+                12,
+                90L << 20),
             authorities,
             metrics,
             List.of(

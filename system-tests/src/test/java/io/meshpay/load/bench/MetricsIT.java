@@ -50,7 +50,7 @@ final class MetricsIT {
             new LoadSpec.Rate(200, 1_000),
             3,
             1,
-            false,
+            null,
             1,
             HostileConnectionPlan.NONE,
             null,
@@ -61,6 +61,7 @@ final class MetricsIT {
         null,
         100,
         HostileTrafficMix.parse("replay=20,bad-signature=10"),
+        0,
         new LinkedHashMap<>());
   }
 

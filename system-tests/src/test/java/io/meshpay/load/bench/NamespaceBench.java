@@ -285,11 +285,6 @@ public final class NamespaceBench implements AutoCloseable {
         TargetStateCheck.accountDifferences(throwaway, address, orders.corpus(), progress));
   }
 
-  /** A quicker check for a run without faults. A restart or rebuild resets this counter. */
-  void awaitExecutions() {
-    site.machine(1).awaitStatus("executions", progress.acknowledged());
-  }
-
   private void disconnect() {
     if (threads != null) {
       threads.close();

@@ -142,15 +142,6 @@ public final class Server implements AutoCloseable {
     onMachine = words -> LoopbackFirewall.command(machine, words);
   }
 
-  /** Confines the process to one core from its next start, so that its JVM sees only that one. */
-  public void pinTo(int core) {
-    UnaryOperator<List<String>> unpinned = onMachine;
-    onMachine =
-        words ->
-            Stream.concat(Stream.of("taskset", "-c", "" + core), unpinned.apply(words).stream())
-                .toList();
-  }
-
   void unlockWith(String secret) {
     passphrase = secret.toCharArray();
   }
