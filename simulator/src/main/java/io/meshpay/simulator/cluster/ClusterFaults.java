@@ -1,5 +1,6 @@
 package io.meshpay.simulator.cluster;
 
+import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.simulator.world.Fault;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -130,15 +131,30 @@ final class ClusterFaults {
   }
 
   private SimulatedReplica any(int shard, SplittableRandom random) {
-    return cluster.replicasOf(shard).get(random.nextInt(SimulatedCluster.REPLICAS));
+    return cluster.replicasOf(shard).get(random.nextInt(cluster.replicaCount()));
   }
 
   private void cutPower(int shard, SplittableRandom random) {
     if (random.nextInt(8) == 0) {
       long downMicros = random.nextInt(4) == 0 ? OUTAGE_MICROS : random.nextLong(PHASE_MICROS);
       cluster.replicasOf(shard).forEach(replica -> replica.crash(true, downMicros));
+    } else if (cluster.replicaCount() == 1 && random.nextBoolean()) {
+      cutPowerBeforeFsync(any(shard, random));
     } else {
       victim(shard, random).crash(true);
+    }
+  }
+
+  /** Waits for a moment at which the ledger has changes that the journal has not fsynced. */
+  private void cutPowerBeforeFsync(SimulatedReplica replica) {
+    if (isOver) {
+      return;
+    }
+    SteppedPipeline opened = replica.opened();
+    if (opened != null && opened.ledger().journalPosition() > opened.journal().durablePosition()) {
+      replica.crash(true);
+    } else {
+      cluster.scheduler().after(WATCH_MICROS / 4, () -> cutPowerBeforeFsync(replica));
     }
   }
 

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The shards, replicas and network of one run. Sizes and limits vary with the seed. */
 final class SimulatedCluster {
-  static final int REPLICAS = 3;
+  /** One element is picked at random. */
+  private static final List<Integer> REPLICA_COUNTS = List.of(1, 3, 3, 3);
 
   /** One element is picked at random, so most runs have two shards, which is fastest. */
   private static final List<Integer> SHARD_COUNTS = List.of(1, 2, 2, 2, 2, 2, 3, 3);
@@ -56,6 +57,7 @@ final class SimulatedCluster {
   private final boolean mayBeFull;
   private final int dormant;
   private final int segmentScale;
+  private final int replicaCount;
   private final AbandonedVotes abandonedVotes;
   private final List<SimulatedGroup> groups = new ArrayList<>();
   private final List<SimulatedReplica> replicas = new ArrayList<>();
@@ -93,6 +95,7 @@ final class SimulatedCluster {
             1 + sizes.nextInt(3000),
             1 + sizes.nextInt(16),
             1 + sizes.nextInt(8));
+    replicaCount = REPLICA_COUNTS.get(random.streamFor("replicas").nextInt(REPLICA_COUNTS.size()));
     network = new ClusterNetwork(scheduler, random.streamFor("network"));
     abandonedVotes = new AbandonedVotes(genesis, map, sizes.nextInt(map.shards()), entriesMax());
     checker =
@@ -105,9 +108,9 @@ final class SimulatedCluster {
     for (int shard = 0; shard < map.shards(); shard++) {
       String name = "shard-" + shard;
       SimulatedGroup group =
-          new SimulatedGroup(name, REPLICAS, scheduler, random.streamFor(name), trace);
+          new SimulatedGroup(name, replicaCount, scheduler, random.streamFor(name), trace);
       groups.add(group);
-      for (int number = 0; number < REPLICAS; number++) {
+      for (int number = 0; number < replicaCount; number++) {
         replicas.add(new SimulatedReplica(this, shard, group.member(number)));
       }
     }
@@ -136,6 +139,11 @@ final class SimulatedCluster {
   /** With the smallest segments, a journal has room for only a part of a batch at a time. */
   int segmentScale() {
     return segmentScale;
+  }
+
+  /** Returns the number of replicas of each shard. */
+  int replicaCount() {
+    return replicaCount;
   }
 
   AbandonedVotes abandonedVotes() {
@@ -187,15 +195,15 @@ final class SimulatedCluster {
   }
 
   List<SimulatedReplica> replicasOf(int shard) {
-    return replicas.subList(shard * REPLICAS, (shard + 1) * REPLICAS);
+    return replicas.subList(shard * replicaCount, (shard + 1) * replicaCount);
   }
 
   /** Picks any replica that claims to lead a shard, or any replica if none does. */
   SimulatedReplica pickLeader(int shard, SplittableRandom picks) {
     List<SimulatedReplica> all = replicasOf(shard);
-    int first = picks.nextInt(REPLICAS);
-    for (int i = 0; i < REPLICAS; i++) {
-      SimulatedReplica replica = all.get((first + i) % REPLICAS);
+    int first = picks.nextInt(replicaCount);
+    for (int i = 0; i < replicaCount; i++) {
+      SimulatedReplica replica = all.get((first + i) % replicaCount);
       if (leadershipOf(replica) != null) {
         return replica;
       }
