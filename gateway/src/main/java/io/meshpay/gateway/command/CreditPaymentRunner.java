@@ -63,7 +63,7 @@ record CreditPaymentRunner(String resumeCommand, Progress progress) {
   }
 
   /** Removes a shutdown hook, unless the JVM is already shutting down. */
-  static void removeShutdownHook(Thread hook) {
+  private static void removeShutdownHook(Thread hook) {
     try {
       var _ = Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException shuttingDown) {

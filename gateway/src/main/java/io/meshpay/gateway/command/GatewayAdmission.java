@@ -6,13 +6,13 @@ import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.session.CommitteeRefresh;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.node.run.StopSignal;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class GatewayAdmission {
       CommitteeStore store,
       ClientOptions options,
       Output output,
-      CountDownLatch stopRequested)
+      StopSignal signal)
       throws IOException, WalletException, InterruptedException {
     PublicKey account = GatewayMeshOptions.account(wallet);
     if (stored.issuers().contains(account)) {
@@ -54,7 +54,7 @@ final class GatewayAdmission {
                   + " waiting for the committee change that adds %s")
               .formatted(wallet, newest.epoch(), Address.format(account)));
       while (!CommitteeRefresh.of(client, options).issuers().contains(account)) {
-        if (stopRequested.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (signal.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
           return null;
         }
       }

@@ -28,6 +28,7 @@ import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.StopSignal;
 import io.meshpay.node.security.SecurityBaseline;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
@@ -44,8 +45,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -75,8 +74,6 @@ import tools.jackson.databind.node.ObjectNode;
       "docs/reference/gateway-api.yaml is the OpenAPI description of the HTTP API."
     })
 final class GatewayRun extends GatewaySubcommand {
-  private static final long STOP_TIMEOUT_SECONDS = 15;
-
   @Mixin LedgerDatabaseOptions databaseOptions;
   @Mixin NetworkOptions network;
   @Mixin PassphraseOption passphrase;
@@ -210,22 +207,18 @@ final class GatewayRun extends GatewaySubcommand {
             .withMeshKeys(baseline.meshKeys())
             .withMetrics(new ClientMetrics(registry));
     Http http = isHttpWanted(config) ? config.http() : null;
-    CountDownLatch stopRequested = new CountDownLatch(1);
-    CountDownLatch hasStopped = new CountDownLatch(1);
-    Thread onSignal = new Thread(() -> stop(stopRequested, hasStopped), "stop-on-signal");
-    Runtime.getRuntime().addShutdownHook(onSignal);
-    try {
+    try (StopSignal signal = new StopSignal()) {
       if (log != null
           && ledgerFile != null
           && !ServedLedger.prepare(
-              log.writer(ledgerFile, config.wallet()), config.wallet(), output, stopRequested)) {
+              log.writer(ledgerFile, config.wallet()), config.wallet(), output, signal)) {
         return ExitCode.DONE;
       }
       super.requireLedger(output);
       GatewaySite site = GatewaySiteProvider.load(config.site(), config.wallet());
       CompletableFuture<WriterRefusal.RefusedException> refusal = new CompletableFuture<>();
       Committee committee =
-          GatewayAdmission.await(stored, config.wallet(), store, options, output, stopRequested);
+          GatewayAdmission.await(stored, config.wallet(), store, options, output, signal);
       if (committee == null) {
         return ExitCode.DONE;
       }
@@ -260,9 +253,9 @@ final class GatewayRun extends GatewaySubcommand {
             tokens.allow(ApiScope.DESK),
             place(config, committee, opened).disabledReason());
         CompletableFuture<String> revoked = gateway.revoked().toCompletableFuture();
-        var _ = revoked.thenRun(stopRequested::countDown);
-        var _ = refusal.thenRun(stopRequested::countDown);
-        stopRequested.await();
+        var _ = revoked.thenRun(signal::request);
+        var _ = refusal.thenRun(signal::request);
+        signal.await();
         if (refusal.isDone()) {
           throw refusal.join();
         }
@@ -272,10 +265,6 @@ final class GatewayRun extends GatewaySubcommand {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      hasStopped.countDown();
-      CreditPaymentRunner.removeShutdownHook(
-          onSignal); // Otherwise the hook would override the exit code of a failed start.
     }
     return ExitCode.DONE;
   }
@@ -366,21 +355,5 @@ final class GatewayRun extends GatewaySubcommand {
     try (DiskWalletStorage storage = new DiskWalletStorage(config.wallet())) {
       return Wallet.view(storage).isEncrypted() ? PassphraseOption.read(file) : null;
     }
-  }
-
-  /**
-   * Requests a stop and sets the exit code. Otherwise the JVM would exit with the signal's code,
-   * which a supervisor treats as a failure.
-   */
-  private static void stop(CountDownLatch stopRequested, CountDownLatch hasStopped) {
-    stopRequested.countDown();
-    try {
-      if (hasStopped.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        Runtime.getRuntime().halt(ExitCode.DONE);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    Runtime.getRuntime().halt(ExitCode.REFUSED);
   }
 }

@@ -16,12 +16,12 @@ import io.meshpay.gateway.replication.ReplicatedLedger;
 import io.meshpay.gateway.replication.SiteLog;
 import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.gateway.service.ReplicationWorker;
+import io.meshpay.node.run.StopSignal;
 import io.meshpay.protocol.file.DurableFiles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ record ServedLedger(PrimaryLedger ledger, @Nullable ReplicationWorker replicatio
    *
    * @return false if a stop was requested first
    */
-  static boolean prepare(LogWriter writer, Path wallet, Output output, CountDownLatch stopRequested)
+  static boolean prepare(LogWriter writer, Path wallet, Output output, StopSignal signal)
       throws IOException, LedgerException, WalletException, InterruptedException {
     Path marker = LedgerFile.replacedMarkerBeside(wallet);
     if (Files.exists(marker)) {
@@ -63,7 +63,7 @@ record ServedLedger(PrimaryLedger ledger, @Nullable ReplicationWorker replicatio
             output.note("meshpay: waiting for the ledger's log: " + e.getMessage());
           }
         }
-        if (stopRequested.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
+        if (signal.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
           return false;
         }
       }

@@ -1,6 +1,8 @@
 package io.meshpay.node.run;
 
 import io.meshpay.protocol.error.ExitCode;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -12,12 +14,41 @@ import java.util.concurrent.TimeUnit;
 public final class StopSignal implements AutoCloseable {
   private static final long STOP_TIMEOUT_SECONDS = 15;
 
+  /** The open signals, by the thread that runs the server. */
+  private static final Map<Thread, StopSignal> OPEN = new ConcurrentHashMap<>();
+
+  private final Thread owner = Thread.currentThread();
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread hook = new Thread(this::stop, "stop-on-signal");
 
   public StopSignal() {
     Runtime.getRuntime().addShutdownHook(hook);
+    OPEN.put(owner, this);
+  }
+
+  /**
+   * Stops a server that runs on a thread of this process, and leaves the process running. An
+   * interrupt would also abort the server's file operations, which no signal does.
+   *
+   * @return false if that thread has no open signal
+   */
+  public static boolean requestFor(Thread server) {
+    StopSignal signal = OPEN.get(server);
+    if (signal != null) {
+      signal.request();
+    }
+    return signal != null;
+  }
+
+  /** Ends the waits, as a signal does. */
+  public void request() {
+    requested.countDown();
+  }
+
+  /** Waits for a signal, and returns false after the timeout. */
+  public boolean await(long timeout, TimeUnit unit) throws InterruptedException {
+    return requested.await(timeout, unit);
   }
 
   /** Waits for a signal. */
@@ -26,7 +57,7 @@ public final class StopSignal implements AutoCloseable {
   }
 
   private void stop() {
-    requested.countDown();
+    request();
     boolean isInTime = false;
     try {
       isInTime = stopped.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -39,6 +70,7 @@ public final class StopSignal implements AutoCloseable {
   /** Removes the hook, which would otherwise override the exit code of a failed start. */
   @Override
   public void close() {
+    OPEN.remove(owner, this);
     stopped.countDown();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);

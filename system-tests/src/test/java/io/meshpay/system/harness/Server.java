@@ -15,6 +15,7 @@ import io.meshpay.committee.local.LogTail;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.StopSignal;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ErrorCode;
@@ -284,7 +285,13 @@ public final class Server implements AutoCloseable {
 
   /** Stops the server if it is started, as SIGTERM does. It must stop cleanly. */
   public void stop() {
-    assertTrue(tryStop(), name + " did not stop cleanly");
+    Command embedded = command;
+    assertTrue(
+        tryStop(),
+        () ->
+            name
+                + " did not stop cleanly"
+                + (embedded == null ? "" : ": " + embedded.result().join()));
   }
 
   /** Stops a server that may be damaged, and returns whether it stopped cleanly. */
@@ -294,7 +301,8 @@ public final class Server implements AutoCloseable {
       isClean = authority.stop();
       authority = null;
     } else if (command != null) {
-      command.thread().interrupt();
+      Command running = command;
+      Await.until(() -> StopSignal.requestFor(running.thread()) || running.result().isDone());
       isClean = awaitExit().exitCode() == 0;
     } else if (process != null) {
       process.destroy();
