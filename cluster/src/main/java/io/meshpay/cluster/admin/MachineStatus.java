@@ -29,7 +29,12 @@ public record MachineStatus(
 
   /** Returns the machine's replica of a shard, or null if it has none. */
   public @Nullable ReplicaStatus replica(int shard) {
-    return replicas.stream().filter(each -> each.shard() == shard).findFirst().orElse(null);
+    for (ReplicaStatus replica : replicas) {
+      if (replica.shard() == shard) {
+        return replica;
+      }
+    }
+    return null;
   }
 
   public byte[] toBytes() {

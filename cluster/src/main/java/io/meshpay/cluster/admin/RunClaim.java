@@ -3,6 +3,7 @@ package io.meshpay.cluster.admin;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.core.change.codec.FieldWriter;
+import java.util.regex.Pattern;
 
 /**
  * A machine's request to the STATUS service, which identifies the data that it is running on. The
@@ -18,6 +19,8 @@ import io.meshpay.core.change.codec.FieldWriter;
  */
 public record RunClaim(
     int machine, String incarnation, long generation, long run, long firstCount, long count) {
+  private static final Pattern INCARNATION = Pattern.compile("[0-9a-f]{0,16}");
+
   /** Another machine's assessment of a claim. The ordinal is sent on the wire. */
   public enum Verdict {
     ACCEPTED,
@@ -46,7 +49,7 @@ public record RunClaim(
           RunClaim claim =
               new RunClaim(in.i32(), in.text(), in.i64(), in.i64(), in.i64(), in.i64());
           FieldReader.require(
-              claim.incarnation.matches("[0-9a-f]{0,16}"), "its incarnation is invalid");
+              INCARNATION.matcher(claim.incarnation).matches(), "its incarnation is invalid");
           return claim;
         });
   }

@@ -50,7 +50,10 @@ final class EpochSync {
   private static final Logger LOG = LoggerFactory.getLogger(EpochSync.class);
 
   /** How often the change directory is checked for an offer from the approving command. */
-  private static final long TICK_MILLIS = 100;
+  private static final long TICK_MILLIS = 500;
+
+  /** The pause between rounds while this machine is moving to another epoch. */
+  private static final long MOVING_TICK_MILLIS = 100;
 
   private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long INVENTORY_MILLIS = 500;
@@ -238,7 +241,9 @@ final class EpochSync {
           round();
           dueNanos = System.nanoTime() + ROUND_NANOS;
         }
-        if (wakeUps.tryAcquire(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
+        boolean isUrgent = isStopped || epochs.next() != null || epochs.opened() == null;
+        if (wakeUps.tryAcquire(
+            isUrgent ? MOVING_TICK_MILLIS : TICK_MILLIS, TimeUnit.MILLISECONDS)) {
           wake();
         }
       }

@@ -92,7 +92,12 @@ public record ClusterFile(
 
   /** Returns the index of a machine, or -1. */
   public int indexOf(String machine) {
-    return machines.stream().map(Machine::name).toList().indexOf(machine);
+    for (int i = 0; i < machines.size(); i++) {
+      if (machines.get(i).name().equals(machine)) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   /** Returns the index of the machine to which a Raft peer id belongs, or -1. */

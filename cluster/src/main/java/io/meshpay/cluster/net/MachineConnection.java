@@ -24,9 +24,8 @@ import org.slf4j.LoggerFactory;
  * One TLS connection between two machines: the exchange of {@link Hello}s, a bounded send queue,
  * and failure detection. Any thread may send; everything else runs on the network's event loop.
  *
- * <p>Both sides send a keepalive on every tick, and close a connection that stays silent. Silence
- * is counted in ticks and not in time, so a process that was itself paused does not declare its
- * peer dead.
+ * <p>Both sides send keepalives, and close a connection that stays silent. Silence is counted in
+ * ticks and not in time, so a process that was itself paused does not declare its peer dead.
  */
 final class MachineConnection implements MachineStreams.Stream {
   static final long TICK_MILLIS = 250;
@@ -39,6 +38,9 @@ final class MachineConnection implements MachineStreams.Stream {
 
   /** Both processes may still be loading classes. */
   static final int HELLO_SILENT_TICKS_MAX = 40;
+
+  /** At this rate, the status polls leave a connection for calls without any keepalive. */
+  private static final int KEEPALIVES_PER_SILENCE = 4;
 
   private static final Logger LOG = LoggerFactory.getLogger(MachineConnection.class);
   private static final int HEADER_BYTES_MAX = 64;
@@ -66,8 +68,10 @@ final class MachineConnection implements MachineStreams.Stream {
       new MessageSplitter(MachineCalls.MESSAGE_BYTES_MAX + HEADER_BYTES_MAX, this::onMessage);
   private final Handler<Void> writeTask = _ -> write();
   private @Nullable Receiver receiver;
+  private int keepaliveTicks = 1;
   private int silentTicksMax = HELLO_SILENT_TICKS_MAX;
   private int silentTicks;
+  private int ticksSinceWrite;
 
   // Guarded by this.
   private ExpandableArrayBuffer outbox = new ExpandableArrayBuffer(OUTBOX_BYTES_INITIAL);
@@ -144,9 +148,10 @@ final class MachineConnection implements MachineStreams.Stream {
     receiver = owner.onHello(this, remote);
   }
 
-  /** Sets the limit on silence for the rest of the connection's life. */
+  /** Sets the keepalive rate and the limit on silence for the rest of the connection's life. */
   void useFor(Hello.Lane lane) {
     silentTicksMax = lane == Hello.Lane.STREAM ? STREAM_SILENT_TICKS_MAX : CALLS_SILENT_TICKS_MAX;
+    keepaliveTicks = silentTicksMax / KEEPALIVES_PER_SILENCE;
   }
 
   void tick() {
@@ -155,7 +160,8 @@ final class MachineConnection implements MachineStreams.Stream {
           Kind.UNREACHABLE,
           "it sent nothing for %d ms; it is paused, overloaded or cut off"
               .formatted(silentTicksMax * TICK_MILLIS));
-    } else if (send(EMPTY, 0, EMPTY, 0, 0, MessageSplitter.PREFIX_BYTES)) {
+    } else if (++ticksSinceWrite >= keepaliveTicks
+        && send(EMPTY, 0, EMPTY, 0, 0, MessageSplitter.PREFIX_BYTES)) {
       write();
     }
   }
@@ -205,6 +211,7 @@ final class MachineConnection implements MachineStreams.Stream {
         outbox = new ExpandableArrayBuffer(OUTBOX_BYTES_INITIAL);
       }
     }
+    ticksSinceWrite = 0;
     int bytes = batch.length();
     socket.write(batch).onComplete(_ -> written(bytes));
   }

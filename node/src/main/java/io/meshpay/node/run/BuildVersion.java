@@ -7,10 +7,16 @@ import java.util.Properties;
 
 /** The version that the build wrote into {@code build.properties}. */
 public final class BuildVersion {
+  private static final String NUMBER = read();
+
   private BuildVersion() {}
 
   /** Returns the MeshPay version, such as {@code 1.0.0}. */
   public static String number() {
+    return NUMBER;
+  }
+
+  private static String read() {
     Properties properties = new Properties();
     try (InputStream file = BuildVersion.class.getResourceAsStream("build.properties")) {
       if (file == null) {
