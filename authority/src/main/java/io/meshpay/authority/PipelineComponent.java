@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class PipelineComponent {
   private static final int BATCH_SLOTS_MAX = 512;
 
+  /** A replica commits a whole turn with one fsync. */
+  private static final int REPLICA_BATCH_SLOTS_MAX = 2048;
+
   private final AuthorityConfig config;
   private final LongSupplier clockMicros;
   private final ServiceState serviceState;
@@ -91,7 +94,7 @@ public final class PipelineComponent {
         new PipelineLimits(
             limits.ringSlots(),
             MessageLimits.of(files.committee()).messageBytesMax(),
-            BATCH_SLOTS_MAX,
+            turns == null ? BATCH_SLOTS_MAX : REPLICA_BATCH_SLOTS_MAX,
             limits.leavesMax(),
             PipelineThreads.hasJournalThread(cores)),
         new PipelineRuntime(

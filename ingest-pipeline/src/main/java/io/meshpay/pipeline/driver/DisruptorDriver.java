@@ -57,7 +57,7 @@ public final class DisruptorDriver implements PipelineDriver {
       boolean isLast = groups.size() == line.groups().size() - 1;
       int slotsMax =
           isLast ? line.batchSlotsMax() : Math.min(line.batchSlotsMax(), EARLY_BATCH_SLOTS_MAX);
-      groups.add(new StageGroup(ring, previous, stages, slotsMax));
+      groups.add(new StageGroup(ring, previous, stages, slotsMax, isLast && turns != null));
     }
     ring.addGatingSequences(groups.getLast().processed());
     verified = groups.getFirst().processed();

@@ -26,11 +26,19 @@ final class StageGroup {
   /** Null for the first group, which follows the producers. */
   private final @Nullable StageGroup previous;
 
+  /** Whether requests become available only once the previous group has finished their turn. */
+  private final boolean takesWholeTurns;
+
+  /** The sequence of the last processed request that ends a turn. */
+  private final Sequence turnEnd = new Sequence();
+
   StageGroup(
       RingBuffer<Slot> ring,
       @Nullable StageGroup previous,
       List<BatchHandler> stages,
-      int batchSlotsMax) {
+      int batchSlotsMax,
+      boolean takesWholeTurns) {
+    this.takesWholeTurns = takesWholeTurns;
     this.ring = ring;
     this.previous = previous;
     this.stages = stages;
@@ -52,7 +60,9 @@ final class StageGroup {
   }
 
   private boolean isAvailable(long sequence) {
-    return previous == null ? ring.isAvailable(sequence) : sequence <= previous.processed.get();
+    return previous == null
+        ? ring.isAvailable(sequence)
+        : sequence <= (takesWholeTurns ? previous.turnEnd : previous.processed).get();
   }
 
   boolean tryAcquire() {
@@ -104,6 +114,14 @@ final class StageGroup {
     for (int i = 0; i < stages.size(); i++) { // An iterator would allocate for each batch.
       stages.get(i).handle(batch, size);
     }
-    processed.set(processed.get() + size);
+    int finished = size; // Counted first, because the next group may reuse the slots.
+    while (finished > 0 && batch[finished - 1].isTurnUnfinished) {
+      finished--;
+    }
+    long before = processed.get();
+    processed.set(before + size);
+    if (finished > 0) {
+      turnEnd.set(before + finished);
+    }
   }
 }

@@ -27,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The replicas of a machine take <i>turns</i> at the first group. A turn processes the requests
  * that were waiting when it began, and they are replicated together. On a busy machine, requests
- * therefore collect while other shards have their turns, and share the cost of a Raft entry. An
- * idle machine delays nothing.
+ * therefore collect while other shards have their turns, and share the cost of a Raft entry, an
+ * fsync and the calls for their credits. After a large turn, they also collect until that turn is
+ * committed, or until they fill the next. Turns thus grow as processors become scarce, without a
+ * timer. An idle machine delays nothing.
  *
  * <p>The Disruptor's own event processors were rejected because each is bound to a thread, which
  * costs a context switch per request and group at low load. Its wait strategies also spin while an
@@ -47,6 +49,9 @@ final class StageScheduler {
    * Bounds the wait of other shards, and lets a turn overlap the replication of the previous one.
    */
   private static final int TURN_SLOTS_MAX = 1024;
+
+  /** Fewer uncommitted requests than this are a low load, at which no turn waits. */
+  private static final int BUSY_SLOTS_MIN = 64;
 
   private final StageGroup[] groups;
   private final Worker[] workers;
@@ -86,9 +91,19 @@ final class StageScheduler {
   /** Called by a producer after it has published a request. */
   void onPublished() {
     VarHandle.fullFence();
-    if (groups[0].isRunnable()) {
+    if (isRunnable(0)) {
       wakeOne();
     }
+  }
+
+  private boolean isRunnable(int index) {
+    return groups[index].isRunnable() && (index > 0 || turns == null || isTurnDue());
+  }
+
+  private boolean isTurnDue() {
+    long verified = groups[0].processed().get();
+    return verified - groups[groups.length - 1].processed().get() < BUSY_SLOTS_MIN
+        || groups[0].lastWaiting(TURN_SLOTS_MAX) - verified >= TURN_SLOTS_MAX;
   }
 
   /** Sets the listener that runs after each batch and after {@link #halt}, on any thread. */
@@ -131,8 +146,8 @@ final class StageScheduler {
   }
 
   private boolean isAnyRunnable() {
-    for (StageGroup group : groups) {
-      if (group.isRunnable()) {
+    for (int i = 0; i < groups.length; i++) {
+      if (isRunnable(i)) {
         return true;
       }
     }
@@ -143,7 +158,7 @@ final class StageScheduler {
   private int acquireRunnable(int preferred) {
     for (int i = 0; i < groups.length; i++) {
       int index = (preferred + i) % groups.length;
-      if (groups[index].isRunnable() && groups[index].tryAcquire()) {
+      if (isRunnable(index) && groups[index].tryAcquire()) {
         return index;
       }
     }

@@ -27,10 +27,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class DisruptorDriverTest {
-  private static final int SLOTS = 64;
   private static final int BATCH_SLOTS_MAX = 8;
   private static final BatchHandler NOTHING = (_, _) -> {};
 
@@ -38,6 +39,8 @@ final class DisruptorDriverTest {
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
   private final List<DisruptorDriver> drivers = new ArrayList<>();
   private @Nullable Semaphore turns;
+  private int slots = 64;
+  private int commitSlotsMax = BATCH_SLOTS_MAX;
 
   @AfterEach
   void threadsEndOnClose() throws InterruptedException {
@@ -114,10 +117,67 @@ final class DisruptorDriverTest {
     assertEquals(1, shared.availablePermits());
   }
 
-  /** The ring is often empty, so every wake-up matters. The stages' counters are not volatile. */
   @Test
+  void aLargeTurnIsCommittedWholeAndTheNextWaitsForThat() throws InterruptedException {
+    slots = 4096;
+    commitSlotsMax = 2048;
+    Semaphore shared = new Semaphore(0, true);
+    turns = shared;
+    Semaphore commits = new Semaphore(0);
+    List<Integer> sizes = new CopyOnWriteArrayList<>();
+    BatchHandler committing =
+        (_, size) -> {
+          sizes.add(size);
+          commits.acquireUninterruptibly();
+        };
+    DisruptorDriver driver = start(() -> false, NOTHING, NOTHING, committing);
+    publish(driver, 700);
+    shared.release();
+    Await.until(() -> sizes.size() == 1);
+
+    publish(driver, 300);
+    awaitParked();
+    assertEquals(300, driver.depth(Stage.VERIFY));
+    commits.release();
+    Await.until(() -> sizes.size() == 2);
+
+    publish(driver, 1023);
+    awaitParked();
+    assertEquals(1023, driver.depth(Stage.VERIFY));
+    publish(driver); // A full turn does not wait.
+    Await.until(() -> driver.depth(Stage.COMMIT) == 300 + 1024);
+    commits.release(2);
+    assertTrue(driver.drain(30_000));
+    assertEquals(List.of(700, 300, 1024), sizes);
+  }
+
+  @Test
+  void aSmallTurnDelaysNoOther() throws InterruptedException {
+    slots = 4096;
+    turns = new Semaphore(1, true);
+    Semaphore entered = new Semaphore(0);
+    Semaphore commits = new Semaphore(0);
+    DisruptorDriver driver = start(() -> false, NOTHING, NOTHING, gated(entered, commits));
+    publish(driver);
+    entered.acquire();
+    for (int waiting = 2; waiting <= 64; waiting++) {
+      publish(driver);
+      int expected = waiting;
+      Await.until(() -> driver.depth(Stage.COMMIT) == expected);
+    }
+    commits.release(64);
+    assertTrue(driver.drain(30_000));
+  }
+
+  /** The ring is often empty, so every wake-up matters. The stages' counters are not volatile. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("slow")
-  void everyGroupSeesEveryRequestOnceAndInOrder() throws InterruptedException {
+  void everyGroupSeesEveryRequestOnceAndInOrder(boolean takesTurns) throws InterruptedException {
+    if (takesTurns) {
+      turns = new Semaphore(1, true);
+      slots = 256;
+    }
     int requests = 5_000;
     List<CountingStage> stages =
         List.of(new CountingStage(0), new CountingStage(1), new CountingStage(2));
@@ -126,7 +186,7 @@ final class DisruptorDriverTest {
         () -> {
           for (int i = 0; i < requests; i++) {
             long place = publish(driver);
-            if (i % 3 == 0) {
+            if (i % (takesTurns ? 100 : 3) == 0) {
               Await.until(() -> stages.getLast().published > place || !failures.isEmpty());
             }
           }
@@ -223,9 +283,9 @@ final class DisruptorDriverTest {
     StagePlan plan =
         new StagePlan(
             Stream.of(stages).map(List::of).toList(),
-            new SlotFactory(Long.BYTES, SLOTS),
-            SLOTS,
-            BATCH_SLOTS_MAX,
+            new SlotFactory(Long.BYTES, slots),
+            slots,
+            commitSlotsMax,
             idleWork,
             failures::add);
     DisruptorDriver driver =
@@ -248,6 +308,12 @@ final class DisruptorDriverTest {
 
   private void awaitParked() {
     Await.until(() -> threads.stream().allMatch(each -> each.getState() == Thread.State.WAITING));
+  }
+
+  private static void publish(DisruptorDriver driver, int requests) {
+    for (int i = 0; i < requests; i++) {
+      publish(driver);
+    }
   }
 
   private static long publish(DisruptorDriver driver) {
