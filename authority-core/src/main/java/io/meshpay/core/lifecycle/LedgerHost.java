@@ -21,6 +21,9 @@ public interface LedgerHost {
 
   DataMarkerFiles markers();
 
+  /** Returns the directory of the durable mark of a replica without a Raft log, otherwise null. */
+  @Nullable Path replicaMarkFolder();
+
   /** Returns the journal's directory, the snapshots and the epoch's first state. */
   StateRebuilder rebuilder();
 

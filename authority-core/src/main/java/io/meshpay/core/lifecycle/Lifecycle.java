@@ -294,7 +294,8 @@ public final class Lifecycle {
   }
 
   private StateLoader loader(LedgerHost ledger) {
-    return new StateLoader(ledger, mode == Mode.SINGLE && !isReadOnly);
+    Path markFolder = mode == Mode.SINGLE ? ledger.markers().folder() : ledger.replicaMarkFolder();
+    return new StateLoader(ledger, isReadOnly ? null : markFolder);
   }
 
   /** A cluster replaces ledgers while it runs, so it checks each when it loads it. */

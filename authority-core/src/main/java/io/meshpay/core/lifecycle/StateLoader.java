@@ -1,5 +1,6 @@
 package io.meshpay.core.lifecycle;
 
+import java.nio.file.Path;
 import io.meshpay.core.data.CleanStop;
 import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.core.data.DataMarkerFiles;
@@ -32,17 +33,18 @@ public final class StateLoader {
 
   private final LedgerHost host;
   private final DataMarkerFiles markers;
-  private final Disk folder;
   private final StateRebuilder rebuild;
 
-  /** A replica's Raft log covers the end of its journal, and a reader does without that end. */
-  private final boolean hasDurableMark;
+  /**
+   * The directory of the {@link DurableMark}. Null if a Raft log covers the end of the journal, and
+   * for a reader, which does without that end.
+   */
+  private final @Nullable Path markFolder;
 
-  StateLoader(LedgerHost host, boolean hasDurableMark) {
+  StateLoader(LedgerHost host, @Nullable Path markFolder) {
     this.host = host;
-    this.hasDurableMark = hasDurableMark;
+    this.markFolder = markFolder;
     markers = host.markers();
-    folder = markers.disk().folder(markers.folder());
     rebuild = host.rebuilder();
   }
 
@@ -107,7 +109,7 @@ public final class StateLoader {
     if (isNew) {
       // These are the leftovers of an aborted first start.
       markers.removeCleanStop();
-      folder.delete(DurableMark.FILE);
+      markers.disk().folder(markers.folder()).delete(DurableMark.FILE);
       host.clear();
     }
     try {
@@ -147,7 +149,7 @@ public final class StateLoader {
           journal.recovery().file(),
           cleanStop == null
               ? "a torn write from the last stop, which was never acknowledged"
-                  + (hasDurableMark && journal.requiresMark()
+                  + (markFolder != null && journal.requiresMark()
                       ? ""
                       : " (unless the disk corrupted the end of the journal)")
               : "the last stop was clean, so these bytes are not an interrupted write;"
@@ -157,8 +159,8 @@ public final class StateLoader {
     if (wasClean) {
       requireReplayable(snapshot, journal.position());
     }
-    if (hasDurableMark) {
-      maintainDurableMark(journal);
+    if (markFolder != null) {
+      maintainDurableMark(journal, markFolder);
     }
     markers.removeCleanStop();
     return host.loadAccounts(journal, wasClean ? cleanStop : null);
@@ -199,24 +201,25 @@ public final class StateLoader {
   private long lastKnownPosition(@Nullable CleanStop cleanStop) throws IOException {
     return Math.max(
         cleanStop == null ? 0 : cleanStop.journalPosition(),
-        hasDurableMark ? DurableMark.read(folder) : 0);
+        markFolder == null ? 0 : DurableMark.read(markers.disk().folder(markFolder)));
   }
 
-  private void maintainDurableMark(Journal journal) throws IOException {
+  private void maintainDurableMark(Journal journal, Path folder) throws IOException {
     try {
-      journal.maintainMark(folder);
+      markers.disk().createFolders(folder);
+      journal.maintainMark(markers.disk().folder(folder));
     } catch (IOException e) {
       if (journal.requiresMark()) {
         throw new IOException(
             "cannot write %s, which journal.syncMark requires: %s. Free some space, or check the disk"
-                .formatted(markers.folder().resolve(DurableMark.FILE), FailureText.describe(e)),
+                .formatted(folder.resolve(DurableMark.FILE), FailureText.describe(e)),
             e);
       }
       // A full disk must not prevent a start.
       LOG.warn(
           "cannot write {}: {}. Until the next start, corruption of the journal's last records"
               + " would go undetected after a crash. Free some space and restart the authority",
-          markers.folder().resolve(DurableMark.FILE),
+          folder.resolve(DurableMark.FILE),
           FailureText.describe(e));
     }
   }

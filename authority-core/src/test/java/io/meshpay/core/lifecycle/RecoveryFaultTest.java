@@ -142,7 +142,7 @@ final class RecoveryFaultTest {
   @Test
   void onlyTheFirstStartOfTheGenesisEpochWritesASnapshot() throws IOException {
     Run run = machine.runTo(Phase.CHECKED);
-    new StateLoader(run.host, true).load(NEXT, false).journal().close();
+    new StateLoader(run.host, run.host.folder()).load(NEXT, false).journal().close();
     assertEquals(List.of(), machine.disk.disk(SNAPSHOTS).list());
     run.lifecycle.close();
     machine.runAndStop(1);

@@ -41,6 +41,7 @@ public class SimulatedLedgerHost implements LedgerHost {
   private final Contents contents;
   private final SplittableRandom random;
   private final StateRebuilder rebuild;
+  private @Nullable Path replicaMarkFolder;
 
   /**
    * What the directory holds.
@@ -76,6 +77,16 @@ public class SimulatedLedgerHost implements LedgerHost {
       markers().initialise("# A simulated ledger.\n");
     }
     return this;
+  }
+
+  /** Sets the result of {@link #replicaMarkFolder}. */
+  public void keepMarkIn(@Nullable Path markFolder) {
+    replicaMarkFolder = markFolder;
+  }
+
+  @Override
+  public @Nullable Path replicaMarkFolder() {
+    return replicaMarkFolder;
   }
 
   @Override

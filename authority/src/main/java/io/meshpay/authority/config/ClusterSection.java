@@ -58,10 +58,15 @@ public record ClusterSection(Path file, String machine, Path tls, @Nullable Stri
                   + " \"commit\"")
               .formatted(source, config.journal().sync()));
     }
-    if (config.journal().syncsMark()) {
+  }
+
+  /** Rejects the settings that only a cluster without replicas supports. */
+  public static void requireCompatible(AuthorityConfig config, int replicas)
+      throws OperatorException {
+    if (config.journal().syncsMark() && replicas > 1) {
       throw OperatorException.configuration(
-          source
-              + ": a cluster cannot use journal.syncMark, because its replicas rely on the Raft log and have no such file. Set syncMark = false");
+          config.name()
+              + ": a cluster cannot use journal.syncMark with several replicas, because they rely on the Raft log and have no such file. Set syncMark = false");
     }
   }
 

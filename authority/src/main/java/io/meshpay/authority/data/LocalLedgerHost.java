@@ -70,6 +70,7 @@ public final class LocalLedgerHost implements LedgerHost {
   private final DeferredExecutor segments;
 
   private LongConsumer onLoading = _ -> {};
+  private @Nullable Path replicaMarkFolder;
 
   /**
    * @param config the configuration with the ledger's directory
@@ -145,6 +146,16 @@ public final class LocalLedgerHost implements LedgerHost {
             "data directory " + config.data() + ": " + FailureText.describe(failure));
       }
     };
+  }
+
+  /** Sets the result of {@link #replicaMarkFolder}. */
+  public void keepMarkIn(@Nullable Path markFolder) {
+    replicaMarkFolder = markFolder;
+  }
+
+  @Override
+  public @Nullable Path replicaMarkFolder() {
+    return replicaMarkFolder;
   }
 
   @Override

@@ -48,6 +48,7 @@ public record MachineConfig(
                       .map(Machine::name)
                       .collect(Collectors.joining(", "))));
     }
+    ClusterSection.requireCompatible(authority, cluster.replicas());
     return new MachineConfig(authority, section, cluster, index);
   }
 

@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  * The entries of one leadership that are not accepted yet. One entry is in flight at a time, and
  * the next collects whatever is applied meanwhile (group commit). An entry costs far more CPU than
  * a change, so entries should grow with the load. The pipeline's ring bounds what can wait here.
- * Thread-safe.
+ * A leadership of an {@link UnreplicatedShard} proposes nothing, and accepts
+ * each batch at once. Thread-safe.
  */
 final class Leadership {
   /** An entry is closed at this size. It leaves room for the largest change or task. */
   private static final int ENTRY_BYTES_TARGET = 1 << 20;
 
   private final long fencingToken;
+  private final boolean isUnreplicated;
   private final ChangeBatch open;
   private final Deque<byte[]> closed = new ArrayDeque<>();
 
@@ -37,7 +39,8 @@ final class Leadership {
   private boolean hasEnded;
   private volatile boolean isServing = true;
 
-  Leadership(long fencingToken, long position, long firstNumber) {
+  Leadership(long fencingToken, long position, long firstNumber, boolean isUnreplicated) {
+    this.isUnreplicated = isUnreplicated;
     this.firstNumber = firstNumber;
     openNumber = firstNumber;
     acceptedNumber = firstNumber - 1;
@@ -77,6 +80,13 @@ final class Leadership {
 
   /** Assigns each slot to an entry, unless the leadership has ended. */
   synchronized void add(Slot[] batch, int size) {
+    if (isUnreplicated && !hasEnded) {
+      for (int i = 0; i < size; i++) {
+        batch[i].entryNumber = openNumber;
+      }
+      acceptedNumber = openNumber++;
+      return;
+    }
     for (int i = 0; i < size && !hasEnded; i++) {
       if (batch[i].hasChange) {
         SlotChanges.append(batch[i], open);

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * changes, at the same positions on every replica.
  *
  * <p>Reads wait for an entry too. A deposed leader cannot commit one, so it signs nothing, and no
- * clock or lease is involved.
+ * clock or lease is involved. An {@link UnreplicatedShard} needs no entries.
  */
 public final class ReplicatedCommit implements CommitPort {
   private final Journal journal;
+  private final boolean isUnreplicated;
   private final Consumer<Leadership> propose;
   private final Runnable onProgress;
 
@@ -33,7 +34,8 @@ public final class ReplicatedCommit implements CommitPort {
    * @param propose proposes the leadership's next entry if one is due
    * @param onProgress called on the commit thread after each batch
    */
-  ReplicatedCommit(Journal journal, Consumer<Leadership> propose, Runnable onProgress) {
+  ReplicatedCommit(Journal journal, boolean isUnreplicated, Consumer<Leadership> propose, Runnable onProgress) {
+    this.isUnreplicated = isUnreplicated;
     this.journal = journal;
     this.propose = propose;
     this.onProgress = onProgress;
@@ -45,7 +47,7 @@ public final class ReplicatedCommit implements CommitPort {
   Leadership lead(long fencingToken, long position) {
     Leadership previous = leadership;
     Leadership next =
-        new Leadership(fencingToken, position, previous == null ? 1 : previous.nextNumber());
+        new Leadership(fencingToken, position, previous == null ? 1 : previous.nextNumber(), isUnreplicated);
     leadership = next;
     return next;
   }

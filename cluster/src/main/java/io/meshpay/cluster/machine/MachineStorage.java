@@ -1,5 +1,6 @@
 package io.meshpay.cluster.machine;
 
+import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
@@ -315,18 +316,20 @@ final class MachineStorage {
     }
     try (DataDirectory directory =
         DataDirectory.inspect(replica.folder(), StorageComponent.identity(own, files))) {
+      Path markFolder = replica.markFolder(placement.replicas(), new FormatLevelFile(data).read());
       long position;
       try {
         Shard part = Shard.of(map, replica.shard());
-        position =
-            lifecycle.verify(new LocalLedgerHost(directory, files, own, part, config.data()));
+        LocalLedgerHost ledger = new LocalLedgerHost(directory, files, own, part, config.data());
+        ledger.keepMarkIn(markFolder);
+        position = lifecycle.verify(ledger);
       } catch (IOException e) {
         throw LocalLedgerHost.explain(own, e);
       }
       Checkpoint checkpoint = replica.readCheckpoint();
       if (checkpoint != null) {
         replica.requireReached(checkpoint, position);
-        raftFiles(replica.shard()).check(replica.expectation(checkpoint, position));
+        raftFiles(replica.shard()).check(replica.expectation(checkpoint, position, markFolder != null));
         var _ = new FileChecksums(replica);
       }
       return "is valid up to position " + position;

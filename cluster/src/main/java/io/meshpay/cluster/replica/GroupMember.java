@@ -49,7 +49,7 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
    * @param position the end of the journal, which is the first checkpoint of a new group
    * @param onChange wakes the replica's thread
    */
-  GroupMember(ReplicaDirectory directory, long position, RaftReplica raft, Runnable onChange)
+  GroupMember(ReplicaDirectory directory, long position, boolean isUnreplicated, RaftReplica raft, Runnable onChange)
       throws OperatorException, IOException {
     this.directory = directory;
     this.raft = raft;
@@ -60,7 +60,7 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
       directory.writeCheckpoint(stored);
     }
     directory.requireReached(stored, position);
-    expected = directory.expectation(stored, position);
+    expected = directory.expectation(stored, position, isUnreplicated);
     checksums = new FileChecksums(directory);
     FileDisk files = FileDisk.open(directory.files());
     fileWriter =

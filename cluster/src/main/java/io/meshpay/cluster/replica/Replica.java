@@ -206,10 +206,10 @@ public final class Replica implements TransferService.Source {
             host,
             directory,
             part,
-            position -> {
+            (position, isUnreplicated) -> {
               GroupMember member = group;
               if (member == null) {
-                member = new GroupMember(directory, position, raft, this::wake);
+                member = new GroupMember(directory, position, isUnreplicated, raft, this::wake);
                 group = member;
               }
               return member.stateMachine();
@@ -277,6 +277,7 @@ public final class Replica implements TransferService.Source {
       served = null;
     }
     if (served == null && wanted != null) {
+      requireReplicaCount();
       try {
         served = ServedLeadership.start(current.asLeader(wanted), host.services());
       } catch (OperatorException | RuntimeException failure) {
@@ -296,6 +297,19 @@ public final class Replica implements TransferService.Source {
           .setVoting(served != null && conflict == null && context.lifecycle().isEnabled());
     }
     serving = served;
+  }
+
+  /**
+   * An unreplicated leader of a larger group would vote without a majority. A start compares the
+   * group with the cluster file too, but only if Ratis has a readable copy of its members.
+   */
+  private void requireReplicaCount() throws OperatorException {
+    int peers = raft.status().peers().size();
+    if (host.cluster().replicas() == 1 && peers > 1) {
+      throw OperatorException.configuration(
+          "the cluster file has replicas = 1, but shard %d has %d replicas. Copy the file from another machine"
+              .formatted(shard(), peers));
+    }
   }
 
   /** Stops voting before it returns. Call it after {@link Lifecycle#isEnabled} has become false. */

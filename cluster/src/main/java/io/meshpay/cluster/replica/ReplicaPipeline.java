@@ -1,5 +1,6 @@
 package io.meshpay.cluster.replica;
 
+import java.nio.file.Path;
 import io.meshpay.authority.LedgerServices;
 import io.meshpay.authority.PipelineComponent;
 import io.meshpay.authority.StorageComponent;
@@ -42,7 +43,7 @@ import java.util.Map;
 public final class ReplicaPipeline {
   /** Returns the state machine for a journal that ends at the given position. */
   interface StateMachineSource {
-    ReplicaStateMachine get(long position) throws OperatorException, IOException;
+    ReplicaStateMachine get(long position, boolean isUnreplicated) throws OperatorException, IOException;
   }
 
   private final ReplicaHost host;
@@ -92,11 +93,13 @@ public final class ReplicaPipeline {
             context.process().serviceState(),
             context.process().onFailure(),
             Math.max(1, Runtime.getRuntime().availableProcessors() / local.size()));
+    Path markFolder = files.markFolder(host.cluster().replicas(), context.process().formats().level());
     LocalLedgerHost ledger;
     try {
       ledger =
           new LocalLedgerHost(
               directory, context.files(), config, part, files.epochFolder(), host.genesis());
+      ledger.keepMarkIn(markFolder);
       ledger.onLoading(context.process().verifier()::expectSignatures);
       storage = context.lifecycle().recover(ledger);
     } catch (IOException e) {
@@ -110,7 +113,8 @@ public final class ReplicaPipeline {
         });
     roots = JournalRoots.of(storage.journal().tree());
 
-    ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position());
+    boolean isUnreplicated = markFolder != null;
+    ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position(), isUnreplicated);
     pipeline =
         stages.open(
             context.files(),
@@ -119,7 +123,7 @@ public final class ReplicaPipeline {
                 storage.ledger(),
                 storage.journal(),
                 new AccountView(storage.tokens()),
-                stateMachine.newPort(storage.journal())),
+                stateMachine.newPort(storage.journal(), isUnreplicated)),
             _ -> {}, // The state machine reports a failed journal as a divergence.
             context.process().verifier().turns());
     Pipeline started = pipeline;

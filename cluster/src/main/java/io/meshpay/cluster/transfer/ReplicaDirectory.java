@@ -1,5 +1,7 @@
 package io.meshpay.cluster.transfer;
 
+import io.meshpay.cluster.log.UnreplicatedShard;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *       data must never be empty again;
  *   <li>{@code shards/K/copied}: the checkpoint with which the data was copied from another
  *       machine, but with the position at which the copied journal ended;
+ *   <li>{@code unreplicated/K/}: see {@link UnreplicatedShard};
  *   <li>{@code copies/K.part/}: a copy from another machine that is being written;
  *   <li>{@code copies/K.ready/}: a complete copy. The rename to this name is the commit point;
  *   <li>{@code copies/K.old/}: the data that the copy replaces.
@@ -138,14 +141,22 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
     }
   }
 
+  /** See {@link UnreplicatedShard#markFolder}. */
+  public @Nullable Path markFolder(int replicas, FormatLevel level) {
+    return UnreplicatedShard.markFolder(
+        DataDirectory.markers(folder()).disk(), epochFolder, shard, replicas, level.allows(FormatLevel.V1_3));
+  }
+
   /**
-   * Returns what the data proves about the Raft log. What came with a copy has never been in it.
+   * Returns what the data proves about the Raft log. What came with a copy has never been in it,
+   * and neither have the changes of an unreplicated shard.
    *
    * @param position the end of the journal
    */
-  public LogExpectation expectation(Checkpoint stored, long position) throws IOException {
+  public LogExpectation expectation(Checkpoint stored, long position, boolean isUnreplicated) throws IOException {
     Checkpoint copied = readCopied();
-    long required = copied != null && position <= copied.position() ? stored.position() : position;
+    boolean isCopied = copied != null && position <= copied.position();
+    long required = isCopied || isUnreplicated ? stored.position() : position;
     return new LogExpectation(
         JournalDryRun.of(stored, required),
         copied != null && copied.index() == stored.index(),

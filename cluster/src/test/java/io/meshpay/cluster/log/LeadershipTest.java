@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 final class LeadershipTest {
-  private final Leadership leadership = new Leadership(7, 0, 1);
+  private final Leadership leadership = new Leadership(7, 0, 1, false);
 
   /** Adds a read, and returns the number of its entry. */
   private long add(boolean isTurnUnfinished) {

@@ -26,6 +26,7 @@ import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.state.journal.format.ChangeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ final class ClusterChecker {
   private final JournaledCertificates certificates;
   private final List<CommittedJournal> journals = new ArrayList<>();
   private final List<LeadershipCounter> leaderships = new ArrayList<>();
+  private final Set<Integer> unreplicatedShards = new HashSet<>();
   private final Map<OrderNumber, Order> votes = new HashMap<>();
 
   /** The transfers and withdrawals whose execution was requested. */
@@ -81,6 +83,11 @@ final class ClusterChecker {
 
   CommittedJournal journal(int shard) {
     return journals.get(shard);
+  }
+
+  /** Notes that a shard has one replica, and has finalized the upgrade. Its journal then suffices. */
+  void onUnreplicated(int shard) {
+    unreplicatedShards.add(shard);
   }
 
   LeadershipCounter leaderships(int shard) {
@@ -164,7 +171,9 @@ final class ClusterChecker {
         return;
       }
       // A journal alone would not show that a leader has appended to it too early.
-      if (!groups.get(map.shardOf(order.payer())).hasCommitted(order.signature().toBytes())) {
+      int shard = map.shardOf(order.payer());
+      if (!unreplicatedShards.contains(shard)
+          && !groups.get(shard).hasCommitted(order.signature().toBytes())) {
         throw Invariant.DURABLE_VOTE.violation(
             who + " signs before its group has committed " + SimulatorMessages.describe(order));
       }

@@ -55,7 +55,13 @@ final class ClusterFaults {
       case RESTART -> repeat(random, shard -> victim(shard, random).restart());
       case LIFECYCLE_CRASH ->
           repeat(random, shard -> victim(shard, random).machine().allowCrashes(2));
-      case OLD_COPY -> repeat(random, shard -> victim(shard, random).machine().takeCopy());
+      case OLD_COPY -> {
+        if (cluster.replicaCount() == 1 && random.nextBoolean()) {
+          cluster.replicas().forEach(SimulatedReplica::allowOlderJournal);
+        } else {
+          repeat(random, shard -> victim(shard, random).machine().takeCopy());
+        }
+      }
       case DISK_FAILURE -> repeat(random, shard -> failDisk(victim(shard, random), random));
       case FAILOVER -> whileCommitting(random, group -> group.depose(0));
       case DEPOSED_LEADER ->

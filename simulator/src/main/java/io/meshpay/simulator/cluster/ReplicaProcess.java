@@ -1,5 +1,7 @@
 package io.meshpay.simulator.cluster;
 
+import io.meshpay.cluster.log.UnreplicatedShard;
+import java.nio.file.Path;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedCommit;
@@ -153,6 +155,8 @@ final class ReplicaProcess
     SimulatedAuthorityStorage storage = replica.storage();
     if (SeededRandom.oneIn(2, random) && replica.machine().restoreOutdatedCopy()) {
       cluster.trace().log(replica.name(), "is given outdated data");
+    } else if (replica.restoreOlderJournal()) {
+      cluster.trace().log(replica.name(), "is given an older journal");
     }
     runSteps(
         () -> {
@@ -202,6 +206,14 @@ final class ReplicaProcess
 
   /** Recovers the state from the disk, and attaches a new pipeline. */
   private void open() throws IOException {
+    Path markFolder =
+        UnreplicatedShard.markFolder(
+            replica.machine().files(),
+            SimulatedMachine.DATA,
+            replica.shard(),
+            cluster.replicaCount(),
+            replica.isFinalized());
+    replica.storage().keepMarkIn(markFolder);
     SteppedPipeline started =
         SteppedPipeline.open(
             lifecycle.recover(replica.storage()),
@@ -210,7 +222,11 @@ final class ReplicaProcess
             cluster.pipelineLimits(),
             cluster.scheduler().new Clock()::epochMicros,
             new FailureListeners(broken -> after(0, () -> onDiskFailure(broken)), _ -> {}),
-            journal -> port = machine.newPort(journal));
+            journal -> port = machine.newPort(journal, markFolder != null));
+    if (markFolder != null) {
+      cluster.checker().onUnreplicated(replica.shard());
+      replica.onOpenedUnreplicated();
+    }
     opened = started;
     comparedPosition = -1;
     machine.attach(started.pipeline());

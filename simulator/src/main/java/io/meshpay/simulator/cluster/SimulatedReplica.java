@@ -1,5 +1,7 @@
 package io.meshpay.simulator.cluster;
 
+import io.meshpay.state.journal.write.JournalSync;
+import io.meshpay.core.data.DataMarkerFiles;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
@@ -28,6 +30,8 @@ final class SimulatedReplica {
 
   private @Nullable ReplicaProcess process;
   private boolean isFinalized = true;
+  private boolean keepsOlderJournal;
+  private SimulatedMachine.@Nullable Image olderJournal;
 
   SimulatedReplica(SimulatedCluster cluster, int shard, SimulatedGroup.Member member) {
     this.cluster = cluster;
@@ -68,6 +72,32 @@ final class SimulatedReplica {
               cluster.trace().log(name, "finalizes the upgrade");
               isFinalized = true;
             });
+  }
+
+  /**
+   * Has later starts find an older journal. Only a mark that is fsynced is sure to reveal that
+   * after a power failure.
+   */
+  void allowOlderJournal() {
+    keepsOlderJournal = true;
+    machine.journalSync(JournalSync.COMMIT_AND_MARK);
+  }
+
+  /** Notes that no Raft log covers the journal from now on. */
+  void onOpenedUnreplicated() {
+    if (keepsOlderJournal) {
+      olderJournal = machine.image();
+    }
+  }
+
+  /** Sometimes restores the journal with which the previous process began. */
+  boolean restoreOlderJournal() {
+    SimulatedMachine.Image image = olderJournal;
+    if (image == null || random.nextBoolean()) {
+      return false;
+    }
+    machine.restore(image, storage.folder().resolve(DataMarkerFiles.JOURNAL));
+    return true;
   }
 
   int shard() {

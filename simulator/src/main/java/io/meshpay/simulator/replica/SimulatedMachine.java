@@ -174,6 +174,11 @@ public final class SimulatedMachine {
     copy = null;
   }
 
+  /** Restores one directory. The next start may accept it only if it lacks nothing. */
+  public void restore(Image image, Path folder) {
+    replace(folder, image.files);
+  }
+
   /** Empties a directory without which the next start must be refused. */
   public void lose(Path folder) {
     replace(folder, empty());
