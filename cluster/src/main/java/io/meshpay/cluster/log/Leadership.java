@@ -19,7 +19,7 @@ final class Leadership {
   private static final int ENTRY_BYTES_TARGET = 1 << 20;
 
   private final long fencingToken;
-  private final boolean isUnreplicated;
+  private final LogUse logUse;
   private final ChangeBatch open;
   private final Deque<byte[]> closed = new ArrayDeque<>();
 
@@ -39,8 +39,8 @@ final class Leadership {
   private boolean hasEnded;
   private volatile boolean isServing = true;
 
-  Leadership(long fencingToken, long position, long firstNumber, boolean isUnreplicated) {
-    this.isUnreplicated = isUnreplicated;
+  Leadership(long fencingToken, long position, long firstNumber, LogUse logUse) {
+    this.logUse = logUse;
     this.firstNumber = firstNumber;
     openNumber = firstNumber;
     acceptedNumber = firstNumber - 1;
@@ -80,15 +80,18 @@ final class Leadership {
 
   /** Assigns each slot to an entry, unless the leadership has ended. */
   synchronized void add(Slot[] batch, int size) {
-    if (isUnreplicated && !hasEnded) {
+    if (logUse.isUnreplicated() && !hasEnded) {
       for (int i = 0; i < size; i++) {
         batch[i].entryNumber = openNumber;
       }
       acceptedNumber = openNumber++;
       return;
     }
+    boolean omitsOrders = logUse.mayOmitOrders().getAsBoolean();
     for (int i = 0; i < size && !hasEnded; i++) {
-      if (batch[i].hasChange) {
+      if (omitsOrders && batch[i].executesPendingOrder && batch[i].isBatched()) {
+        var _ = open.appendPendingExecution(batch[i].message, batch[i].digest, batch[i].postings());
+      } else if (batch[i].hasChange) {
         SlotChanges.append(batch[i], open);
       }
       batch[i].entryNumber = openNumber;

@@ -120,12 +120,8 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
     log = connected;
   }
 
-  /**
-   * Returns the port for the next pipeline, which is then passed to {@link #attach}.
-   *
-   * @param isUnreplicated see {@link UnreplicatedShard}; the checkpoint's position then stays behind the journal's
-   */
-  public synchronized ReplicatedCommit newPort(Journal journal, boolean isUnreplicated) {
+  /** Returns the port for the next pipeline, which is then passed to {@link #attach}. */
+  public synchronized ReplicatedCommit newPort(Journal journal, LogUse logUse) {
     if (pipeline != null) {
       throw new IllegalStateException("a pipeline is still attached");
     }
@@ -134,7 +130,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
           "the journal ends at position %d, before its checkpoint at %d"
               .formatted(journal.position(), backlog.checkpoint().position()));
     }
-    port = new ReplicatedCommit(journal, isUnreplicated, this::proposeChanges, () -> update(() -> {}));
+    port = new ReplicatedCommit(journal, logUse, this::proposeChanges, () -> update(() -> {}));
     return port;
   }
 

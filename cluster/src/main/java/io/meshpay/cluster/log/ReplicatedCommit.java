@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedCommit implements CommitPort {
   private final Journal journal;
-  private final boolean isUnreplicated;
+  private final LogUse logUse;
   private final Consumer<Leadership> propose;
   private final Runnable onProgress;
 
@@ -34,8 +34,8 @@ public final class ReplicatedCommit implements CommitPort {
    * @param propose proposes the leadership's next entry if one is due
    * @param onProgress called on the commit thread after each batch
    */
-  ReplicatedCommit(Journal journal, boolean isUnreplicated, Consumer<Leadership> propose, Runnable onProgress) {
-    this.isUnreplicated = isUnreplicated;
+  ReplicatedCommit(Journal journal, LogUse logUse, Consumer<Leadership> propose, Runnable onProgress) {
+    this.logUse = logUse;
     this.journal = journal;
     this.propose = propose;
     this.onProgress = onProgress;
@@ -47,7 +47,7 @@ public final class ReplicatedCommit implements CommitPort {
   Leadership lead(long fencingToken, long position) {
     Leadership previous = leadership;
     Leadership next =
-        new Leadership(fencingToken, position, previous == null ? 1 : previous.nextNumber(), isUnreplicated);
+        new Leadership(fencingToken, position, previous == null ? 1 : previous.nextNumber(), logUse);
     leadership = next;
     return next;
   }

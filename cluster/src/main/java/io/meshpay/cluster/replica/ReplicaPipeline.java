@@ -1,5 +1,7 @@
 package io.meshpay.cluster.replica;
 
+import io.meshpay.node.file.FormatLevel;
+import io.meshpay.cluster.log.LogUse;
 import java.nio.file.Path;
 import io.meshpay.authority.LedgerServices;
 import io.meshpay.authority.PipelineComponent;
@@ -115,6 +117,7 @@ public final class ReplicaPipeline {
 
     boolean isUnreplicated = markFolder != null;
     ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position(), isUnreplicated);
+    LogUse logUse = new LogUse(isUnreplicated, () -> context.process().formats().level().allows(FormatLevel.V1_3));
     pipeline =
         stages.open(
             context.files(),
@@ -123,7 +126,7 @@ public final class ReplicaPipeline {
                 storage.ledger(),
                 storage.journal(),
                 new AccountView(storage.tokens()),
-                stateMachine.newPort(storage.journal(), isUnreplicated)),
+                stateMachine.newPort(storage.journal(), logUse)),
             _ -> {}, // The state machine reports a failed journal as a divergence.
             context.process().verifier().turns());
     Pipeline started = pipeline;

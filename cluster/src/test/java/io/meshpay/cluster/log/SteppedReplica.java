@@ -78,7 +78,7 @@ final class SteppedReplica implements ReplicaStateMachine.Observer {
       UnsafeBuffer key = new UnsafeBuffer(TestCommittee.key(payer).publicKey().toBytes());
       ledger.credit(key, 0, TestCommittee.USD, 100);
     }
-    port = machine.newPort(journal, false);
+    port = machine.newPort(journal, new LogUse(false, () -> true));
     pipeline =
         new Pipeline(
             new AuthorityIdentity(COMMITTEE.committee(), 0, COMMITTEE.memberKey(0)),

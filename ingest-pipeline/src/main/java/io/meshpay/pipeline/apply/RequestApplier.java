@@ -305,6 +305,7 @@ public final class RequestApplier {
     ErrorCode error = verdict.error();
     slot.journalPosition = ledger.journalPosition();
     slot.hasChange = verdict.hasChanged();
+    slot.executesPendingOrder = verdict.wasPending();
     if (slot.hasChange && !ledger.shard().isWhole()) {
       slot.copyPostings(ledger.credits().outgoing());
     }

@@ -84,6 +84,9 @@ public final class Slot {
   /** Whether the request changed the ledger and must be journaled; set by the apply stage. */
   public boolean hasChange;
 
+  /** Whether the change executes its payer's pending order; set by the apply stage. */
+  public boolean executesPendingOrder;
+
   /**
    * The journal position that must be durable before the response is sent; set by the apply stage.
    */
@@ -209,6 +212,7 @@ public final class Slot {
     refusal = null;
     detail = 0;
     hasChange = false;
+    executesPendingOrder = false;
     journalPosition = 0;
     if (postings != null) {
       postings.clear();

@@ -1,5 +1,6 @@
 package io.meshpay.simulator.cluster;
 
+import io.meshpay.cluster.log.LogUse;
 import io.meshpay.cluster.log.UnreplicatedShard;
 import java.nio.file.Path;
 import io.meshpay.cluster.log.Checkpoint;
@@ -222,7 +223,7 @@ final class ReplicaProcess
             cluster.pipelineLimits(),
             cluster.scheduler().new Clock()::epochMicros,
             new FailureListeners(broken -> after(0, () -> onDiskFailure(broken)), _ -> {}),
-            journal -> port = machine.newPort(journal, markFolder != null));
+            journal -> port = machine.newPort(journal, new LogUse(markFolder != null, replica::isFinalized)));
     if (markFolder != null) {
       cluster.checker().onUnreplicated(replica.shard());
       replica.onOpenedUnreplicated();

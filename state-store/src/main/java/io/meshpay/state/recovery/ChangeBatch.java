@@ -34,7 +34,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * little-endian. The bytes come from an authenticated replica, so only their structure is checked.
  *
  * <p>If the payload is or holds a {@link BatchedCertificate}, the kind has bit 7 set, and a {@link
- * SuffixCompressor} has packed the payload. Release 1.1.0 refuses such a kind.
+ * SuffixCompressor} has packed the payload. Release 1.1.0 refuses such a kind. With bit 6
+ * too, the certificate {@linkplain OmittedOrders omits its order}, which release 1.2.0 refuses. Such
+ * a batch must be replayed before it is appended to a journal.
  */
 public final class ChangeBatch implements ChangeSink {
   private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -49,12 +51,15 @@ public final class ChangeBatch implements ChangeSink {
   private static final ChangeKind[] KINDS = ChangeKind.values();
 
   private static final int BATCHED = 0x80;
+  private static final int ORDER_OMITTED = 0x40;
+  private static final int PENDING_EXECUTION = ChangeKind.EXECUTION.ordinal() | BATCHED | ORDER_OMITTED;
 
   /** The number of changes whose accounts a replay prefetches at once. */
   private static final int PREFETCH_CHANGES = 32;
 
   private final MutableDirectBuffer buffer;
   private final SuffixCompressor packer = new SuffixCompressor();
+  private final OmittedOrders omitted = new OmittedOrders();
   private int bytes;
 
   /** Creates an empty batch whose first change will follow {@code position}. */
@@ -180,6 +185,14 @@ public final class ChangeBatch implements ChangeSink {
         postings);
   }
 
+  /** Like {@link #appendBatchedExecution}, for the execution of the payer's pending order. */
+  public long appendPendingExecution(
+      DirectBuffer certificate, DirectBuffer knownDigest, ShardPostings postings) {
+    DirectBuffer shortForm = omitted.omit(certificate);
+    int length = pack(shortForm, 0, shortForm.capacity());
+    return add(PENDING_EXECUTION, OrderKind.TRANSFER, length, knownDigest, postings);
+  }
+
   @Override
   public long appendSettlement(
       DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, ShardPostings postings) {
@@ -235,7 +248,7 @@ public final class ChangeBatch implements ChangeSink {
     UnsafeBuffer digest = new UnsafeBuffer();
     for (Cursor change = new Cursor(sink.position()); change.advance(); ) {
       digest.wrap(buffer, change.at + DIGEST, Digest.BYTES);
-      DirectBuffer payload = change.payload;
+      DirectBuffer payload = change.wholePayload();
       var _ =
           switch (change.kind()) {
             case VOTE -> sink.appendVote(change.orderKind(), payload, 0, digest);
@@ -271,13 +284,16 @@ public final class ChangeBatch implements ChangeSink {
       if (ahead.position < change.position) {
         prefetch(ahead, ledger, restorer);
       }
+      if (change.omitsOrder()) {
+        omitted.readFrom(ledger, change.payload, change.omittedIndex, size());
+      }
       if (change.kind() == ChangeKind.CREDIT) {
         ledger.credits().restore(change.credit());
       } else {
         restorer.restore(
             change.kind(),
             change.orderKind(),
-            change.payload,
+            change.wholePayload(),
             change.orderOffset(),
             change.postings());
       }
@@ -288,6 +304,8 @@ public final class ChangeBatch implements ChangeSink {
     for (int i = 0; i < PREFETCH_CHANGES && ahead.advance(); i++) {
       if (ahead.kind() == ChangeKind.CREDIT) {
         ledger.credits().prefetch(ahead.credit().postings());
+      } else if (ahead.omitsOrder()) {
+        ledger.prefetchPayer(ahead.payload);
       } else if (ahead.orderKind() == OrderKind.TRANSFER) {
         restorer.prefetch(ahead.payload, ahead.orderOffset());
       }
@@ -308,7 +326,8 @@ public final class ChangeBatch implements ChangeSink {
   }
 
   private int kindNumber(int change) {
-    return buffer.getByte(change) & (BATCHED - 1);
+    int kind = Byte.toUnsignedInt(buffer.getByte(change));
+    return kind == PENDING_EXECUTION ? ChangeKind.EXECUTION.ordinal() : kind & (BATCHED - 1);
   }
 
   private int length(int change) {
@@ -329,6 +348,7 @@ public final class ChangeBatch implements ChangeSink {
     private long position = previousPosition();
     private int at;
     private int end = HEADER_BYTES;
+    private int omittedIndex = -1;
 
     /** Starts before the first change after a position. */
     Cursor(long after) {
@@ -348,9 +368,18 @@ public final class ChangeBatch implements ChangeSink {
       at = end;
       end = next(at);
       position++;
+      omittedIndex += omitsOrder() ? 1 : 0;
       stored.wrap(buffer, at + PAYLOAD, length(at));
       payload = isBatched() ? unpacker.unpack(stored, 0, stored.capacity()) : stored;
       return true;
+    }
+
+    boolean omitsOrder() {
+      return (buffer.getByte(at) & ORDER_OMITTED) != 0;
+    }
+
+    DirectBuffer wholePayload() {
+      return omitsOrder() ? omitted.restore(payload, omittedIndex) : payload;
     }
 
     boolean isBatched() {

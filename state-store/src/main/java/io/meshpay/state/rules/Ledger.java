@@ -60,6 +60,8 @@ public final class Ledger {
   /** A scratch verdict for replayed changes. */
   private final LedgerVerdict replayVerdict = new LedgerVerdict();
 
+  private final AccountRecord pendingHead = new AccountRecord();
+
   /** Opens a ledger without issuers, whose supply is fixed at genesis. */
   public Ledger(AccountStore store, TokenSet tokens, AccountKeyCheck keys) {
     this(store, tokens, Issuers.NONE, keys);
@@ -174,6 +176,23 @@ public final class Ledger {
   public void prefetch(TransferOrderDecoder order) {
     store.prefetch(order.buffer(), PaymentChange.senderOffset(order), true);
     store.prefetch(order.buffer(), PaymentChange.recipientOffset(order), false);
+  }
+
+  /** Prefetches the account whose key is at offset 0, with its pending order. */
+  public void prefetchPayer(DirectBuffer payer) {
+    store.prefetch(payer, 0, true);
+  }
+
+  /**
+   * Copies the pending transfer of the account whose key is at offset 0.
+   *
+   * @throws IllegalStateException if it has none
+   */
+  public void readPendingTransfer(DirectBuffer payer, MutableDirectBuffer into, int offset) {
+    if (!store.load(payer, 0, HEAD_SLOT, pendingHead)) {
+      throw new IllegalStateException("the payer of a pending transfer has no account");
+    }
+    var _ = PendingOrderStorage.restore(payer, 0, pendingHead, into, offset);
   }
 
   /**

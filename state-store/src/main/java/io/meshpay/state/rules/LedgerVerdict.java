@@ -26,6 +26,7 @@ public final class LedgerVerdict {
   private @Nullable ErrorCode error;
   private long detail;
   private boolean changed;
+  private boolean wasPending;
   private OrderKind pendingKind = OrderKind.NONE;
 
   /** The kind of {@link #pendingOrder}; NONE unless the sender equivocated. */
@@ -42,6 +43,11 @@ public final class LedgerVerdict {
    */
   public boolean hasChanged() {
     return changed;
+  }
+
+  /** Returns whether the transfer that has just been executed was its payer's pending order. */
+  public boolean wasPending() {
+    return wasPending;
   }
 
   /** Returns the reason for the refusal, or null if accepted. */
@@ -81,6 +87,10 @@ public final class LedgerVerdict {
     set(null, 0, changed);
   }
 
+  void markWasPending() {
+    wasPending = true;
+  }
+
   void refuse(ErrorCode error, long detail) {
     set(error, detail, false);
   }
@@ -94,6 +104,7 @@ public final class LedgerVerdict {
     this.error = error;
     this.detail = detail;
     this.changed = changed;
+    wasPending = false;
     pendingKind = OrderKind.NONE;
     conflictingKind = OrderKind.NONE;
   }

@@ -242,6 +242,8 @@ record PaymentRules(
         && verdict.isOtherPending(
             store, OrderKind.TRANSFER, order.buffer(), order.offset(), head)) {
       verdict.addEquivocation(head.pendingKind());
+    } else if (head.hasPending()) {
+      verdict.markWasPending();
     }
   }
 
