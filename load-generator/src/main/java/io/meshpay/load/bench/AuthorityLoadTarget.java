@@ -1,5 +1,7 @@
 package io.meshpay.load.bench;
 
+import io.meshpay.committee.local.ClusterShape;
+import java.util.concurrent.TimeUnit;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
@@ -37,7 +39,9 @@ final class AuthorityLoadTarget implements LoadTarget, AutoCloseable {
   private static final double PAYMENTS_PER_VERIFICATION = 1.5;
 
   private static final String SIGNERS_EXPECTED = "meshpay_signers_expected";
+  private static final String JOURNAL_CHECKS = "meshpay_journal_checks_total";
   private static final long SETTLING_MILLIS = 1_000;
+  private static final long CHECKS_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
   private final AuthorityBenchPlan plan;
   private final TargetAuthority target;
@@ -107,24 +111,24 @@ final class AuthorityLoadTarget implements LoadTarget, AutoCloseable {
   static void awaitKeyTables(List<StatusClient> machines, long accounts, Progress progress)
       throws IOException, InterruptedException {
     long before = Long.MAX_VALUE;
-    for (long left = signersExpected(machines);
+    for (long left = sum(machines, SIGNERS_EXPECTED);
         left > 0 && left < before;
-        left = signersExpected(machines)) {
+        left = sum(machines, SIGNERS_EXPECTED)) {
       progress.update("authority is precomputing payer keys", accounts - left, accounts);
       before = left;
       Thread.sleep(SETTLING_MILLIS);
     }
   }
 
-  private static long signersExpected(List<StatusClient> machines)
+  private static long sum(List<StatusClient> machines, String metric)
       throws IOException, InterruptedException {
-    long signers = 0;
+    long sum = 0;
     for (StatusClient http : machines) {
       PrometheusScrape metrics =
           PrometheusScrape.parse(http.metrics(StatusClient.UNDER_LOAD_TIMEOUT));
-      signers += metrics.values().getOrDefault(SIGNERS_EXPECTED, 0.0).longValue();
+      sum += metrics.values().getOrDefault(metric, 0.0).longValue();
     }
-    return signers;
+    return sum;
   }
 
   @Override
@@ -139,10 +143,11 @@ final class AuthorityLoadTarget implements LoadTarget, AutoCloseable {
   }
 
   @Override
-  public double endWarmUp(double bestPerSecond) throws IOException {
+  public double endWarmUp(double bestPerSecond) throws IOException, InterruptedException {
     if (plan.quotaCores() == 0) {
       return LoadTarget.super.endWarmUp(bestPerSecond);
     }
+    awaitJournalChecks();
     CpuQuota opened = CpuQuota.open(plan.quotaCores());
     quota = opened;
     for (TargetProcess machine : processes()) {
@@ -151,6 +156,21 @@ final class AuthorityLoadTarget implements LoadTarget, AutoCloseable {
     // The run-in corrects this estimate if the warm-up did not use all cores.
     double cores = plan.quotaCores() * processes().size();
     return bestPerSecond * cores / Runtime.getRuntime().availableProcessors();
+  }
+
+  /**
+   * Each journal is checked at its start and again after a minute. That second pass would take a
+   * fifth of a quota, although it is followed by a hundred times as much rest.
+   */
+  private void awaitJournalChecks() throws IOException, InterruptedException {
+    ClusterShape shape = plan.target().cluster();
+    int journals = shape == null ? 1 : shape.shards() * shape.replicas();
+    long deadlineNanos = System.nanoTime() + CHECKS_NANOS_MAX;
+    while (sum(target.statusPages(), JOURNAL_CHECKS) < 2L * journals
+        && System.nanoTime() - deadlineNanos < 0) {
+      progress.show("waiting for the check of the journals");
+      Thread.sleep(SETTLING_MILLIS);
+    }
   }
 
   /** Lifts the CPU quota, if there is one. */

@@ -43,7 +43,7 @@ interface LoadTarget {
    * @param bestPerSecond the best one-second rate of the warm-up
    * @return the throughput to sign orders for
    */
-  default double endWarmUp(double bestPerSecond) throws IOException {
+  default double endWarmUp(double bestPerSecond) throws IOException, InterruptedException {
     return Math.max(expectedPaymentsPerSecond(), bestPerSecond);
   }
 

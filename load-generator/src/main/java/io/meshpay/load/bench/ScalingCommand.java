@@ -52,6 +52,9 @@ final class ScalingCommand extends BaseCommand {
   private static final int CONNECTIONS = 16;
   private static final int VERIFY_ONE_IN = 1_000;
 
+  /** The window of one source address. */
+  private static final int IN_FLIGHT_PER_SHARD = 2_048;
+
   /** Decides only the length of the run-in, because the warm-up lasts until it is steady. */
   private static final double NOMINAL_WARM_UP_SECONDS = 10;
 
@@ -224,7 +227,7 @@ final class ScalingCommand extends BaseCommand {
     TargetSettings target = target(shape, jvmOptions);
     LoadPlan load =
         new LoadPlan(
-            new LoadSpec.Closed(target.defaultInFlight()),
+            new LoadSpec.Closed(Math.clamp(accounts / 2, 1, IN_FLIGHT_PER_SHARD * target.shards())),
             durationSeconds,
             NOMINAL_WARM_UP_SECONDS,
             new LoadPlan.SteadyWarmUp(warmUpSecondsMax, COMPILER_CORES_MAX),

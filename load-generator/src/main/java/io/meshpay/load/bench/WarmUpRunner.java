@@ -1,5 +1,9 @@
 package io.meshpay.load.bench;
 
+import io.meshpay.load.machine.ProcessUsage;
+import java.util.stream.IntStream;
+import java.util.function.ToLongFunction;
+import java.util.ArrayList;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
@@ -20,6 +24,12 @@ final class WarmUpRunner {
    * Saturates an authority. A cold one would need longer than a round to drain a larger backlog.
    */
   private static final int ROUND_BACKLOG_MAX = 2_048;
+
+  /** The last rounds from which the cost of a payment is taken. */
+  private static final int COSTED_ROUNDS = 4;
+
+  /** What the local targets used in a round, and its payments, including those that drained. */
+  private record Round(long cpuMicros, long compilerMicros, long payments) {}
 
   private final LoadSpec load;
   private final LoadTarget target;
@@ -68,6 +78,7 @@ final class WarmUpRunner {
     SteadyStateDetector detector = new SteadyStateDetector(limits.compilerCoresMax());
     target.awaitIdle();
     double seconds = 0;
+    List<Round> rounds = new ArrayList<>();
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(limits.secondsMax());
 
     for (int round = 1;
@@ -87,16 +98,33 @@ final class WarmUpRunner {
       if (LoadPhaseRunner.failed(phase) > 0) {
         break;
       }
-      long compilerMicros = 0;
-      for (int i = 0; i < local.size(); i++) {
-        compilerMicros += ProcessSnapshot.read(local.get(i)).since(before.get(i)).compilerMicros();
-      }
+      List<ProcessUsage> used =
+          IntStream.range(0, local.size())
+              .mapToObj(i -> ProcessSnapshot.read(local.get(i)).since(before.get(i)))
+              .toList();
+      List<ProcessUsage> ofTargets = used.subList(0, Math.max(0, used.size() - 1));
+      rounds.add(
+          new Round(
+              sum(ofTargets, ProcessUsage::cpuMicros),
+              sum(ofTargets, ProcessUsage::compilerMicros),
+              LoadPhaseRunner.totals(phase).latency().getTotalCount()));
+      long compilerMicros = sum(used, ProcessUsage::compilerMicros);
       detector.addRound(phase.paymentsPerSecond(), compilerMicros / 1e6 / ROUND_SECONDS);
       if (System.nanoTime() - deadlineNanos > 0) {
         break; // Signing and draining count too.
       }
     }
-    return new LoadResult.WarmUp(seconds, detector.isSteady());
+    List<Round> last = rounds.subList(Math.max(0, rounds.size() - COSTED_ROUNDS), rounds.size());
+    double cpuMicros = sum(last, Round::cpuMicros);
+    return new LoadResult.WarmUp(
+        seconds,
+        detector.isSteady(),
+        cpuMicros / Math.max(1, sum(last, Round::payments)),
+        100 * sum(last, Round::compilerMicros) / Math.max(1, cpuMicros));
+  }
+
+  private static <T> long sum(List<T> items, ToLongFunction<T> figure) {
+    return items.stream().mapToLong(figure).sum();
   }
 
   private boolean fits(OrderBudget budget) throws IOException {
@@ -108,7 +136,7 @@ final class WarmUpRunner {
     }
   }
 
-  /** Includes the generator, whose compilers use the same cores. */
+  /** Ends with the generator, whose compilers use the same cores. */
   private List<ProcessHandle> localProcesses() {
     List<ProcessHandle> local =
         target.processes().stream().map(TargetProcess::handle).filter(Objects::nonNull).toList();

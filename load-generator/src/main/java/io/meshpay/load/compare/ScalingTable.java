@@ -30,20 +30,22 @@ public final class ScalingTable {
   /**
    * One run.
    *
-   * @param cpuMicros the CPU time of all machines per payment
-   * @param cores the CPU time that all machines used per second
-   * @param isSteady whether the warm-up ended with a steady rate and quiet compilers
+   * @param perSecond the rate with the quota
+   * @param cores the CPU time that all machines then used per second
+   * @param warmUp gives the cost of a payment without the quota, which inflates it
    * @param referenceSpeed V; 0 if it is unknown
    */
   public record Row(
       Layout layout,
       double perSecond,
-      double cpuMicros,
       double cores,
-      double compilerPercent,
       double p99Millis,
-      boolean isSteady,
-      long referenceSpeed) {}
+      LoadResult.WarmUp warmUp,
+      long referenceSpeed) {
+    boolean isSteady() {
+      return warmUp.isSteady();
+    }
+  }
 
   private final double quotaCores;
   private final int accounts;
@@ -75,11 +77,9 @@ public final class ScalingTable {
         new Row(
             layout,
             result.paymentsPerSecond(),
-            cost.cpuMicrosPerPayment(result.paymentsWithDrain()),
             cost.used().cpuMicros() * 1e3 / result.cost().machine().nanos(),
-            cost.used().compilerPercent(),
             result.latencies().payment().getValueAtPercentile(99) / 1e3,
-            Objects.requireNonNull(result.conditions().warmUp()).isSteady(),
+            Objects.requireNonNull(result.conditions().warmUp()),
             result.openSsl().perSecond()));
   }
 
@@ -119,27 +119,28 @@ public final class ScalingTable {
         "%s cores per machine, %,d accounts, on %s%n",
         quotaCores, accounts, MachineInfo.current().cpu());
     text.format(
-        "machines replicas payments/s   gain  CPU µs   cost quota used    JIT  p99 ms       V%n");
+        "machines replicas payments/s   gain quota used  p99 ms  CPU µs   cost    JIT       V%n");
     List<Row> singles = runs.get(Layout.SINGLE);
     Row single = singles == null ? null : median(singles);
     for (Row row : rows()) {
       text.format(
-          "%8d %8d %,10.0f %6s %7.1f %6s %8.0f %% %4.1f %% %,7.0f %7s%n",
+          "%8d %8d %,10.0f %6s %8.0f %% %,7.0f %7.1f %6s %4.1f %% %7s%n",
           row.layout().machines(),
           row.layout().replicas(),
           row.perSecond(),
           single == null ? "-" : ratio(row.perSecond(), single.perSecond()),
-          row.cpuMicros(),
-          single == null ? "-" : ratio(row.cpuMicros(), single.cpuMicros()),
           100 * row.cores() / (quotaCores * row.layout().machines()),
-          row.compilerPercent(),
           row.p99Millis(),
+          row.warmUp().cpuMicros(),
+          single == null ? "-" : ratio(row.warmUp().cpuMicros(), single.warmUp().cpuMicros()),
+          row.warmUp().compilerPercent(),
           row.referenceSpeed() == 0
               ? "-"
               : String.format(Locale.ROOT, "%,d", row.referenceSpeed()));
     }
     text.format(
         "Gain and cost compare the rate and the CPU time per payment with those of a single machine.%n");
+    text.format("CPU time, cost and JIT are from the end of the warm-up, without the quota.%n");
     runs.forEach(
         (layout, sorted) -> {
           if (sorted.size() > 1) {

@@ -15,11 +15,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * admin-guide/cgroup-v2.rst. Thread-safe.
  */
 public final class CpuQuota implements AutoCloseable {
-  /** The kernel's smallest quota is 1 ms per period. */
+  /** Less would leave a machine no time beside its timers. */
   public static final double CORES_MIN = 0.1;
 
-  /** A process that has used its quota waits for the next period, so the default is too long. */
-  private static final long PERIOD_MICROS = 10_000;
+  /**
+   * A process that has used its quota waits for the next period, so the default of 100 ms is too
+   * long. Shorter periods inflate the cost, because each one begins with cold caches.
+   */
+  private static final long PERIOD_MICROS = 20_000;
 
   private static final Path MOUNT = Path.of("/sys/fs/cgroup");
   private static final String PROCESSES = "cgroup.procs";

@@ -86,8 +86,13 @@ public record LoadResult(
       long unmeasuredFailures,
       List<LoadTotals> discarded) {}
 
-  /** A warm-up that was to last until the rate was steady. */
-  public record WarmUp(double seconds, boolean isSteady) {}
+  /**
+   * A warm-up that was to last until the rate was steady.
+   *
+   * @param cpuMicros the CPU time of the local targets per payment, in the last rounds
+   * @param compilerPercent the JIT compilers' share of that time
+   */
+  public record WarmUp(double seconds, boolean isSteady, double cpuMicros, double compilerPercent) {}
 
   /**
    * The latencies of the payments.

@@ -1,5 +1,6 @@
 package io.meshpay.load.compare;
 
+import io.meshpay.load.report.LoadResult;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,7 +24,7 @@ final class ScalingTableTest {
 
   private void add(Layout layout, double perSecond, double cpuMicros, boolean isSteady) {
     table.add(
-        new Row(layout, perSecond, cpuMicros, perSecond * cpuMicros / 1e6, 2.5, 90, isSteady, 0));
+        new Row(layout, perSecond, perSecond * cpuMicros / 1e6, 90, new LoadResult.WarmUp(60, isSteady, cpuMicros, 2.5), 0));
   }
 
   private List<String> lines() {
@@ -36,16 +37,16 @@ final class ScalingTableTest {
     add(FOUR, 30_000, 30, true);
     add(FOUR, 10_000, 90, false);
     add(FOUR, 16_000, 50, true);
-    assertEquals("1 1 10,000 1.00 25.0 1.00 100 % 2.5 % 90 -", lines().get(2));
-    assertEquals("4 1 16,000 1.60 50.0 2.00 80 % 2.5 % 90 -", lines().get(3));
+    assertEquals("1 1 10,000 1.00 100 % 90 25.0 1.00 2.5 % -", lines().get(2));
+    assertEquals("4 1 16,000 1.60 80 % 90 50.0 2.00 2.5 % -", lines().get(3));
     assertTrue(table.text().contains("10,000 to 30,000 payments/s in 3 runs"), table.text());
-    assertFalse(table.text().contains("warm-up"), table.text());
+    assertFalse(table.text().contains("steady"), table.text());
   }
 
   @Test
   void saysWhatItDoesNotKnow() {
     add(REPLICATED, 15_000, 100, false);
-    assertEquals("6 3 15,000 - 100.0 - 100 % 2.5 % 90 -", lines().get(2));
+    assertEquals("6 3 15,000 - 100 % 90 100.0 - 2.5 % -", lines().get(2));
     assertTrue(table.text().contains("the warm-up ended before it was steady"), table.text());
     assertTrue(ScalingChart.svg(table.rows(), 0.25).contains("15,000 (not steady)"));
     assertFalse(table.hasInvalidRuns());

@@ -53,7 +53,7 @@ final class ScalingIT {
     assertEquals(List.of("1", "2"), rows.stream().map(row -> row[0]).toList(), run.out());
     for (String[] row : rows) {
       // The margin allows for the resolution of the CPU time, which is a tick per process.
-      assertTrue(Integer.parseInt(row[6]) <= 105, run.out());
+      assertTrue(Integer.parseInt(row[4]) <= 105, run.out());
     }
     assertTrue(Files.readString(chart).contains("2 machines without replicas"));
     assertFalse(hasOwnGroups());
