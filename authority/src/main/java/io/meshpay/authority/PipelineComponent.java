@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 public final class PipelineComponent {
   private static final int BATCH_SLOTS_MAX = 512;
 
-  /** A replica commits a whole turn with one fsync. */
-  private static final int REPLICA_BATCH_SLOTS_MAX = 2048;
-
   private final AuthorityConfig config;
   private final LongSupplier clockMicros;
   private final ServiceState serviceState;
@@ -94,7 +91,8 @@ public final class PipelineComponent {
         new PipelineLimits(
             limits.ringSlots(),
             MessageLimits.of(files.committee()).messageBytesMax(),
-            turns == null ? BATCH_SLOTS_MAX : REPLICA_BATCH_SLOTS_MAX,
+            // A replica commits a whole turn with one fsync. A turn's last batch can exceed its limit.
+            BATCH_SLOTS_MAX + (turns == null ? 0 : DisruptorDriver.turnSlotsMax(limits.ringSlots())),
             limits.leavesMax(),
             PipelineThreads.hasJournalThread(cores)),
         new PipelineRuntime(

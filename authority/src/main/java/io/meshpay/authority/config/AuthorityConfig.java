@@ -246,6 +246,13 @@ public record AuthorityConfig(
           accountsMax, accountsCached, clockSkewMillis, ringSlots, leavesMax, shutdownMillis, true);
     }
 
+    /** Returns these limits with another size of the ring. */
+    public Limits withRingSlots(int slots) {
+      return new Limits(
+          accountsMax, accountsCached, clockSkewMillis, slots, leavesMax, shutdownMillis,
+          accountsOnDisk, accountQuotas, sharedOrdersPerSecond, batches);
+    }
+
     public static final Limits DEFAULT =
         new Limits(1_000_000, WriteBackAccountStore.CACHE_CELLS_DEFAULT, 300_000, 4096, 64, 10_000);
   }

@@ -1,5 +1,6 @@
 package io.meshpay.cluster.route;
 
+import io.meshpay.pipeline.driver.DisruptorDriver;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.route.RouterCounters.Event;
 import io.meshpay.mesh.MeshLimits;
@@ -28,7 +29,7 @@ import org.agrona.DirectBuffer;
  */
 public final class SourceQuota implements FrameReceiver {
   /** The votes for a larger window would not fit in a connection's send buffer. */
-  private static final int WINDOWS_MAX = 8;
+  private static final int WINDOW_FRAMES_MAX = 8_192;
 
   private final FrameReceiver next;
   private final LongSupplier ringDepth;
@@ -45,10 +46,10 @@ public final class SourceQuota implements FrameReceiver {
     this.counters = counters;
   }
 
-  /** Returns a connection's window: a single machine's for each shard that a machine leads. */
-  public static int framesPerConnection(Placement placement) {
+  /** Returns a connection's window: a full turn for each shard that a machine leads. */
+  public static int framesPerConnection(Placement placement, int ringSlots) {
     int led = Math.ceilDiv(placement.shards(), placement.machines());
-    return Math.min(led, WINDOWS_MAX) * MeshLimits.DEFAULT.framesUnderWayMax();
+    return Math.min(led * DisruptorDriver.turnSlotsMax(ringSlots), WINDOW_FRAMES_MAX);
   }
 
   @Override

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 public record MachineDirectory(Path folder) {
   private static final String KEY = "authority.key";
 
+  /** A commit costs more in a cluster, so twice as many requests should share it. */
+  private static final int RING_SLOTS = 8_192;
+
   public Path config() {
     return folder.resolve("authority.toml");
   }
@@ -82,6 +85,7 @@ public record MachineDirectory(Path folder) {
 
   private AuthorityConfig configFor(AuthorityConfig source, ClusterPlan.Place place) {
     AuthorityConfig.Mesh mesh = source.mesh();
+    AuthorityConfig.Limits limits = source.limits();
     return new AuthorityConfig(
         source.name(),
         folder.resolve("committee.json"),
@@ -103,7 +107,9 @@ public record MachineDirectory(Path folder) {
             source.http().timings(),
             source.http().access()),
         source.journal(),
-        source.limits(),
+        limits.ringSlots() == AuthorityConfig.Limits.DEFAULT.ringSlots()
+            ? limits.withRingSlots(RING_SLOTS)
+            : limits,
         source.verifier(),
         new ClusterSection(
             folder.resolve(ClusterFile.NAME),

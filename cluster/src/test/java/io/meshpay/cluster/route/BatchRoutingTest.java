@@ -324,8 +324,10 @@ final class BatchRoutingTest {
 
   @Test
   void windowGrowsWithTheShardsThatAMachineLeads() {
-    assertEquals(1_024, SourceQuota.framesPerConnection(new Placement(3, 1, 3)));
-    assertEquals(3_072, SourceQuota.framesPerConnection(new Placement(3, 8, 3)));
-    assertEquals(8_192, SourceQuota.framesPerConnection(new Placement(1, 64, 1)));
+    assertEquals(1_024, SourceQuota.framesPerConnection(new Placement(3, 1, 3), 4_096));
+    assertEquals(2_048, SourceQuota.framesPerConnection(new Placement(3, 1, 3), 8_192));
+    assertEquals(2_048, SourceQuota.framesPerConnection(new Placement(3, 1, 3), 65_536));
+    assertEquals(3_072, SourceQuota.framesPerConnection(new Placement(3, 8, 3), 4_096));
+    assertEquals(8_192, SourceQuota.framesPerConnection(new Placement(1, 64, 1), 4_096));
   }
 }

@@ -28,6 +28,10 @@ public final class DisruptorDriver implements PipelineDriver {
    */
   private static final int EARLY_BATCH_SLOTS_MAX = 256;
 
+  private static final int TURNS_PER_RING = 4;
+  private static final int TURN_SLOTS_LOW = 1024;
+  private static final int TURN_SLOTS_HIGH = 2048;
+
   private final RingBuffer<Slot> ring;
   private final StageScheduler scheduler;
   private final ThreadFactory threads;
@@ -62,7 +66,15 @@ public final class DisruptorDriver implements PipelineDriver {
     ring.addGatingSequences(groups.getLast().processed());
     verified = groups.getFirst().processed();
     applied = groups.get(groups.size() - 2).processed();
-    scheduler = new StageScheduler(groups, line.idleWork(), line.onFailure(), turns);
+    scheduler = new StageScheduler(groups, line.idleWork(), line.onFailure(), turns, turnSlotsMax(line.slotCount()));
+  }
+
+  /**
+   * Returns the size of a full turn. It bounds the wait of other shards, and leaves the ring room
+   * for the next turn while this one is replicated.
+   */
+  public static int turnSlotsMax(int ringSlots) {
+    return Math.clamp(ringSlots / TURNS_PER_RING, TURN_SLOTS_LOW, TURN_SLOTS_HIGH);
   }
 
   @Override

@@ -45,17 +45,13 @@ final class StageScheduler {
 
   private static final int NONE = -1;
 
-  /**
-   * Bounds the wait of other shards, and lets a turn overlap the replication of the previous one.
-   */
-  private static final int TURN_SLOTS_MAX = 1024;
-
   /** Fewer uncommitted requests than this are a low load, at which no turn waits. */
   private static final int BUSY_SLOTS_MIN = 64;
 
   private final StageGroup[] groups;
   private final Worker[] workers;
   private final @Nullable Semaphore turns;
+  private final int turnSlotsMax;
   private final BooleanSupplier idleWork;
   private final Consumer<Throwable> onFailure;
   private volatile boolean isHalted;
@@ -69,8 +65,10 @@ final class StageScheduler {
       List<StageGroup> groups,
       BooleanSupplier idleWork,
       Consumer<Throwable> onFailure,
-      @Nullable Semaphore turns) {
+      @Nullable Semaphore turns,
+      int turnSlotsMax) {
     this.turns = turns;
+    this.turnSlotsMax = turnSlotsMax;
     this.groups = groups.toArray(StageGroup[]::new);
     this.idleWork = idleWork;
     this.onFailure = onFailure;
@@ -103,7 +101,7 @@ final class StageScheduler {
   private boolean isTurnDue() {
     long verified = groups[0].processed().get();
     return verified - groups[groups.length - 1].processed().get() < BUSY_SLOTS_MIN
-        || groups[0].lastWaiting(TURN_SLOTS_MAX) - verified >= TURN_SLOTS_MAX;
+        || groups[0].lastWaiting(turnSlotsMax) - verified >= turnSlotsMax;
   }
 
   /** Sets the listener that runs after each batch and after {@link #halt}, on any thread. */
@@ -181,7 +179,7 @@ final class StageScheduler {
   private void runTurn(Semaphore shared) {
     shared.acquireUninterruptibly();
     try {
-      long last = groups[0].lastWaiting(TURN_SLOTS_MAX);
+      long last = groups[0].lastWaiting(turnSlotsMax);
       while (groups[0].runBatchOfTurn(last) && !isHalted) {
         VarHandle.fullFence();
         wakeIfRunnable();

@@ -52,8 +52,8 @@ final class ScalingCommand extends BaseCommand {
   private static final int CONNECTIONS = 16;
   private static final int VERIFY_ONE_IN = 1_000;
 
-  /** The window of one source address. */
-  private static final int IN_FLIGHT_PER_SHARD = 2_048;
+  /** The window of one source address on a single machine. A cluster's is twice that per shard. */
+  private static final int WINDOW = 2_048;
 
   /** Decides only the length of the run-in, because the warm-up lasts until it is steady. */
   private static final double NOMINAL_WARM_UP_SECONDS = 10;
@@ -227,7 +227,7 @@ final class ScalingCommand extends BaseCommand {
     TargetSettings target = target(shape, jvmOptions);
     LoadPlan load =
         new LoadPlan(
-            new LoadSpec.Closed(Math.clamp(accounts / 2, 1, IN_FLIGHT_PER_SHARD * target.shards())),
+            new LoadSpec.Closed(Math.clamp(accounts / 2, 1, shape == null ? WINDOW : 2 * WINDOW * shape.shards())),
             durationSeconds,
             NOMINAL_WARM_UP_SECONDS,
             new LoadPlan.SteadyWarmUp(warmUpSecondsMax, COMPILER_CORES_MAX),
