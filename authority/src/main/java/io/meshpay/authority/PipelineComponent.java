@@ -91,8 +91,10 @@ public final class PipelineComponent {
         new PipelineLimits(
             limits.ringSlots(),
             MessageLimits.of(files.committee()).messageBytesMax(),
-            // A replica commits a whole turn with one fsync. A turn's last batch can exceed its limit.
-            BATCH_SLOTS_MAX + (turns == null ? 0 : DisruptorDriver.turnSlotsMax(limits.ringSlots())),
+            // A replica commits a whole turn with one fsync. A turn's last batch can exceed its
+            // limit.
+            BATCH_SLOTS_MAX
+                + (turns == null ? 0 : DisruptorDriver.turnSlotsMax(limits.ringSlots())),
             limits.leavesMax(),
             PipelineThreads.hasJournalThread(cores)),
         new PipelineRuntime(

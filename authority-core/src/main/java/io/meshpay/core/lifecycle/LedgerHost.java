@@ -21,7 +21,7 @@ public interface LedgerHost {
 
   DataMarkerFiles markers();
 
-  /** Returns the directory of the durable mark of a replica without a Raft log, otherwise null. */
+  /** Returns the directory of the mark of a replica whose changes bypass the Raft log, or null. */
   @Nullable Path replicaMarkFolder();
 
   /** Returns the journal's directory, the snapshots and the epoch's first state. */

@@ -1,6 +1,5 @@
 package io.meshpay.core.lifecycle;
 
-import java.nio.file.Path;
 import io.meshpay.core.data.CleanStop;
 import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.core.data.DataMarkerFiles;
@@ -8,7 +7,6 @@ import io.meshpay.core.data.DataRefusedException;
 import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.state.disk.Disk;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.DurableMark;
@@ -19,6 +17,7 @@ import io.meshpay.state.recovery.StateRebuilder.RebuiltState;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.snapshot.SnapshotCorruptException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -209,13 +208,14 @@ public final class StateLoader {
       markers.disk().createFolders(folder);
       journal.maintainMark(markers.disk().folder(folder));
     } catch (IOException e) {
-      if (journal.requiresMark()) {
+      if (journal.requiresMark() || host.replicaMarkFolder() != null) {
+        String user = journal.requiresMark() ? "journal.syncMark" : "a shard without replicas";
         throw new IOException(
-            "cannot write %s, which journal.syncMark requires: %s. Free some space, or check the disk"
-                .formatted(folder.resolve(DurableMark.FILE), FailureText.describe(e)),
+            "cannot write %s, which %s requires: %s. Free some space, or check the disk"
+                .formatted(folder.resolve(DurableMark.FILE), user, FailureText.describe(e)),
             e);
       }
-      // A full disk must not prevent a start.
+      // A full disk must not keep a single machine from serving reads.
       LOG.warn(
           "cannot write {}: {}. Until the next start, corruption of the journal's last records"
               + " would go undetected after a crash. Free some space and restart the authority",

@@ -249,8 +249,16 @@ public record AuthorityConfig(
     /** Returns these limits with another size of the ring. */
     public Limits withRingSlots(int slots) {
       return new Limits(
-          accountsMax, accountsCached, clockSkewMillis, slots, leavesMax, shutdownMillis,
-          accountsOnDisk, accountQuotas, sharedOrdersPerSecond, batches);
+          accountsMax,
+          accountsCached,
+          clockSkewMillis,
+          slots,
+          leavesMax,
+          shutdownMillis,
+          accountsOnDisk,
+          accountQuotas,
+          sharedOrdersPerSecond,
+          batches);
     }
 
     public static final Limits DEFAULT =

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entries of one leadership that are not accepted yet. One entry is in flight at a time, and
  * the next collects whatever is applied meanwhile (group commit). An entry costs far more CPU than
- * a change, so entries should grow with the load. The pipeline's ring bounds what can wait here.
- * A leadership of an {@link UnreplicatedShard} proposes nothing, and accepts
- * each batch at once. Thread-safe.
+ * a change, so entries should grow with the load. The pipeline's ring bounds what can wait here. A
+ * leadership of an {@link UnreplicatedShard} proposes nothing, and accepts each batch at once.
+ * Thread-safe.
  */
 final class Leadership {
   /** An entry is closed at this size. It leaves room for the largest change or task. */

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * its <i>fencing token</i>, and serves once it has replayed everything before that entry. Every
  * replica accepts an entry only if it has the latest token and continues at the next journal
  * position, and skips it otherwise. So a deposed leader's late entries change nothing, and every
- * later leader has every vote that was signed.
+ * later leader has every vote that was signed. An {@link UnreplicatedShard} has them in its
+ * journal.
  *
  * <p>A leader that is deposed with unaccepted changes has {@linkplain Role#DIVERGED diverged}. Its
  * owner must replace the pipeline with one that is rebuilt from the journal.

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * changes, at the same positions on every replica.
  *
  * <p>Reads wait for an entry too. A deposed leader cannot commit one, so it signs nothing, and no
- * clock or lease is involved. An {@link UnreplicatedShard} needs no entries.
+ * clock or lease is involved. An {@link UnreplicatedShard} needs no entries: the fsync of its
+ * journal is the commit.
  */
 public final class ReplicatedCommit implements CommitPort {
   private final Journal journal;
@@ -34,7 +35,8 @@ public final class ReplicatedCommit implements CommitPort {
    * @param propose proposes the leadership's next entry if one is due
    * @param onProgress called on the commit thread after each batch
    */
-  ReplicatedCommit(Journal journal, LogUse logUse, Consumer<Leadership> propose, Runnable onProgress) {
+  ReplicatedCommit(
+      Journal journal, LogUse logUse, Consumer<Leadership> propose, Runnable onProgress) {
     this.logUse = logUse;
     this.journal = journal;
     this.propose = propose;
@@ -47,7 +49,8 @@ public final class ReplicatedCommit implements CommitPort {
   Leadership lead(long fencingToken, long position) {
     Leadership previous = leadership;
     Leadership next =
-        new Leadership(fencingToken, position, previous == null ? 1 : previous.nextNumber(), logUse);
+        new Leadership(
+            fencingToken, position, previous == null ? 1 : previous.nextNumber(), logUse);
     leadership = next;
     return next;
   }

@@ -317,7 +317,9 @@ final class ClusterAssembly extends Assembly {
             shared.config().mesh(),
             shared.security().serve(files.index(), files.key(), services.receiver()),
             NetworkComponent.limits(shared.config().mesh(), frameBytesMax)
-                .withFramesUnderWayMax(SourceQuota.framesPerConnection(placement, shared.config().limits().ringSlots())));
+                .withFramesUnderWayMax(
+                    SourceQuota.framesPerConnection(
+                        placement, shared.config().limits().ringSlots())));
     steps.add(
         "TCP server",
         millis -> VertxFutures.await(isStopping() ? tcp.close() : tcp.abort(), millis));

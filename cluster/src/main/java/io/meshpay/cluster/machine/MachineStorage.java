@@ -1,6 +1,5 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
@@ -24,6 +23,7 @@ import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.core.data.DataMarkerFiles;
 import io.meshpay.core.data.DataRefusedException;
 import io.meshpay.core.lifecycle.Lifecycle;
+import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.file.DurableFiles;
@@ -281,7 +281,7 @@ final class MachineStorage {
       try {
         parts.add("shard " + replica.shard() + " " + preflight(replica, map, warnings));
       } catch (OperatorException refusal) {
-        throw ReplicaDirectory.withReplaceAdvice(refusal);
+        throw ReplicaDirectory.withAdvice(refusal, placement.replicas());
       } catch (DamagedLogException e) {
         throw unusable(String.valueOf(e.getMessage()));
       }
@@ -329,7 +329,8 @@ final class MachineStorage {
       Checkpoint checkpoint = replica.readCheckpoint();
       if (checkpoint != null) {
         replica.requireReached(checkpoint, position);
-        raftFiles(replica.shard()).check(replica.expectation(checkpoint, position, markFolder != null));
+        raftFiles(replica.shard())
+            .check(replica.expectation(checkpoint, position, markFolder != null));
         var _ = new FileChecksums(replica);
       }
       return "is valid up to position " + position;

@@ -49,7 +49,12 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
    * @param position the end of the journal, which is the first checkpoint of a new group
    * @param onChange wakes the replica's thread
    */
-  GroupMember(ReplicaDirectory directory, long position, boolean isUnreplicated, RaftReplica raft, Runnable onChange)
+  GroupMember(
+      ReplicaDirectory directory,
+      long position,
+      boolean isUnreplicated,
+      RaftReplica raft,
+      Runnable onChange)
       throws OperatorException, IOException {
     this.directory = directory;
     this.raft = raft;

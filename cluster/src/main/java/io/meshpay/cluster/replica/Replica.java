@@ -163,8 +163,9 @@ public final class Replica implements TransferService.Source {
       }
     } catch (OperatorException | IOException | InterruptedException | RuntimeException | Error e) {
       Throwable failure = e instanceof IOException io ? DataDirectory.unusable(io) : e;
-      if (failure instanceof OperatorException refusal) {
-        failure = ReplicaDirectory.withReplaceAdvice(refusal);
+      int replicas = host.cluster().replicas();
+      if (failure instanceof OperatorException refusal && (replicas > 1 || !loaded.isDone())) {
+        failure = ReplicaDirectory.withAdvice(refusal, replicas);
       }
       if (!loaded.completeExceptionally(failure)) {
         context.process().onFailure().accept(failure);

@@ -1,8 +1,5 @@
 package io.meshpay.cluster.replica;
 
-import io.meshpay.node.file.FormatLevel;
-import io.meshpay.cluster.log.LogUse;
-import java.nio.file.Path;
 import io.meshpay.authority.LedgerServices;
 import io.meshpay.authority.PipelineComponent;
 import io.meshpay.authority.StorageComponent;
@@ -18,12 +15,14 @@ import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.status.ReplicaMetrics;
 import io.meshpay.cluster.admin.JournalRoots;
+import io.meshpay.cluster.log.LogUse;
 import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.shard.MachineContext;
 import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.pipeline.Pipeline;
@@ -35,6 +34,7 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.shard.Shard;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -45,7 +45,8 @@ import java.util.Map;
 public final class ReplicaPipeline {
   /** Returns the state machine for a journal that ends at the given position. */
   interface StateMachineSource {
-    ReplicaStateMachine get(long position, boolean isUnreplicated) throws OperatorException, IOException;
+    ReplicaStateMachine get(long position, boolean isUnreplicated)
+        throws OperatorException, IOException;
   }
 
   private final ReplicaHost host;
@@ -95,7 +96,8 @@ public final class ReplicaPipeline {
             context.process().serviceState(),
             context.process().onFailure(),
             Math.max(1, Runtime.getRuntime().availableProcessors() / local.size()));
-    Path markFolder = files.markFolder(host.cluster().replicas(), context.process().formats().level());
+    Path markFolder =
+        files.markFolder(host.cluster().replicas(), context.process().formats().level());
     LocalLedgerHost ledger;
     try {
       ledger =
@@ -116,8 +118,11 @@ public final class ReplicaPipeline {
     roots = JournalRoots.of(storage.journal().tree());
 
     boolean isUnreplicated = markFolder != null;
-    ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position(), isUnreplicated);
-    LogUse logUse = new LogUse(isUnreplicated, () -> context.process().formats().level().allows(FormatLevel.V1_3));
+    ReplicaStateMachine stateMachine =
+        stateMachines.get(storage.journal().position(), isUnreplicated);
+    LogUse logUse =
+        new LogUse(
+            isUnreplicated, () -> context.process().formats().level().allows(FormatLevel.V1_3));
     pipeline =
         stages.open(
             context.files(),

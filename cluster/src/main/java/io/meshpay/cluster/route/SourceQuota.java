@@ -1,10 +1,9 @@
 package io.meshpay.cluster.route;
 
-import io.meshpay.pipeline.driver.DisruptorDriver;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.route.RouterCounters.Event;
-import io.meshpay.mesh.MeshLimits;
 import io.meshpay.pipeline.admission.Ingress;
+import io.meshpay.pipeline.driver.DisruptorDriver;
 import io.meshpay.pipeline.request.FrameRoutingTable;
 import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.protocol.batch.BatchShape;

@@ -1,12 +1,12 @@
 package io.meshpay.cluster.transfer;
 
-import io.meshpay.cluster.log.UnreplicatedShard;
-import io.meshpay.node.file.FormatLevel;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.UnreplicatedShard;
 import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.raft.LogExpectation;
@@ -38,6 +38,10 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
       Pattern.compile(
           "(?is)[.:;] (check the disk|restore|copy (them|it|the)|stop the authority|see \")\\b.*");
 
+  /** {@code cluster replace} needs another replica to copy from. */
+  private static final String ONLY_REPLICA_ADVICE =
+      "The shard has no other replica. If you have moved or restored its data, put the newest data back. If that is lost or damaged, see docs/clusters/operate.md#damaged-data";
+
   private static final String COPIED = "copied";
 
   /** Returns a description of damaged data with the advice for a cluster, in place of any other. */
@@ -47,9 +51,15 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
         : withoutAdvice(damage) + ". " + ClusterSection.REPLACE_ADVICE;
   }
 
-  /** Returns a refusal of a replica's data with the advice for a cluster. */
-  public static OperatorException withReplaceAdvice(OperatorException refusal) {
-    String message = withReplaceAdvice(String.valueOf(refusal.getMessage()));
+  /** Returns a refusal of a replica's data with the advice for a cluster of this replica count. */
+  public static OperatorException withAdvice(OperatorException refusal, int replicas) {
+    String reason = String.valueOf(refusal.getMessage());
+    String message =
+        replicas > 1
+            ? withReplaceAdvice(reason)
+            : withoutAdvice(reason.replace(". " + ClusterSection.REPLACE_ADVICE, ""))
+                + ". "
+                + ONLY_REPLICA_ADVICE;
     return refusal.isConfiguration()
         ? OperatorException.configuration(message)
         : OperatorException.refused(message);
@@ -144,7 +154,11 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
   /** See {@link UnreplicatedShard#markFolder}. */
   public @Nullable Path markFolder(int replicas, FormatLevel level) {
     return UnreplicatedShard.markFolder(
-        DataDirectory.markers(folder()).disk(), epochFolder, shard, replicas, level.allows(FormatLevel.V1_3));
+        DataDirectory.markers(folder()).disk(),
+        epochFolder,
+        shard,
+        replicas,
+        level.allows(FormatLevel.V1_3));
   }
 
   /**
@@ -153,7 +167,8 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
    *
    * @param position the end of the journal
    */
-  public LogExpectation expectation(Checkpoint stored, long position, boolean isUnreplicated) throws IOException {
+  public LogExpectation expectation(Checkpoint stored, long position, boolean isUnreplicated)
+      throws IOException {
     Checkpoint copied = readCopied();
     boolean isCopied = copied != null && position <= copied.position();
     long required = isCopied || isUnreplicated ? stored.position() : position;

@@ -1,19 +1,20 @@
 package io.meshpay.cluster.log;
 
-import io.meshpay.pipeline.request.RequestKind;
-import io.meshpay.state.journal.format.BatchedCertificate;
-import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.state.journal.format.BatchedCertificate;
+import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 final class LeadershipTest {
   private boolean isFinalized;
-  private final Leadership leadership = new Leadership(7, 0, 1, new LogUse(false, () -> isFinalized));
+  private final Leadership leadership =
+      new Leadership(7, 0, 1, new LogUse(false, () -> isFinalized));
 
   /** Adds a read, and returns the number of its entry. */
   private long add(boolean isTurnUnfinished) {

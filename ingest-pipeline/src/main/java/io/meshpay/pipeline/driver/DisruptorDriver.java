@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chains the groups of pipeline stages over an LMAX Disruptor ring buffer, and runs them on the
  * threads of a {@link StageScheduler}. Each group takes all waiting requests as one batch, so
- * batches grow with the load and add no delay at low load.
+ * batches grow with the load and add no delay at low load. In a cluster, they also follow its
+ * turns.
  */
 public final class DisruptorDriver implements PipelineDriver {
   /**
@@ -66,7 +67,9 @@ public final class DisruptorDriver implements PipelineDriver {
     ring.addGatingSequences(groups.getLast().processed());
     verified = groups.getFirst().processed();
     applied = groups.get(groups.size() - 2).processed();
-    scheduler = new StageScheduler(groups, line.idleWork(), line.onFailure(), turns, turnSlotsMax(line.slotCount()));
+    scheduler =
+        new StageScheduler(
+            groups, line.idleWork(), line.onFailure(), turns, turnSlotsMax(line.slotCount()));
   }
 
   /**

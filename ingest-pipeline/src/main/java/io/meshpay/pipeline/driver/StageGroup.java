@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer of the Disruptor's ring: stages that process each batch back to back. A batch holds
- * all waiting requests, so the longer a batch takes, the larger the next one is.
+ * all available requests, so the longer a batch takes, the larger the next one is.
  *
  * <p>Any thread may run the group, but only between {@link #tryAcquire} and {@link #release}. These
  * order the batches as a lock would, so the stages can be written as single-threaded objects.

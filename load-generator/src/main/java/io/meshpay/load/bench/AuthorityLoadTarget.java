@@ -1,8 +1,7 @@
 package io.meshpay.load.bench;
 
-import io.meshpay.committee.local.ClusterShape;
-import java.util.concurrent.TimeUnit;
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusCursor;
@@ -28,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A single authority as a load target, driven with pre-signed orders from a corpus. */

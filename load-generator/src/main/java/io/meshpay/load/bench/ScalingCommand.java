@@ -52,7 +52,7 @@ final class ScalingCommand extends BaseCommand {
   private static final int CONNECTIONS = 16;
   private static final int VERIFY_ONE_IN = 1_000;
 
-  /** The window of one source address on a single machine. A cluster's is twice that per shard. */
+  /** The window of one source address on a single machine. A shard's is twice that. */
   private static final int WINDOW = 2_048;
 
   /** Decides only the length of the run-in, because the warm-up lasts until it is steady. */
@@ -227,7 +227,7 @@ final class ScalingCommand extends BaseCommand {
     TargetSettings target = target(shape, jvmOptions);
     LoadPlan load =
         new LoadPlan(
-            new LoadSpec.Closed(Math.clamp(accounts / 2, 1, shape == null ? WINDOW : 2 * WINDOW * shape.shards())),
+            new LoadSpec.Closed(inFlight(target)),
             durationSeconds,
             NOMINAL_WARM_UP_SECONDS,
             new LoadPlan.SteadyWarmUp(warmUpSecondsMax, COMPILER_CORES_MAX),
@@ -253,6 +253,16 @@ final class ScalingCommand extends BaseCommand {
         HostileTrafficMix.NONE,
         quotaCores,
         new LinkedHashMap<>());
+  }
+
+  /** Fills the windows, except with replicas: their payments would then time out on cold JVMs. */
+  private int inFlight(TargetSettings target) {
+    ClusterShape shape = target.cluster();
+    if (shape != null && shape.replicas() > 1) {
+      return target.defaultInFlight();
+    }
+    int windows = shape == null ? WINDOW : 2 * WINDOW * shape.shards();
+    return Math.clamp(accounts / 2, 1, Math.min(windows, LoadSpec.IN_FLIGHT_MAX));
   }
 
   private TargetSettings target(@Nullable ClusterShape shape, List<String> jvmOptions) {

@@ -1,19 +1,19 @@
 package io.meshpay.load.bench;
 
-import io.meshpay.load.machine.ProcessUsage;
-import java.util.stream.IntStream;
-import java.util.function.ToLongFunction;
-import java.util.ArrayList;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.machine.ProcessSnapshot;
+import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.load.report.LoadResult;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Warms up the target of a load test, either for a fixed time or until its rate is steady. */

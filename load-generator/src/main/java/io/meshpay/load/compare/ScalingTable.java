@@ -123,17 +123,18 @@ public final class ScalingTable {
     List<Row> singles = runs.get(Layout.SINGLE);
     Row single = singles == null ? null : median(singles);
     for (Row row : rows()) {
+      boolean isCosted = row.warmUp().cpuMicros() > 0;
       text.format(
-          "%8d %8d %,10.0f %6s %8.0f %% %,7.0f %7.1f %6s %4.1f %% %7s%n",
+          "%8d %8d %,10.0f %6s %8.0f %% %,7.0f %7s %6s %6s %7s%n",
           row.layout().machines(),
           row.layout().replicas(),
           row.perSecond(),
           single == null ? "-" : ratio(row.perSecond(), single.perSecond()),
           100 * row.cores() / (quotaCores * row.layout().machines()),
           row.p99Millis(),
-          row.warmUp().cpuMicros(),
+          isCosted ? String.format(Locale.ROOT, "%.1f", row.warmUp().cpuMicros()) : "-",
           single == null ? "-" : ratio(row.warmUp().cpuMicros(), single.warmUp().cpuMicros()),
-          row.warmUp().compilerPercent(),
+          isCosted ? String.format(Locale.ROOT, "%.1f %%", row.warmUp().compilerPercent()) : "-",
           row.referenceSpeed() == 0
               ? "-"
               : String.format(Locale.ROOT, "%,d", row.referenceSpeed()));
@@ -157,6 +158,6 @@ public final class ScalingTable {
   }
 
   private static String ratio(double value, double base) {
-    return String.format(Locale.ROOT, "%.2f", value / base);
+    return value > 0 && base > 0 ? String.format(Locale.ROOT, "%.2f", value / base) : "-";
   }
 }

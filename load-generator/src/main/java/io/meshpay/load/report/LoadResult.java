@@ -89,10 +89,12 @@ public record LoadResult(
   /**
    * A warm-up that was to last until the rate was steady.
    *
-   * @param cpuMicros the CPU time of the local targets per payment, in the last rounds
+   * @param cpuMicros the CPU time of the local targets per payment, in the last rounds; 0 if no
+   *     round was completed
    * @param compilerPercent the JIT compilers' share of that time
    */
-  public record WarmUp(double seconds, boolean isSteady, double cpuMicros, double compilerPercent) {}
+  public record WarmUp(
+      double seconds, boolean isSteady, double cpuMicros, double compilerPercent) {}
 
   /**
    * The latencies of the payments.

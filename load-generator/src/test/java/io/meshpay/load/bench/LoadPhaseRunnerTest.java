@@ -145,10 +145,12 @@ final class LoadPhaseRunnerTest {
   void warmUpEndsWhenTheRateIsSteadyOrAtItsLimit() throws Exception {
     FakeTarget target = new FakeTarget(1_000, 1_000, 1_000);
     assertEquals(
-        new LoadResult.WarmUp(15, true, 0, 0), run(target, new LoadSpec.Closed(8), 1, true).warmUp());
+        new LoadResult.WarmUp(15, true, 0, 0),
+        run(target, new LoadSpec.Closed(8), 1, true).warmUp());
     target.growth = 1.1;
     assertEquals(
-        new LoadResult.WarmUp(120, false, 0, 0), run(target, new LoadSpec.Closed(8), 1, true).warmUp());
+        new LoadResult.WarmUp(120, false, 0, 0),
+        run(target, new LoadSpec.Closed(8), 1, true).warmUp());
   }
 
   @Test

@@ -1,12 +1,12 @@
 package io.meshpay.load.compare;
 
-import io.meshpay.load.report.LoadResult;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.load.compare.ScalingTable.Layout;
 import io.meshpay.load.compare.ScalingTable.Row;
+import io.meshpay.load.report.LoadResult;
 import java.io.StringReader;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -24,7 +24,13 @@ final class ScalingTableTest {
 
   private void add(Layout layout, double perSecond, double cpuMicros, boolean isSteady) {
     table.add(
-        new Row(layout, perSecond, perSecond * cpuMicros / 1e6, 90, new LoadResult.WarmUp(60, isSteady, cpuMicros, 2.5), 0));
+        new Row(
+            layout,
+            perSecond,
+            perSecond * cpuMicros / 1e6,
+            90,
+            new LoadResult.WarmUp(60, isSteady, cpuMicros, 2.5),
+            0));
   }
 
   private List<String> lines() {
@@ -50,6 +56,10 @@ final class ScalingTableTest {
     assertTrue(table.text().contains("the warm-up ended before it was steady"), table.text());
     assertTrue(ScalingChart.svg(table.rows(), 0.25).contains("15,000 (not steady)"));
     assertFalse(table.hasInvalidRuns());
+
+    add(Layout.SINGLE, 10_000, 0, false);
+    assertEquals("6 3 15,000 1.50 100 % 90 100.0 - 2.5 % -", lines().get(2));
+    assertEquals("1 1 10,000 1.00 0 % 90 - - - -", lines().get(3));
 
     table.addInvalid(FOUR);
     assertTrue(table.hasInvalidRuns());

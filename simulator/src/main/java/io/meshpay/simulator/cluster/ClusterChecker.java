@@ -85,7 +85,9 @@ final class ClusterChecker {
     return journals.get(shard);
   }
 
-  /** Notes that a shard has one replica, and has finalized the upgrade. Its journal then suffices. */
+  /**
+   * Notes that a shard has one replica, and has finalized the upgrade. Its journal then suffices.
+   */
   void onUnreplicated(int shard) {
     unreplicatedShards.add(shard);
   }

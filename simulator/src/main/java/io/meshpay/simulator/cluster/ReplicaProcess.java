@@ -1,12 +1,11 @@
 package io.meshpay.simulator.cluster;
 
-import io.meshpay.cluster.log.LogUse;
-import io.meshpay.cluster.log.UnreplicatedShard;
-import java.nio.file.Path;
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.LogUse;
 import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedCommit;
 import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.cluster.log.UnreplicatedShard;
 import io.meshpay.core.data.DataRefusedException;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.FailureListeners;
@@ -23,6 +22,7 @@ import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -223,7 +223,9 @@ final class ReplicaProcess
             cluster.pipelineLimits(),
             cluster.scheduler().new Clock()::epochMicros,
             new FailureListeners(broken -> after(0, () -> onDiskFailure(broken)), _ -> {}),
-            journal -> port = machine.newPort(journal, new LogUse(markFolder != null, replica::isFinalized)));
+            journal ->
+                port =
+                    machine.newPort(journal, new LogUse(markFolder != null, replica::isFinalized)));
     if (markFolder != null) {
       cluster.checker().onUnreplicated(replica.shard());
       replica.onOpenedUnreplicated();

@@ -1,13 +1,13 @@
 package io.meshpay.simulator.cluster;
 
-import io.meshpay.state.journal.write.JournalSync;
-import io.meshpay.core.data.DataMarkerFiles;
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.core.data.DataMarkerFiles;
 import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.shard.Shard;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

@@ -34,9 +34,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * little-endian. The bytes come from an authenticated replica, so only their structure is checked.
  *
  * <p>If the payload is or holds a {@link BatchedCertificate}, the kind has bit 7 set, and a {@link
- * SuffixCompressor} has packed the payload. Release 1.1.0 refuses such a kind. With bit 6
- * too, the certificate {@linkplain OmittedOrders omits its order}, which release 1.2.0 refuses. Such
- * a batch must be replayed before it is appended to a journal.
+ * SuffixCompressor} has packed the payload. Release 1.1.0 refuses such a kind. With bit 6 too, the
+ * certificate {@linkplain OmittedOrders omits its order}, which release 1.2.0 refuses. Such a batch
+ * must be replayed before it is appended to a journal.
  */
 public final class ChangeBatch implements ChangeSink {
   private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -52,7 +52,8 @@ public final class ChangeBatch implements ChangeSink {
 
   private static final int BATCHED = 0x80;
   private static final int ORDER_OMITTED = 0x40;
-  private static final int PENDING_EXECUTION = ChangeKind.EXECUTION.ordinal() | BATCHED | ORDER_OMITTED;
+  private static final int PENDING_EXECUTION =
+      ChangeKind.EXECUTION.ordinal() | BATCHED | ORDER_OMITTED;
 
   /** The number of changes whose accounts a replay prefetches at once. */
   private static final int PREFETCH_CHANGES = 32;

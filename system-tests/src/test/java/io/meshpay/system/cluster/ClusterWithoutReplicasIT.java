@@ -1,6 +1,5 @@
 package io.meshpay.system.cluster;
 
-import io.meshpay.system.harness.FileTrees;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +13,7 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.system.harness.FileTrees;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
 import java.io.IOException;
@@ -108,7 +108,10 @@ final class ClusterWithoutReplicasIT {
       Files.move(shards, folder.resolve("newest"));
       Files.move(folder.resolve("older"), shards);
       machine.expect(ExitCode.USAGE, "authority check");
-      assertThrows(OperatorException.class, machine::launch);
+      String refusal = assertThrows(OperatorException.class, machine::launch).toString();
+      assertTrue(
+          refusal.contains("put the newest data back") && !refusal.contains("cluster replace"),
+          refusal);
 
       Files.move(shards, folder.resolve("refused"));
       Files.move(folder.resolve("newest"), shards);

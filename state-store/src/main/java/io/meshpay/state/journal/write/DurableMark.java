@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Records the journal's durable position in a file beside it. Without that, recovery cannot tell a
+ * Records the journal's durable position in a file of its own. Without that, recovery cannot tell a
  * corrupt last group from a torn write, and would discard votes that it has already sent.
  *
  * <p>A slot holds the position and its complement, as two little-endian 64-bit integers. One is
