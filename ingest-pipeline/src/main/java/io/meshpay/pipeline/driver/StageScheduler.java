@@ -46,7 +46,7 @@ final class StageScheduler {
   private static final int NONE = -1;
 
   /** Fewer uncommitted requests than this are a low load, at which no turn waits. */
-  private static final int BUSY_SLOTS_MIN = 64;
+  private static final int BUSY_SLOTS_MIN = 256;
 
   private final StageGroup[] groups;
   private final Worker[] workers;
