@@ -23,6 +23,7 @@ import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.recovery.StateRebuilder;
+import io.meshpay.state.rules.EndedWithdrawal;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.StateDigest;
 import io.meshpay.state.shard.Shard;
@@ -119,9 +120,9 @@ final class EpochClosing
     ledger.stop();
     EpochState state = export();
     Ledger complete = new ClusterFinalState(cluster).reference(executions);
-    Digest completeHash = EpochState.export(complete).hash();
+
     executions.forEach(cluster.checker()::onRequest);
-    while (!state.hash().equals(completeHash)) {
+    while (!equalsSingleLedger(state, executions)) {
       // A shard skips what it has no room for, so a coordinator needs rounds too.
       ledger.execute(
           executions.stream()
@@ -141,14 +142,36 @@ final class EpochClosing
     ChangeLedger.Export export = results.getFirst();
     cluster.trace().log("primary", "exports " + export.head().treeSize() + " changes");
     cluster.checker().onExport(export);
-    Ledger single =
-        new ClusterFinalState(cluster)
-            .reference(executions.stream().filter(this::isExported).toList());
-    if (!export.state().hash().equals(EpochState.export(single).hash())) {
+    if (!equalsSingleLedger(
+        export.state(), executions.stream().filter(this::isExported).toList())) {
       throw Invariant.CARRIED_OVER.violation(
           "the export of the shards differs from that of a single ledger with the same executions");
     }
     return export.state();
+  }
+
+  private boolean equalsSingleLedger(EpochState state, List<ClientRequest> executed) {
+    List<ClientRequest> asKept = executed.stream().map(each -> keptInPlaceOf(each, state)).toList();
+    return state
+        .hash()
+        .equals(EpochState.export(new ClusterFinalState(cluster).reference(asKept)).hash());
+  }
+
+  /** Of two gateways' receipts with the same rank, a ledger keeps whichever arrives first. */
+  private ClientRequest keptInPlaceOf(ClientRequest execution, EpochState state) {
+    if (!(execution.message() instanceof Settlement receipt)) {
+      return execution;
+    }
+    EndedWithdrawal ended = state.ended(receipt.account(), receipt.sequenceNumber());
+    return executions.stream()
+        .filter(
+            each ->
+                ended != null
+                    && each.message() instanceof Settlement other
+                    && !other.contradicts(receipt)
+                    && other.signature().equals(ended.receipt().signature()))
+        .findAny()
+        .orElse(execution);
   }
 
   private boolean isExported(ClientRequest execution) {
