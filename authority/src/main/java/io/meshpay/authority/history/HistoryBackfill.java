@@ -8,17 +8,17 @@ import io.meshpay.core.change.net.Requests;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.data.DataMarkerFiles;
 import io.meshpay.core.data.EpochDirectories;
-import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.memory.MemoryProfile;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.state.epoch.EpochState;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Obtains the history that a member lacks because it joined later or ended an epoch behind the
- * others. It runs on a thread of its own, and a failure never affects payments. An interrupted
- * backfill starts over.
+ * others. It runs on a thread of its own, and a failure never affects payments. Its memory does not
+ * grow with the number of payments, and it resumes from its last checkpoint.
  */
 public final class HistoryBackfill {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryBackfill.class);
@@ -40,7 +40,9 @@ public final class HistoryBackfill {
   private static final long START_MICROS = 1_000_000;
 
   private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(10);
-  private static final long SPACE_CHECK_BYTES = 1 << 20;
+  private static final long CHECKPOINT_BYTES = (MemoryProfile.isSmall() ? 2 : 8) << 20;
+  private static final long CHECKPOINT_MICROS = TimeUnit.SECONDS.toMicros(30);
+  private static final long PROGRESS_MICROS = TimeUnit.MINUTES.toMicros(1);
 
   /** Far more than the requests in flight. Further responses are dropped, and requested again. */
   private static final int REPLIES_MAX = 1024;
@@ -104,7 +106,7 @@ public final class HistoryBackfill {
         try {
           attempt(new Requests(sender, HistoryBackfill::nowMicros));
           return;
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
           if (Thread.currentThread().isInterrupted()) {
             return;
           }
@@ -124,28 +126,16 @@ public final class HistoryBackfill {
     TimeUnit.MICROSECONDS.sleep(START_MICROS);
     List<HistoryDownload.Payer> payers = payers();
     long total = payers.stream().mapToLong(HistoryDownload.Payer::end).sum();
-    // A quarter of the heap at most, because the authority needs the rest.
-    long heapBytes = 4 * total * ImportedHistory.Writer.HEAP_BYTES_PER_CERTIFICATE;
-    if (heapBytes > Runtime.getRuntime().maxMemory() || total >= Integer.MAX_VALUE) {
-      LOG.warn(
-          "cannot obtain the {} payments before epoch {}: restart the authority with MESHPAY_OPTS=-Xmx{}m",
-          total,
-          opened.epoch(),
-          (2 * heapBytes) >> 20);
-      return;
-    }
     ImportedHistory history = new ImportedHistory(directories, opened);
-    try (ImportedHistory.Writer writer = history.begin((int) total)) {
-      HistoryDownload download =
-          new HistoryDownload(
-              new CertificateCheck(committee, SignatureVerifiers.best()),
-              self,
-              opened.epoch(),
-              requests,
-              payers,
-              (certificate, sortMicros) -> store(history, writer, certificate, sortMicros));
-      await(download, requests);
-      writer.commit();
+    try {
+      ExternalSorter sorter = history.download();
+      download(payers, total, sorter, history.folder(), requests);
+      LOG.info(
+          "downloaded the history before epoch {}, and is writing it in order", opened.epoch());
+      history.commit(sorter);
+    } catch (ExternalSorter.DamagedException | InvalidChangeException e) {
+      history.discard();
+      throw new IOException(e.getMessage() + ", so the download starts again", e);
     }
     LOG.info("obtained the history before epoch {}: {} sequence numbers", opened.epoch(), total);
   }
@@ -175,33 +165,43 @@ public final class HistoryBackfill {
     return payers;
   }
 
-  private void store(
-      ImportedHistory history,
-      ImportedHistory.Writer writer,
-      Certificate certificate,
-      long sortMicros) {
-    try {
-      long before = writer.bytes();
-      writer.add(certificate, sortMicros);
-      // The journal, its preallocated segment and its index take up to twice the spooled bytes.
-      if (before / SPACE_CHECK_BYTES != writer.bytes() / SPACE_CHECK_BYTES
-          && Files.getFileStore(history.folder()).getUsableSpace()
-              < reserveBytes + 2 * writer.bytes()) {
-        throw new IOException(
-            "it would fill the disk of " + history.folder() + "; free some space");
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
-  }
-
-  private void await(HistoryDownload download, Requests requests) throws InterruptedException {
+  private void download(
+      List<HistoryDownload.Payer> payers,
+      long total,
+      ExternalSorter sorter,
+      Path folder,
+      Requests requests)
+      throws IOException, InterruptedException, InvalidChangeException {
+    HistoryDownload download =
+        new HistoryDownload(
+            new CertificateCheck(committee, SignatureVerifiers.best()),
+            self,
+            opened.epoch(),
+            requests,
+            payers,
+            HistoryDownload.Position.parse(sorter.position()),
+            (certificate, sortMicros) -> sorter.add(sortMicros, certificate.toBytes()));
+    long checkpointMicros = nowMicros();
+    long progressMicros = nowMicros() - PROGRESS_MICROS;
     boolean isStallLogged = false;
     while (!download.isComplete()) {
       ChangeNetwork.Reply reply =
           replies.poll(requests.tick() - nowMicros(), TimeUnit.MICROSECONDS);
       if (reply != null) {
         requests.onResponse(reply.from(), reply.response());
+      }
+      if (sorter.bufferedBytes() >= CHECKPOINT_BYTES
+          || (sorter.bufferedBytes() > 0 && nowMicros() - checkpointMicros >= CHECKPOINT_MICROS)) {
+        checkpoint(sorter, download, folder);
+        checkpointMicros = nowMicros();
+      }
+      if (reply != null && nowMicros() - progressMicros >= PROGRESS_MICROS) {
+        progressMicros = nowMicros();
+        LOG.info(
+            "downloading the history before epoch {}: {} of {} sequence numbers",
+            opened.epoch(),
+            download.position().obtained(payers),
+            total);
       }
       if (download.hasStalled() && !isStallLogged) {
         isStallLogged = true;
@@ -211,6 +211,16 @@ public final class HistoryBackfill {
             opened.epoch());
       }
     }
+    checkpoint(sorter, download, folder);
+  }
+
+  private void checkpoint(ExternalSorter sorter, HistoryDownload download, Path folder)
+      throws IOException {
+    // The journal, its preallocated segment and its index take up to twice the downloaded bytes.
+    if (Files.getFileStore(folder).getUsableSpace() < reserveBytes + 2 * sorter.bytes()) {
+      throw new IOException("it would fill the disk of " + folder + "; free some space");
+    }
+    sorter.checkpoint(download.position().toBytes());
   }
 
   private static long nowMicros() {

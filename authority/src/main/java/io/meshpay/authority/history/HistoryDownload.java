@@ -1,5 +1,8 @@
 package io.meshpay.authority.history;
 
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.codec.VotingPower;
 import io.meshpay.core.change.net.Requests;
 import io.meshpay.core.change.net.Scope;
@@ -14,7 +17,7 @@ import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.value.PublicKey;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +44,44 @@ final class HistoryDownload {
   /** The sequence numbers below {@code end} that one payer has used. */
   record Payer(PublicKey account, long end) {}
 
+  /**
+   * How far a download has come.
+   *
+   * @param started the number of payers that are complete or in {@code partial}
+   */
+  record Position(int started, List<Partial> partial) {
+    static final Position START = new Position(0, List.of());
+
+    /** A payer, by index, whose certificates are stored below the number {@code next}. */
+    record Partial(int payer, long next, long sortMicros) {}
+
+    static Position parse(byte[] bytes) throws InvalidChangeException {
+      return bytes.length == 0
+          ? START
+          : FieldReader.parse(
+              bytes,
+              "position of the download",
+              in ->
+                  new Position(
+                      in.i32(),
+                      in.list(
+                          WINDOW_PAYERS, each -> new Partial(each.i32(), each.i64(), each.i64()))));
+    }
+
+    byte[] toBytes() {
+      return new FieldWriter()
+          .i32(started)
+          .list(partial, (each, out) -> out.i32(each.payer).i64(each.next).i64(each.sortMicros))
+          .toBytes();
+    }
+
+    /** Returns how many sequence numbers are stored. */
+    long obtained(List<Payer> payers) {
+      return payers.stream().limit(started).mapToLong(Payer::end).sum()
+          - partial.stream().mapToLong(each -> payers.get(each.payer).end - each.next).sum();
+    }
+  }
+
   /** Receives each payer's certificates in sequence, interleaved with those of other payers. */
   interface Sink {
     /**
@@ -56,9 +97,10 @@ final class HistoryDownload {
   private final int self;
   private final long openingEpoch;
   private final Requests requests;
-  private final Iterator<Payer> payers;
+  private final List<Payer> payers;
   private final Sink sink;
-  private int active;
+  private final List<Fetch> active = new ArrayList<>();
+  private int started;
   private boolean hasStalled;
 
   /**
@@ -71,19 +113,33 @@ final class HistoryDownload {
       long openingEpoch,
       Requests requests,
       List<Payer> payers,
+      Position from,
       Sink sink) {
     this.check = check;
     this.self = self;
     this.openingEpoch = openingEpoch;
     this.requests = requests;
-    this.payers = payers.iterator();
+    this.payers = payers;
     this.sink = sink;
     committee = check.committee();
+    started = from.started;
+    from.partial.forEach(this::start);
     fillWindow();
   }
 
   boolean isComplete() {
-    return active == 0;
+    return active.isEmpty();
+  }
+
+  /**
+   * Returns the position after the certificates that the sink has. Do not call it from the sink.
+   */
+  Position position() {
+    return new Position(
+        started,
+        active.stream()
+            .map(each -> new Position.Partial(each.index, each.next, each.sortMicros))
+            .toList());
   }
 
   /** Returns whether too few members have served some certificate for about a minute. */
@@ -92,13 +148,18 @@ final class HistoryDownload {
   }
 
   private void fillWindow() {
-    while (active < WINDOW_PAYERS && payers.hasNext()) {
-      active++;
-      new Fetch(payers.next()).ask(0);
+    while (active.size() < WINDOW_PAYERS && started < payers.size()) {
+      start(new Position.Partial(started++, 0, 0));
     }
   }
 
+  private void start(Position.Partial from) {
+    active.add(new Fetch(from));
+    active.getLast().ask(from.next);
+  }
+
   private final class Fetch {
+    private final int index;
     private final Payer payer;
 
     /** The current round's pages, by member. */
@@ -113,8 +174,11 @@ final class HistoryDownload {
     private long sortMicros;
     private long retryMicros = RETRY_MICROS_MIN;
 
-    Fetch(Payer payer) {
-      this.payer = payer;
+    Fetch(Position.Partial from) {
+      index = from.payer;
+      payer = payers.get(index);
+      next = from.next;
+      sortMicros = from.sortMicros;
     }
 
     void ask(long from) {
@@ -150,7 +214,7 @@ final class HistoryDownload {
       }
       if (next == payer.end()) {
         round.cancel();
-        active--;
+        active.remove(this);
         fillWindow();
       } else if (next > before) {
         retryMicros = RETRY_MICROS_MIN;

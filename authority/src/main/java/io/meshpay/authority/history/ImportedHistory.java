@@ -2,7 +2,6 @@ package io.meshpay.authority.history;
 
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.core.data.EpochDirectories;
-import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
@@ -14,15 +13,10 @@ import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalFailedException;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
-import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.concurrent.Executors;
@@ -35,6 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ImportedHistory {
   private static final String FOLDER = "earlier-history";
+  private static final String DOWNLOAD = "download";
   private static final int SEGMENT_BYTES_MAX = 1 << 25;
 
   private final Committee opened;
@@ -90,120 +85,46 @@ final class ImportedHistory {
     return (certificates + " certificates\n").getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Discards an interrupted import, and begins one of at most so many certificates. */
-  Writer begin(int certificatesMax) throws IOException {
-    DataDirectory.deleteTree(folder);
-    DurableFiles.createFolders(folder);
-    return new Writer(certificatesMax);
-  }
-
   /**
-   * Spools certificates in their order of arrival, and then journals them by time. The order in
+   * Begins or resumes the download. Its certificates are journaled by time, because the order in
    * which a peer executed them is not available, and differs between peers anyway.
    */
-  final class Writer implements Closeable {
-    /** The heap that each certificate takes while they are sorted. */
-    static final int HEAP_BYTES_PER_CERTIFICATE = 32;
+  ExternalSorter download() throws IOException {
+    DataDirectory.deleteTree(folder.resolve(DataDirectory.JOURNAL));
+    return new ExternalSorter(folder.resolve(DOWNLOAD));
+  }
 
-    private final long[] sortKeys;
-    private final long[] offsets;
-    private final FileChannel spool;
-    private int count;
+  void discard() throws IOException {
+    DataDirectory.deleteTree(folder);
+  }
 
-    private Writer(int certificatesMax) throws IOException {
-      sortKeys = new long[certificatesMax];
-      offsets = new long[certificatesMax + 1];
-      spool =
-          FileChannel.open(
-              folder.resolve("spool"),
-              StandardOpenOption.CREATE_NEW,
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.DELETE_ON_CLOSE);
+  /** Writes the journal from the last checkpoint of a download, and marks it as complete. */
+  void commit(ExternalSorter download) throws IOException {
+    int segmentBytes =
+        Math.clamp(
+            Long.highestOneBit(download.bytes() / 8),
+            JournalSettings.SEGMENT_BYTES_MIN,
+            SEGMENT_BYTES_MAX);
+    JournalEnvironment environment =
+        new JournalEnvironment(
+            FileDisk.open(folder.resolve(DataDirectory.JOURNAL)),
+            () -> 0,
+            new SecureRandom()::nextLong,
+            Runnable::run);
+    JournalSettings settings =
+        new JournalSettings(
+            segmentBytes, JournalSettings.DEFAULT.groupBytesMax(), JournalSync.COMMIT);
+    long certificates;
+    try (Journal journal = Journal.open(environment, identity(), settings, 0)) {
+      download.drainTo(
+          (_, each) -> journal.appendExecution(new UnsafeBuffer(each), 0, each.length));
+      journal.commit();
+      certificates = journal.durablePosition();
+    } catch (JournalFailedException e) {
+      throw new IOException(FailureText.describe(e), e);
     }
-
-    /** Returns the size of the certificates so far, which the journal will need again. */
-    long bytes() {
-      return offsets[count];
-    }
-
-    void add(Certificate certificate, long sortKey) throws IOException {
-      ByteBuffer bytes = ByteBuffer.wrap(certificate.toBytes());
-      while (bytes.hasRemaining()) {
-        spool.write(bytes);
-      }
-      sortKeys[count] = sortKey;
-      offsets[count + 1] = offsets[count] + bytes.capacity();
-      count++;
-    }
-
-    /** Writes the journal, and marks the history as complete. */
-    void commit() throws IOException {
-      int segmentBytes =
-          Math.clamp(
-              Long.highestOneBit(bytes() / 8),
-              JournalSettings.SEGMENT_BYTES_MIN,
-              SEGMENT_BYTES_MAX);
-      JournalEnvironment environment =
-          new JournalEnvironment(
-              FileDisk.open(folder.resolve(DataDirectory.JOURNAL)),
-              () -> 0,
-              new SecureRandom()::nextLong,
-              Runnable::run);
-      JournalSettings settings =
-          new JournalSettings(
-              segmentBytes, JournalSettings.DEFAULT.groupBytesMax(), JournalSync.COMMIT);
-      try (Journal journal = Journal.open(environment, identity(), settings, 0)) {
-        for (int each : sortedIndexes()) {
-          byte[] certificate = read(each);
-          journal.appendExecution(new UnsafeBuffer(certificate), 0, certificate.length);
-        }
-        journal.commit();
-      } catch (JournalFailedException e) {
-        throw new IOException(FailureText.describe(e), e);
-      }
-      DurableFiles.replace(folder.resolve(EpochDirectories.COMPLETE), marker(count));
-    }
-
-    /** A stable sort without boxing, so that a payer's certificates stay in sequence. */
-    private int[] sortedIndexes() {
-      long[] sorted = Arrays.copyOf(sortKeys, count);
-      Arrays.sort(sorted);
-      int[] placed = new int[count];
-      int[] indexes = new int[count];
-      for (int each = 0; each < count; each++) {
-        int first = firstNotBelow(sorted, sortKeys[each]);
-        indexes[first + placed[first]++] = each;
-      }
-      return indexes;
-    }
-
-    private static int firstNotBelow(long[] sorted, long key) {
-      int low = 0;
-      for (int high = sorted.length; low < high; ) {
-        int middle = (low + high) >>> 1;
-        if (sorted[middle] < key) {
-          low = middle + 1;
-        } else {
-          high = middle;
-        }
-      }
-      return low;
-    }
-
-    private byte[] read(int index) throws IOException {
-      ByteBuffer bytes = ByteBuffer.allocate((int) (offsets[index + 1] - offsets[index]));
-      while (bytes.hasRemaining()) {
-        if (spool.read(bytes, offsets[index] + bytes.position()) < 0) {
-          throw new EOFException("the downloaded certificates are truncated");
-        }
-      }
-      return bytes.array();
-    }
-
-    @Override
-    public void close() throws IOException {
-      spool.close();
-    }
+    // Before the marker, because nothing would delete it after a crash in between.
+    DataDirectory.deleteTree(folder.resolve(DOWNLOAD));
+    DurableFiles.replace(folder.resolve(EpochDirectories.COMPLETE), marker(certificates));
   }
 }

@@ -41,7 +41,7 @@ final class HistoryDownloadTest {
   private final List<Certificate> stored = new ArrayList<>();
   private int ignoresFirstNumber = -1;
   private long nowMicros;
-  private final Requests requests = new Requests(this::serve, () -> nowMicros);
+  private Requests requests = new Requests(this::serve, () -> nowMicros);
 
   private static TransferCertificate paid(long amount, long number) {
     return FIRST.certificate(
@@ -69,12 +69,17 @@ final class HistoryDownloadTest {
   }
 
   private HistoryDownload start(long end) {
+    return start(end, HistoryDownload.Position.START);
+  }
+
+  private HistoryDownload start(long end, HistoryDownload.Position from) {
     return new HistoryDownload(
         new CertificateCheck(SECOND, SignatureVerifiers.best()),
         3,
         SECOND.epoch(),
         requests,
         List.of(new HistoryDownload.Payer(PAYER.publicKey(), end)),
+        from,
         (certificate, _) -> stored.add(certificate));
   }
 
@@ -106,6 +111,27 @@ final class HistoryDownloadTest {
     runMinutes(download, 10);
     assertEquals(real, stored);
     assertTrue(download.isComplete());
+  }
+
+  @Test
+  void resumesAfterTheLastStoredCertificate() throws Exception {
+    List<Certificate> real = List.of(paid(1, 0), paid(2, 1), paid(3, 2));
+    served.put(0, real.subList(0, 2));
+    served.put(1, real.subList(0, 2));
+    HistoryDownload interrupted = start(3);
+    runMinutes(interrupted, 1);
+    HistoryDownload.Position position =
+        HistoryDownload.Position.parse(interrupted.position().toBytes());
+    assertEquals(2, position.obtained(List.of(new HistoryDownload.Payer(PAYER.publicKey(), 3))));
+
+    requests = new Requests(this::serve, () -> nowMicros);
+    replies.clear();
+    served.put(0, real);
+    served.put(1, real);
+    HistoryDownload resumed = start(3, position);
+    runMinutes(resumed, 1);
+    assertEquals(real, stored);
+    assertTrue(start(3, resumed.position()).isComplete());
   }
 
   @Test

@@ -44,18 +44,16 @@ final class ImportedHistoryTest {
   @Test
   void servesOnlyACommittedImportInTheOrderOfTime() throws IOException {
     ImportedHistory history = new ImportedHistory(directories(), THIRD);
-    try (ImportedHistory.Writer interrupted = history.begin(1)) {
-      interrupted.add(paid(1, 0), 1);
-    }
+    ExternalSorter interrupted = history.download();
+    interrupted.add(7, paid(1, 0).toBytes());
+    interrupted.checkpoint(new byte[] {1});
+    interrupted.add(1, paid(4, 0).toBytes());
     assertNull(open());
-
-    try (ImportedHistory.Writer writer = history.begin(4)) {
-      writer.add(paid(1, 0), 7);
-      writer.add(paid(2, 0), 5);
-      writer.add(paid(1, 1), 7);
-      writer.commit();
-    }
-
+    ExternalSorter resumed = history.download();
+    resumed.add(5, paid(2, 0).toBytes());
+    resumed.add(7, paid(1, 1).toBytes());
+    resumed.checkpoint(new byte[] {2});
+    history.commit(resumed);
     assertEquals(
         EarlierEpochs.ABSENT,
         new StoredEpochs(THIRD, directories(), null, false).openingSequenceNumber(1, PAYEE));
@@ -74,9 +72,8 @@ final class ImportedHistoryTest {
 
   @Test
   void servesAnEmptyHistory() throws IOException {
-    try (ImportedHistory.Writer writer = new ImportedHistory(directories(), THIRD).begin(0)) {
-      writer.commit();
-    }
+    ImportedHistory history = new ImportedHistory(directories(), THIRD);
+    history.commit(history.download());
 
     try (HistoryReader reader = Objects.requireNonNull(open())) {
       assertEquals(
