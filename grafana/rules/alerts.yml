@@ -88,13 +88,13 @@ groups:
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaystatedigestsdiffer
       - alert: MeshPayClocksDiffer
         expr: >-
-          abs(authority:meshpay_clock:offset_seconds - on (committee) group_left ()
+          abs(max by (committee, authority, instance) (meshpay_clock_seconds - timestamp(meshpay_clock_seconds)) - on (committee) group_left ()
           (quantile by (committee) (0.5, authority:meshpay_clock:offset_seconds) * (count by (committee) (authority:meshpay_clock:offset_seconds) > bool 1))) > 300
         for: 5m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.authority }} of {{ $labels.committee }} differs from its peers' clocks"
+          summary: "The clock of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} differs from its peers' clocks"
           description: "The offset is {{ $value | humanizeDuration }}. Payments do not depend on the clock, but log timestamps do."
           runbook: docs/reference/alerts.md#meshpayclocksdiffer
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayclocksdiffer
@@ -117,51 +117,55 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} is down"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is down"
           description: "Prometheus cannot scrape /metrics at {{ $labels.instance }}."
           runbook: docs/reference/alerts.md#meshpayauthoritydown
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritydown
       - alert: MeshPayAuthorityReadOnly
         expr: >-
-          meshpay_state{state=~"read_only|failed"} == 1
+          (meshpay_state{state=~"read_only|failed"} == 1
           or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityReadOnly", alertstate="firing"}
-          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stalled|stopping"} == 1)
+          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stalled|stopping"} == 1))
+          unless on (job, instance) instance:meshpay_cluster_machine:covered
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: {{ $labels.state }}"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: {{ $labels.state }}"
           description: "Its disk or host has failed. It will not vote until it is restarted."
           runbook: docs/reference/alerts.md#meshpayauthorityreadonly
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthorityreadonly
       - alert: MeshPayJournalDamaged
         expr: >-
-          meshpay_journal_damaged == 1
+          (meshpay_journal_damaged == 1
           or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayJournalDamaged", alertstate="firing"}
-          and on (job, instance) up unless on (job, instance) meshpay_journal_checks_total > 0)
+          and on (job, instance) up unless on (job, instance) meshpay_journal_checks_total > 0))
+          unless on (job, instance) instance:meshpay_cluster_machine:covered
         labels: {severity: critical}
         annotations:
-          summary: "The journal of {{ $labels.authority }} of {{ $labels.committee }} is corrupt"
+          summary: "The journal of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is corrupt"
           description: "The disk has lost or changed written data. Payments continue, but the authority may refuse to restart."
           runbook: docs/reference/alerts.md#meshpayjournaldamaged
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayjournaldamaged
       - alert: MeshPayAuthorityDiskFull
         expr: >-
-          meshpay_state{state="disk_full"} == 1
+          (meshpay_state{state="disk_full"} == 1
           or max without (alertname, alertstate, severity) (ALERTS{alertname="MeshPayAuthorityDiskFull", alertstate="firing"}
-          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stalled|stopping"} == 1)
+          and on (job, instance) up unless on (job, instance) meshpay_state{state!~"starting|stalled|stopping"} == 1))
+          unless on (job, instance) instance:meshpay_cluster_machine:covered
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: its disk is full"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: its disk is full"
           description: "It resumes voting automatically when disk space is available."
           runbook: docs/reference/alerts.md#meshpayauthoritydiskfull
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritydiskfull
       - alert: MeshPayAuthorityStalled
         expr: >-
-          meshpay_state{state="stalled"} == 1
+          (meshpay_state{state="stalled"} == 1)
+          unless on (job, instance) instance:meshpay_cluster_machine:covered
         for: 30s
         keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} is running but cannot vote"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is running but cannot vote"
           description: "Its disk or pipeline hangs, or it has no file descriptors left. See the reason in /ready."
           runbook: docs/reference/alerts.md#meshpayauthoritystalled
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritystalled
@@ -172,7 +176,7 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} serves reads only"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} serves reads only"
           description: "It was started with --read-only, or its data is a backup or an older copy. See the reason in /ready."
           runbook: docs/reference/alerts.md#meshpayauthorityrecovering
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthorityrecovering
@@ -185,7 +189,7 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} is still starting"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is still starting"
           description: "It has been loading its data for 15 minutes."
           runbook: docs/reference/alerts.md#meshpayauthoritystarting
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritystarting
@@ -302,12 +306,13 @@ groups:
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaycontradictingreceipts
       - alert: MeshPayPipelineStuck
         expr: >-
-          min_over_time(meshpay_ring_depth[1m]) > 0 and increase(meshpay_batches_total[1m]) == 0
+          (min_over_time(meshpay_ring_depth[1m]) > 0 and increase(meshpay_batches_total[1m]) == 0)
+          unless on (job, instance) instance:meshpay_cluster_machine:covered
         for: 1m
         keep_firing_for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The pipeline of {{ $labels.authority }} of {{ $labels.committee }} is stalled"
+          summary: "The pipeline of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is stalled"
           description: "{{ $value }} messages are queued and none is being processed."
           runbook: docs/reference/alerts.md#meshpaypipelinestuck
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaypipelinestuck
@@ -329,18 +334,18 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "A sender exceeds its share of a queue at {{ $labels.authority }} of {{ $labels.committee }}"
+          summary: "A sender exceeds its share of a queue at {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }}"
           description: "Its messages are dropped; other senders keep their shares."
           runbook: docs/reference/alerts.md#meshpayqueueflooded
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayqueueflooded
       - alert: MeshPayEventLoopLagging
         expr: >-
-          authority:meshpay_event_loop_lag_seconds:p99_rate5m > 0.1
+          histogram_quantile(0.99, sum by (committee, authority, instance, le) (rate(meshpay_event_loop_lag_seconds_bucket[5m]))) > 0.1
         for: 10m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The event loops of {{ $labels.authority }} of {{ $labels.committee }} are lagging"
+          summary: "The event loops of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} are lagging"
           description: "The p99 event loop lag is {{ $value | humanizeDuration }}."
           runbook: docs/reference/alerts.md#meshpayeventlooplagging
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayeventlooplagging
@@ -390,31 +395,33 @@ groups:
     rules:
       - alert: MeshPayJournalSlow
         expr: >-
-          authority:meshpay_step_seconds:p99_rate5m{step="journal"} > 0.1
+          histogram_quantile(0.99, sum by (committee, authority, instance, step, le) (rate(meshpay_step_seconds_bucket{step="journal"}[5m]))) > 0.1
         for: 10m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The journal of {{ $labels.authority }} of {{ $labels.committee }} is slow"
+          summary: "The journal of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is slow"
           description: "The p99 time to fsync a batch is {{ $value | humanizeDuration }}."
           runbook: docs/reference/alerts.md#meshpayjournalslow
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayjournalslow
       - alert: MeshPayDiskFilling
         expr: >-
           predict_linear(meshpay_disk_free_bytes[6h], 3 * 86400) < 0
-          and on (committee, authority) authority:meshpay_disk_free:ratio < 0.5
-          and on (committee, authority) meshpay_disk_free_bytes offset 1h
+          and meshpay_disk_free_bytes / meshpay_disk_size_bytes < 0.5
+          and meshpay_disk_free_bytes offset 1h
         for: 30m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.authority }} of {{ $labels.committee }} will be full within three days"
+          summary: "The disk of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} will be full within three days"
           description: "The forecast is based on the last six hours."
           runbook: docs/reference/alerts.md#meshpaydiskfilling
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaydiskfilling
       - alert: MeshPayDiskNearlyFull
         expr: >-
           authority:meshpay_disk_free:ratio < 0.05
+          unless on (committee, authority) (count by (committee, authority) (meshpay_disk_free_bytes / meshpay_disk_size_bytes < 0.05) == 1
+          and on (committee, authority) instance:meshpay_cluster_machine:covered)
         for: 5m
         keep_firing_for: 2m
         labels: {severity: critical}
@@ -452,7 +459,7 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The newest snapshot of {{ $labels.authority }} of {{ $labels.committee }} is too old"
+          summary: "The newest snapshot of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is too old"
           description: "It was created {{ $value | humanizeDuration }} ago. Recovery after a crash takes longer as the snapshot ages."
           runbook: docs/reference/alerts.md#meshpaysnapshottooold
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaysnapshottooold
@@ -461,7 +468,7 @@ groups:
           increase(meshpay_snapshots_failed_total[15m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} failed to create a snapshot"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} failed to create a snapshot"
           description: "It retries automatically, at least every five minutes."
           runbook: docs/reference/alerts.md#meshpaysnapshotsfailing
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaysnapshotsfailing
@@ -473,7 +480,7 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The history index of {{ $labels.authority }} of {{ $labels.committee }} is lagging"
+          summary: "The history index of {{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} is lagging"
           description: "It is {{ $value | humanize }} journal records behind."
           runbook: docs/reference/alerts.md#meshpayhistorylagging
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayhistorylagging
@@ -482,7 +489,7 @@ groups:
           increase(meshpay_archive_failures_total[15m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.authority }} of {{ $labels.committee }} cannot archive or delete old journal segments"
+          summary: "{{ if printf \"instance:meshpay_cluster_machine:last{instance=%q}\" $labels.instance | query }}machine {{ $labels.instance }} of {{ end }}{{ $labels.authority }} of {{ $labels.committee }} cannot archive or delete old journal segments"
           description: "They remain in its data directory, which keeps growing."
           runbook: docs/reference/alerts.md#meshpayarchivefailing
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayarchivefailing
@@ -606,6 +613,31 @@ groups:
           description: "The machine at {{ $labels.instance }} cannot call it."
           runbook: docs/reference/alerts.md#meshpaymachineunreachable
           runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaymachineunreachable
+      - alert: MeshPayMachineDiskFull
+        expr: >-
+          group by (committee, authority, job, instance) (meshpay_state{state="disk_full"} == 1 or meshpay_disk_free_bytes / meshpay_disk_size_bytes < 0.05)
+          and on (job, instance) instance:meshpay_cluster_machine:covered
+        for: 30s
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of machine {{ $labels.instance }} of {{ $labels.authority }} of {{ $labels.committee }} is full or nearly full"
+          description: "The other machines of its cluster still vote."
+          runbook: docs/reference/alerts.md#meshpaymachinediskfull
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaymachinediskfull
+      - alert: MeshPayMachineFailed
+        expr: >-
+          group by (committee, authority, job, instance) (meshpay_state{state=~"read_only|failed|stalled"} == 1 or meshpay_journal_damaged == 1
+          or min_over_time(meshpay_ring_depth[1m]) > 0 and increase(meshpay_batches_total[1m]) == 0)
+          and on (job, instance) instance:meshpay_cluster_machine:covered
+        for: 30s
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Machine {{ $labels.instance }} of {{ $labels.authority }} of {{ $labels.committee }} has failed or hangs"
+          description: "The other machines of its cluster still vote. See `meshpay cluster status`."
+          runbook: docs/reference/alerts.md#meshpaymachinefailed
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaymachinefailed
       - alert: MeshPayCreditsStuck
         expr: >-
           max by (committee, authority, shard) (min_over_time(meshpay_cluster_credits_backlog_changes[5m]) > 0

@@ -42,6 +42,22 @@ groups:
         expr: >-
           max by (committee, authority) (meshpay_clock_seconds - timestamp(meshpay_clock_seconds))
 
+  # The machines of a cluster share one authority label.
+  - name: cluster
+    interval: 5s
+    rules:
+      - record: instance:meshpay_cluster_machine:last
+        expr: >-
+          group by (committee, authority, job, instance) (meshpay_cluster_shard_has_leader)
+          or last_over_time(instance:meshpay_cluster_machine:last[1h]) and on (job, instance) up
+      # The machines whose own fault does not affect their member: two of its machines vote, and every shard has two replicas in service.
+      - record: instance:meshpay_cluster_machine:covered
+        expr: >-
+          instance:meshpay_cluster_machine:last
+          and on (committee, authority) count by (committee, authority) (meshpay_state{state="voting"} == 1 unless on (job, instance) up == 0) >= 2
+          unless on (committee, authority) max by (committee, authority, shard) (meshpay_cluster_replicas_in_service) < 2
+          unless on (committee, authority) count by (committee, authority) (meshpay_journal_damaged == 1) >= 2
+
   # Latency objective: 99 % of orders and confirmations get a response, including a refusal, within 50 ms of arrival.
   # These rules record the share that took longer.
   - name: latency-objective

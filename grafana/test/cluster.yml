@@ -141,3 +141,125 @@ tests:
         eval_time: 1m
         exp_samples:
           - {labels: 'committee:meshpay_state_digest:agreeing{committee="c"}', value: 2}
+  - name: "MeshPayMachineDiskFull: one full disk is a warning, and critical once a second machine stops voting"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", job="meshpay-authority", instance="m1", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", job="meshpay-authority", instance="m2", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", job="meshpay-authority", instance="m3", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_state{committee="c", authority="a1", job="meshpay-authority", instance="m1", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_state{committee="c", authority="a1", job="meshpay-authority", instance="m2", state="voting"}', values: '1x20 0x20'}
+      - {series: 'meshpay_state{committee="c", authority="a1", job="meshpay-authority", instance="m3", state="disk_full"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: MeshPayMachineDiskFull
+        eval_time: 15s
+        exp_alerts: []
+      - alertname: MeshPayMachineDiskFull
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", job: "meshpay-authority", instance: "m3"}
+            exp_annotations:
+              summary: "The disk of machine m3 of a1 of c is full or nearly full"
+              description: "The other machines of its cluster still vote."
+              runbook: "docs/reference/alerts.md#meshpaymachinediskfull"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaymachinediskfull"
+      - alertname: MeshPayAuthorityDiskFull
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: MeshPayAuthorityDiskFull
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", authority: "a1", job: "meshpay-authority", instance: "m3", state: "disk_full"}
+            exp_annotations:
+              summary: "machine m3 of a1 of c has stopped voting: its disk is full"
+              description: "It resumes voting automatically when disk space is available."
+              runbook: "docs/reference/alerts.md#meshpayauthoritydiskfull"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritydiskfull"
+  - name: "MeshPayMachineFailed: one failed machine does not page for its member"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", job="meshpay-authority", instance="m1", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", job="meshpay-authority", instance="m2", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", job="meshpay-authority", instance="m3", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_state{committee="c", authority="a1", job="meshpay-authority", instance="m1", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_state{committee="c", authority="a1", job="meshpay-authority", instance="m2", state="voting"}', values: '1x20 0x20'}
+      - {series: 'meshpay_state{committee="c", authority="a1", job="meshpay-authority", instance="m3", state="read_only"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: MeshPayMachineFailed
+        eval_time: 15s
+        exp_alerts: []
+      - alertname: MeshPayMachineFailed
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", job: "meshpay-authority", instance: "m3"}
+            exp_annotations:
+              summary: "Machine m3 of a1 of c has failed or hangs"
+              description: "The other machines of its cluster still vote. See `meshpay cluster status`."
+              runbook: "docs/reference/alerts.md#meshpaymachinefailed"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaymachinefailed"
+      - alertname: MeshPayAuthorityReadOnly
+        eval_time: 4m
+        exp_alerts: []
+  - name: "A nearly full disk is critical on two machines, or without replicas"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_state{committee="c", authority="one", job="meshpay-authority", instance="one-1", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="one", job="meshpay-authority", instance="one-1", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="one", job="meshpay-authority", instance="one-1"}', values: '1x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="one", job="meshpay-authority", instance="one-1"}', values: '100x40'}
+      - {series: 'meshpay_state{committee="c", authority="one", job="meshpay-authority", instance="one-2", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="one", job="meshpay-authority", instance="one-2", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="one", job="meshpay-authority", instance="one-2"}', values: '50x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="one", job="meshpay-authority", instance="one-2"}', values: '100x40'}
+      - {series: 'meshpay_state{committee="c", authority="one", job="meshpay-authority", instance="one-3", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="one", job="meshpay-authority", instance="one-3", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="one", job="meshpay-authority", instance="one-3"}', values: '50x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="one", job="meshpay-authority", instance="one-3"}', values: '100x40'}
+      - {series: 'meshpay_cluster_replicas_in_service{committee="c", authority="one", job="meshpay-authority", instance="one-1", shard="0"}', values: '3x40'}
+      - {series: 'meshpay_state{committee="c", authority="two", job="meshpay-authority", instance="two-1", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="two", job="meshpay-authority", instance="two-1", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="two", job="meshpay-authority", instance="two-1"}', values: '1x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="two", job="meshpay-authority", instance="two-1"}', values: '100x40'}
+      - {series: 'meshpay_state{committee="c", authority="two", job="meshpay-authority", instance="two-2", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="two", job="meshpay-authority", instance="two-2", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="two", job="meshpay-authority", instance="two-2"}', values: '1x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="two", job="meshpay-authority", instance="two-2"}', values: '100x40'}
+      - {series: 'meshpay_state{committee="c", authority="two", job="meshpay-authority", instance="two-3", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="two", job="meshpay-authority", instance="two-3", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="two", job="meshpay-authority", instance="two-3"}', values: '50x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="two", job="meshpay-authority", instance="two-3"}', values: '100x40'}
+      - {series: 'meshpay_cluster_replicas_in_service{committee="c", authority="two", job="meshpay-authority", instance="two-1", shard="0"}', values: '3x40'}
+      - {series: 'meshpay_state{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-1", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-1", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-1"}', values: '1x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-1"}', values: '100x40'}
+      - {series: 'meshpay_state{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-2", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-2", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-2"}', values: '50x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-2"}', values: '100x40'}
+      - {series: 'meshpay_state{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-3", state="voting"}', values: '1x40'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-3", shard="0"}', values: '1x40'}
+      - {series: 'meshpay_disk_free_bytes{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-3"}', values: '50x40'}
+      - {series: 'meshpay_disk_size_bytes{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-3"}', values: '100x40'}
+      - {series: 'meshpay_cluster_replicas_in_service{committee="c", authority="unreplicated", job="meshpay-authority", instance="unreplicated-1", shard="0"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (authority) (ALERTS{alertname="MeshPayDiskNearlyFull", alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{authority="two"}', value: 1}, {labels: '{authority="unreplicated"}', value: 1}]
+  - name: "One machine's slow disk and late clock are not hidden by the others"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_step_seconds_bucket{committee="c", authority="a1", job="meshpay-authority", instance="m1", step="journal", le="0.01"}', values: '0+10000x60'}
+      - {series: 'meshpay_step_seconds_bucket{committee="c", authority="a1", job="meshpay-authority", instance="m1", step="journal", le="1"}', values: '0+10000x60'}
+      - {series: 'meshpay_step_seconds_bucket{committee="c", authority="a1", job="meshpay-authority", instance="m1", step="journal", le="+Inf"}', values: '0+10000x60'}
+      - {series: 'meshpay_step_seconds_bucket{committee="c", authority="a1", job="meshpay-authority", instance="m3", step="journal", le="0.01"}', values: '0+0x60'}
+      - {series: 'meshpay_step_seconds_bucket{committee="c", authority="a1", job="meshpay-authority", instance="m3", step="journal", le="1"}', values: '0+10x60'}
+      - {series: 'meshpay_step_seconds_bucket{committee="c", authority="a1", job="meshpay-authority", instance="m3", step="journal", le="+Inf"}', values: '0+10x60'}
+      - {series: 'meshpay_clock_seconds{committee="c", authority="a1", job="meshpay-authority", instance="m1"}', values: '0+15x60'}
+      - {series: 'meshpay_clock_seconds{committee="c", authority="a1", job="meshpay-authority", instance="m3"}', values: '-900+15x60'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertname=~"MeshPayJournalSlow|MeshPayClocksDiffer", alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="MeshPayJournalSlow", instance="m3"}', value: 1}
+          - {labels: '{alertname="MeshPayClocksDiffer", instance="m3"}', value: 1}

@@ -142,6 +142,14 @@ tests:
       - {series: 'meshpay_cluster_replica_lag_changes{committee="ReplicaLagging", authority="a1"}', values: '200000x3480'}
       - {series: 'meshpay_cluster_leader_changes_total{committee="LeaderFlapping", authority="a1"}', values: '0+1x3480'}
       - {series: 'meshpay_cluster_machine_reachable{committee="MachineUnreachable", authority="a1"}', values: '0x3480'}
+      - {series: 'meshpay_state{committee="MachineDiskFull", authority="a1", job="meshpay-authority", instance="MachineDiskFull-1", state="voting"}', values: '1x3480'}
+      - {series: 'meshpay_state{committee="MachineDiskFull", authority="a1", job="meshpay-authority", instance="MachineDiskFull-2", state="voting"}', values: '1x3480'}
+      - {series: 'meshpay_state{committee="MachineDiskFull", authority="a1", job="meshpay-authority", instance="MachineDiskFull-3", state="disk_full"}', values: '1x3480'}
+      - {series: 'meshpay_state{committee="MachineFailed", authority="a1", job="meshpay-authority", instance="MachineFailed-1", state="voting"}', values: '1x3480'}
+      - {series: 'meshpay_state{committee="MachineFailed", authority="a1", job="meshpay-authority", instance="MachineFailed-2", state="voting"}', values: '1x3480'}
+      - {series: 'meshpay_state{committee="MachineFailed", authority="a1", job="meshpay-authority", instance="MachineFailed-3", state="read_only"}', values: '1x3480'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="MachineDiskFull", authority="a1", job="meshpay-authority", instance="MachineDiskFull-3", shard="0"}', values: '1x3480'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="MachineFailed", authority="a1", job="meshpay-authority", instance="MachineFailed-3", shard="0"}', values: '1x3480'}
       - {series: 'meshpay_cluster_credits_backlog_changes{committee="CreditsStuck", authority="a1"}', values: '1x3480'}
       - {series: 'up{committee="GatewayDown", job="meshpay-gateway"}', values: '0x3480'}
       - {series: 'meshpay_gateway_ledger_copies{committee="LedgerCopiesMissing"}', values: '3x3480'}
@@ -232,6 +240,8 @@ tests:
           - {labels: '{alertname="MeshPayReplicaLagging", committee="ReplicaLagging"}', value: 1}
           - {labels: '{alertname="MeshPayLeaderFlapping", committee="LeaderFlapping"}', value: 1}
           - {labels: '{alertname="MeshPayMachineUnreachable", committee="MachineUnreachable"}', value: 1}
+          - {labels: '{alertname="MeshPayMachineDiskFull", committee="MachineDiskFull"}', value: 1}
+          - {labels: '{alertname="MeshPayMachineFailed", committee="MachineFailed"}', value: 1}
           - {labels: '{alertname="MeshPayCreditsStuck", committee="CreditsStuck"}', value: 1}
           - {labels: '{alertname="MeshPayGatewayDown", committee="GatewayDown"}', value: 1}
           - {labels: '{alertname="MeshPayLedgerCopiesMissing", committee="LedgerCopiesMissing"}', value: 1}

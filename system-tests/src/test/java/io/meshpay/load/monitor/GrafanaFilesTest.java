@@ -268,7 +268,10 @@ final class GrafanaFilesTest {
               .formatted(
                   alert.field("severity").equals("critical") ? "Critical" : "Warning",
                   duration.matches("|0m") ? "immediately" : "after " + duration,
-                  alert.field("summary").replaceAll("\\{\\{ \\$labels\\.(\\w+) }}", "`<$1>`"),
+                  alert
+                      .field("summary")
+                      .replaceAll("\\{\\{ if .*\\{\\{ end }}", "")
+                      .replaceAll("\\{\\{ \\$labels\\.(\\w+) }}", "`<$1>`"),
                   alert.expression()));
     }
   }
