@@ -7,7 +7,6 @@ import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.credit.MeshAccountReader;
-import io.meshpay.gateway.credit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LedgerSchema;
@@ -15,17 +14,14 @@ import io.meshpay.gateway.ledger.LostCreditRepository;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -45,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " works while \"gateway run\" is running.",
       "All money that the gateway issued must be in circulation, refunded or withdrawn."
           + " If more is in circulation than the ledger shows, the gateway's wallet was used"
-          + " manually, and the exit code is 1."
+          + " manually, and the exit code is 1. It is 3 if the balances keep changing during the comparison."
     })
 final class GatewayStatus extends GatewaySubcommand {
 
@@ -54,7 +50,12 @@ final class GatewayStatus extends GatewaySubcommand {
 
   @Override
   protected int run(Output output)
-      throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
+      throws CommandFailure,
+          IOException,
+          WalletException,
+          LedgerException,
+          NotPaidException,
+          InterruptedException {
     Committee committee = mesh.newestCommittee();
     PublicKey account = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     try (Connection connection = mesh.network.connect(committee)) {
@@ -64,7 +65,7 @@ final class GatewayStatus extends GatewaySubcommand {
 
   private int compare(
       Output output, Committee committee, PublicKey account, MeshAccountReader reader)
-      throws CommandFailure, IOException, LedgerException, NotPaidException {
+      throws CommandFailure, IOException, LedgerException, NotPaidException, InterruptedException {
     QueryOutcome.Answered known = reader.query(account);
     ObjectNode json = Output.object();
     json.put("address", Address.format(account));
@@ -116,44 +117,25 @@ final class GatewayStatus extends GatewaySubcommand {
             "the receipts of %,d withdrawals could not be compared, because no quorum answered; try again"
                 .formatted(receipts.unanswered()));
       }
-      List<Turnover> all = ledger.turnover(Long.MIN_VALUE, Long.MAX_VALUE);
-      List<Turnover> own = ledger.turnoverOf(Address.format(account));
-      for (Token token : committee.tokens()) {
-        BigInteger owed = of(all, token).owed();
-        Turnover recorded = of(own, token);
-        BigInteger circulating = known.balance(token.id()).negate();
-        BigInteger missing = recorded.circulating().subtract(circulating);
-        // The payer delivers the receipt to the authorities first; "gateway run" checks this only
-        // later.
-        BigInteger untold = WithdrawalRebuild.unacknowledgedUnits(ledger, account, token);
-        BigInteger settledByPayers = missing.min(untold).max(BigInteger.ZERO);
-        BigInteger withdrawn = recorded.withdrawn().add(settledByPayers);
-        BigInteger difference = missing.subtract(settledByPayers);
-        isConsistent &= difference.signum() >= 0;
-        tokens
-            .addObject()
-            .put("token", token.symbol())
-            .put("owed", token.format(owed))
-            .put("paidOut", token.format(recorded.issued()))
-            .put("returned", token.format(recorded.returned()))
-            .put("withdrawn", token.format(withdrawn))
-            .put("circulating", token.format(circulating))
-            .put("difference", token.format(difference));
-        lines.add(describe(token, recorded, withdrawn, circulating, difference));
-        BigInteger lost = lostWithdrawals(reader, account, token, recorded, difference);
-        if (lost.signum() > 0) {
-          isConsistent = false;
+      BalanceComparison balances =
+          SteadyReading.of(
+              () -> BalanceComparison.read(committee, account, reader, ledger),
+              BalanceComparison::isConsistent);
+      if (balances == null && isConsistent) {
+        throw CommandFailure.noQuorum(
+            "the balances could not be compared, because payments kept changing them; try again when the gateway is less busy");
+      }
+      isConsistent &= balances != null && balances.isConsistent();
+      for (BalanceComparison.OfToken each :
+          balances == null ? List.<BalanceComparison.OfToken>of() : balances.tokens()) {
+        each.addTo(tokens.addObject(), lines);
+        if (each.owed().signum() > 0 && !isRevoked) {
           lines.add(
-              ("%s: the ledger lacks withdrawals of %s that this gateway has settled."
-                      + " Run \"meshpay gateway restore\", with --payer if it does not find them.")
-                  .formatted(token.symbol(), token.format(lost)));
-        }
-        if (owed.signum() > 0 && !isRevoked) {
-          lines.add(
-              ("%s: %s is booked but not yet paid; unless another process is paying it,"
-                      + " run: %s")
+              "%s: %s is booked but not yet paid; unless another process is paying it, run: %s"
                   .formatted(
-                      token.symbol(), token.format(owed), ledgerOptions.commandLine("resume")));
+                      each.token().symbol(),
+                      each.token().format(each.owed()),
+                      ledgerOptions.commandLine("resume")));
         }
       }
       if (isRevoked) {
@@ -173,62 +155,5 @@ final class GatewayStatus extends GatewaySubcommand {
     }
     output.result(json, lines);
     return isConsistent ? ExitCode.DONE : ExitCode.REFUSED;
-  }
-
-  /**
-   * The part of a surplus on the gateway's account that no refund explains. It is zero if the
-   * authorities no longer have all refunds.
-   */
-  private static BigInteger lostWithdrawals(
-      MeshAccountReader reader,
-      PublicKey account,
-      Token token,
-      Turnover recorded,
-      BigInteger surplus)
-      throws IOException {
-    BigInteger refunds = surplus.signum() > 0 ? reader.received(account, token.id()) : null;
-    return refunds == null
-        ? BigInteger.ZERO
-        : surplus.subtract(refunds.subtract(recorded.returned()).max(BigInteger.ZERO));
-  }
-
-  private static String describe(
-      Token token,
-      Turnover recorded,
-      BigInteger withdrawn,
-      BigInteger circulating,
-      BigInteger difference) {
-    String rest =
-        switch (difference.signum()) {
-          case 0 -> "";
-          case 1 ->
-              ("; %s more was returned than the ledger shows: \"gateway run\" and"
-                      + " \"gateway report\" record refunds, and \"gateway restore\" finds lost"
-                      + " withdrawals")
-                  .formatted(token.format(difference));
-          default ->
-              ("; that is %s more than expected: the ledger was restored, or this wallet"
-                      + " was used manually")
-                  .formatted(token.format(difference.negate()));
-        };
-    String left =
-        circulating.signum() < 0
-            ? "%s more returned than issued".formatted(token.format(circulating.negate()))
-            : "%s in circulation".formatted(token.format(circulating));
-    return "%s: %s issued, %s refunded, %s withdrawn, %s%s"
-        .formatted(
-            token.symbol(),
-            token.format(recorded.issued()),
-            token.format(recorded.returned()),
-            token.format(withdrawn),
-            left,
-            rest);
-  }
-
-  private static Turnover of(List<Turnover> all, Token token) {
-    return all.stream()
-        .filter(each -> each.token().equals(token.symbol()))
-        .findFirst()
-        .orElse(Turnover.none(token.symbol()));
   }
 }
