@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,9 +87,24 @@ final class AuditSource {
         : epochFolder;
   }
 
-  /** Returns the genesis file that {@code committee create} writes next to the committee file. */
-  Path genesisBesideCommittee() {
-    return committee.genesisBeside();
+  /**
+   * Returns the genesis file next to the committee file or, failing that, next to a data directory.
+   * A change's directory has a committee file without one.
+   */
+  Path findGenesis() {
+    Path beside = committee.genesisBeside();
+    return Stream.concat(
+            Stream.of(beside),
+            data.stream()
+                .map(
+                    given ->
+                        rootOf(given)
+                            .toAbsolutePath()
+                            .normalize()
+                            .resolveSibling(beside.getFileName())))
+        .filter(Files::exists)
+        .findFirst()
+        .orElse(beside);
   }
 
   /** Returns the selected epochs, oldest first. There is at least one. */

@@ -45,7 +45,7 @@ public final class AuditVerifyCommand extends AuditSubcommand {
       paramLabel = "FILE",
       description =
           "Genesis file with the opening balances (default: genesis.json next to the"
-              + " committee file).")
+              + " committee file, or next to a data directory).")
   private @Nullable Path genesis;
 
   @Option(
@@ -87,13 +87,13 @@ public final class AuditVerifyCommand extends AuditSubcommand {
   /** Returns null if there is no genesis file, which a member that joined later does not need. */
   private @Nullable Genesis readGenesis(Committee newest, boolean isRequired)
       throws OperatorException {
-    Path file = genesis != null ? genesis : source.genesisBesideCommittee();
+    Path file = genesis != null ? genesis : source.findGenesis();
     if (genesis != null || Files.exists(file)) {
       return CommitteeFiles.readGenesis(file, newest.chain().genesis());
     }
     if (isRequired) {
       throw OperatorException.configuration(
-          "genesis.json not found next to the committee file: specify it with --genesis FILE");
+          "genesis.json not found next to the committee file: specify it with --genesis FILE. A committee change keeps the original file, which the setting `genesis` of any founding member names");
     }
     return null;
   }

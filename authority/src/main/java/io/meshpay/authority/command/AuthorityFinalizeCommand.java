@@ -7,12 +7,17 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.JsonCommand;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.file.FormatLevel;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.text.SavedText;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code meshpay authority finalize}: raises a single machine's data to the latest format level.
@@ -42,12 +47,45 @@ final class AuthorityFinalizeCommand extends JsonCommand {
                     + " permissions. A new authority starts finalized")
                 .formatted(parsed.data()));
       }
+      String warning = warning(parsed);
       formats.raise(FormatLevel.LATEST);
-      output.result(
-          formats.level().addTo(Output.object().put("status", "finalized")),
-          "The upgrade of %s is finalized.".formatted(parsed.name()));
+      ObjectNode json = formats.level().addTo(Output.object().put("status", "finalized"));
+      if (warning != null) {
+        output.note("meshpay: warning: " + warning);
+        json.put("warning", warning);
+      }
+      output.result(json, "The upgrade of %s is finalized.".formatted(parsed.name()));
     }
     return ExitCode.DONE;
+  }
+
+  /** Returns why the running process may not follow the finalization, or null. */
+  private static @Nullable String warning(AuthorityConfig config) throws OperatorException {
+    if (DataDirectory.lockHolder(config.data()) == null) {
+      return null;
+    }
+    JsonNode status = status(config.http());
+    if (FormatLevel.LATEST.isReadBy(status)) {
+      return null;
+    }
+    return status.isMissingNode()
+        ? "the running authority does not answer on its status port. If it was started before the upgrade, restart it now"
+        : "the running authority is still version %s, which cannot use the new formats. Restart it now with this release"
+            .formatted(SavedText.printable(status.path("version").asString("unknown")));
+  }
+
+  private static JsonNode status(AuthorityConfig.Http http) {
+    String host =
+        switch (http.host()) {
+          case "0.0.0.0" -> "127.0.0.1";
+          case "::" -> "::1";
+          default -> http.host();
+        };
+    try (StatusClient client = http.access().client(host, http.port())) {
+      return client.poll("/status", Duration.ofSeconds(5)).join().json();
+    } catch (OperatorException unreadableSecrets) {
+      return StatusClient.Page.NONE.json();
+    }
   }
 
   @Override
