@@ -61,6 +61,11 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
       LedgerStatsCache ledger,
       ChangeReadiness readiness) {}
 
+  /** See {@link NonMemberAssembly#storeFirstEpoch}. */
+  interface FirstEpochStore {
+    boolean store(Committee next, Opening opening, EpochState state) throws IOException;
+  }
+
   private final EpochContext context;
   private final AuthorityConfig config;
   private final Membership membership;
@@ -75,6 +80,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   private @Nullable Member member;
   private @Nullable MemberPhase phase;
   private boolean hasSeenStop;
+  private FirstEpochStore firstEpochStore = (_, _, _) -> false;
 
   ChangeComponent(EpochContext context, Membership membership, MeshNetwork network) {
     this.context = context;
@@ -95,6 +101,10 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
         new LinkService(this::chain),
         AuxiliaryService.CHANGE,
         telemetry.answeringPolls(isReadOnly ? ChangeService.REFUSING : service));
+  }
+
+  void storeFirstEpochWith(FirstEpochStore store) {
+    firstEpochStore = store;
   }
 
   ChangeService service() {
@@ -249,6 +259,9 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
 
   @Override
   public boolean hasKeyIn(Committee next) {
+    if (config.cluster() != null && isNamedIn(next)) {
+      return true; // The cluster may have rotated its key before this machine's first start.
+    }
     try {
       context.keys().requireReadableNextKeys();
       // A member whose approved key is missing waits for that file, and keeps its other keys.
@@ -260,8 +273,12 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     } catch (OperatorException unreadable) {
       // The key may be in that file. Starting the epoch reports the problem, whereas retiring is
       // irreversible.
-      return next.members().stream().anyMatch(each -> each.name().equals(config.name()));
+      return isNamedIn(next);
     }
+  }
+
+  private boolean isNamedIn(Committee next) {
+    return next.members().stream().anyMatch(each -> each.name().equals(config.name()));
   }
 
   @Override
@@ -282,6 +299,9 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     }
     Member own = member;
     if (own == null) {
+      if (firstEpochStore.store(next, opening, state)) {
+        return;
+      }
       membership.directories(config).install(next, opening, state);
     } else {
       own.lifecycle().endEpoch(isHistoryComplete);

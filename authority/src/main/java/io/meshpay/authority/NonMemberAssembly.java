@@ -8,6 +8,7 @@ import io.meshpay.authority.epoch.StandbyReceiver;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
 import io.meshpay.authority.status.Telemetry;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
@@ -19,6 +20,8 @@ import io.meshpay.node.run.VertxSettings;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
+import io.meshpay.state.epoch.EpochState;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,20 @@ public class NonMemberAssembly extends Assembly {
   @Override
   public void halt() {}
 
+  /**
+   * Returns why this process must serve only HTTP, or null. Clients that still list its address
+   * then find the port closed, and use another machine of the same member.
+   */
+  protected @Nullable String dismissal() {
+    return null;
+  }
+
+  /** Stores the first epoch of a standby and moves to it, or returns false to have that done. */
+  protected boolean storeFirstEpoch(Committee next, Opening opening, EpochState state)
+      throws IOException {
+    return false;
+  }
+
   @Override
   public void open() throws OperatorException, InterruptedException {
     boolean isStandby = waitReason != null || membership.role() == Membership.Role.STANDBY;
@@ -68,7 +85,17 @@ public class NonMemberAssembly extends Assembly {
     MeshVertx mesh = base.mesh();
     serveHttp(base);
 
-    ChangeComponent change = listen(mesh, base.telemetry());
+    MeshNetwork opened = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
+    network = opened;
+    steps.add("network", millis -> VertxFutures.await(opened.close(), millis));
+    String dismissal = dismissal();
+    if (dismissal != null) {
+      context.changeProgress().set(ChangeProgress.Phase.NONE);
+      context.serviceState().leaveStarting(AuthorityState.RETIRED, dismissal);
+      Authority.LOG.info("this machine is RETIRED and has erased its key: {}", dismissal);
+      return;
+    }
+    ChangeComponent change = listen(opened, base.telemetry());
     base.telemetry().setBoundEndpoint(NetworkComponent.text(config.mesh(), meshPort));
     if (isStandby) {
       AccountMap.warmUp(config.limits());
@@ -85,12 +112,10 @@ public class NonMemberAssembly extends Assembly {
     }
   }
 
-  private ChangeComponent listen(MeshVertx mesh, Telemetry telemetry)
+  private ChangeComponent listen(MeshNetwork opened, Telemetry telemetry)
       throws OperatorException, InterruptedException {
-    MeshNetwork opened = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
-    network = opened;
-    steps.add("network", millis -> VertxFutures.await(opened.close(), millis));
     ChangeComponent change = new ChangeComponent(context, membership, opened);
+    change.storeFirstEpochWith(this::storeFirstEpoch);
     Committee newest = membership.newest();
     StandbyReceiver receiver =
         new StandbyReceiver(

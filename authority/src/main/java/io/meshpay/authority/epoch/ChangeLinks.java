@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -100,8 +101,11 @@ public final class ChangeLinks implements AuthoritySender {
           && known.name().equals(peer.name())
           && (known.endpoint().equals(peer.endpoint()) || machines.contains(peer.endpoint()))) {
         // Every machine of a cluster forwards requests, so each attempt tries the next one.
+        // The endpoint comes last, in case the list is outdated.
+        List<Endpoint> all =
+            Stream.concat(machines.stream(), Stream.of(peer.endpoint())).distinct().toList();
         int attempt = attempts.merge(index, 1, Integer::sum) - 1;
-        return machines.get(Math.floorMod(attempt, machines.size()));
+        return all.get(Math.floorMod(attempt, all.size()));
       }
       Endpoint found = isSameMachine ? discovery.find(index, peer.endpoint()) : null;
       if (found != null) {

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  * response is a {@link Verdict} byte, the highest generation known for the machine as an i64, and
  * the {@link MachineStatus}.
  *
+ * @param machine the machine's id
  * @param incarnation from the machine's identity file
  * @param generation orders the machine's incarnations; 0 for the first one, and for a replacement
  *     until it is admitted

@@ -2,18 +2,21 @@ package io.meshpay.cluster.change;
 
 import io.meshpay.authority.command.ChangeApproval;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.cluster.config.ClusterLayout;
-import io.meshpay.cluster.config.ShardCapacity;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.cluster.config.MachineConfig;
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.core.change.plan.Approval;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.disk.FileDisk;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +27,11 @@ public final class ClusterApproval {
   /**
    * The state of an approval.
    *
-   * @param shards the shard count of the next epoch
+   * @param shape that of the next epoch
    * @param isPublished whether the machines have the next key, so that the coordinator gets the
    *     approval; otherwise they continue in the background
    */
-  public record Result(Approval approval, int shards, boolean isPublished) {}
+  public record Result(Approval approval, Shape shape, boolean isPublished) {}
 
   private ClusterApproval() {}
 
@@ -37,24 +40,18 @@ public final class ClusterApproval {
    * the first approval.
    *
    * @param passphrase the key file's passphrase, or null; the caller must wipe it
-   * @param shards the next epoch's shard count, or null to keep the current one
+   * @param wanted the result of {@link ShapeChange#resolve}, or null to keep the current shape
    * @param patience how long to wait for the other machines, if this machine is running
-   * @throws OperatorException also if the plan is already approved with another shard count
+   * @throws OperatorException also if the plan is already approved with another shape
    */
   public static Result approve(
       AuthorityConfig config,
       ChangePlan plan,
       char @Nullable [] passphrase,
-      @Nullable Integer shards,
+      @Nullable Shape wanted,
       Duration patience)
       throws OperatorException {
-    if (shards != null && (shards < 1 || shards > ShardMap.SHARDS_MAX)) {
-      throw OperatorException.configuration(
-          "the shard count must be from 1 to %d, but is %d".formatted(ShardMap.SHARDS_MAX, shards));
-    }
-    if (shards != null) {
-      ShardCapacity.require(config, shards);
-    }
+    MachineConfig machine = MachineConfig.read(config);
     // The command has given its files to the service's user when this call returns.
     OfferStore offers =
         ChangeApproval.approve(
@@ -63,7 +60,7 @@ public final class ClusterApproval {
             passphrase,
             (membership, key, keys, disk) -> {
               Committee committee = membership.committee();
-              int current = ClusterLayout.readShards(membership.inEpoch(config).data());
+              Shape current = machine.shape(membership.inEpoch(config).data());
               OfferStore store = new OfferStore(ChangeStorage.of(disk), keys, committee.epoch());
               store.adoptApprovals();
               if (store.published(plan) == null
@@ -71,18 +68,20 @@ public final class ClusterApproval {
                 SigningKey next = plan.continues(config.name()) ? SigningKey.generate() : null;
                 Approval approval = Approval.sign(committee, plan, key, next);
                 // A member that leaves has the same offer on every machine.
-                int count = next == null || shards == null ? current : shards;
-                store.add(new Offer(plan, approval, count), next == null ? "" : keys.protect(next));
+                Shape shape = next == null || wanted == null ? current : wanted;
+                store.add(new Offer(plan, approval, shape), next == null ? "" : keys.protect(next));
               }
               return store;
             });
     try {
       Result result = await(config, offers, plan, patience);
-      if (shards != null && result.approval().nextKey() != null && result.shards() != shards) {
+      if (wanted != null
+          && result.approval().nextKey() != null
+          && !result.shape().isSameAs(wanted)) {
         throw OperatorException.refused(
-            ("%s has already approved this plan with a shard count of %d, and an approval cannot"
-                    + " be changed. Make a new plan for another shard count")
-                .formatted(config.name(), result.shards()));
+            ("%s has already approved this plan with %s, and an approval cannot be changed. Make a"
+                    + " new plan for other shards or machines")
+                .formatted(config.name(), result.shape()));
       }
       if (result.isPublished()) {
         ChangeApproval.awaitServed();
@@ -91,6 +90,30 @@ public final class ClusterApproval {
     } catch (IOException e) {
       throw OperatorException.refused("cannot read the approval: " + FailureText.describe(e));
     }
+  }
+
+  /** Returns the shape with which this machine knows a plan to be approved, or null. */
+  public static @Nullable Shape approved(AuthorityConfig config, ChangePlan plan)
+      throws OperatorException, IOException {
+    Path folder = EpochStore.read(config).directories().change();
+    try (KeyRing keys = new KeyRing(config.key(), null)) {
+      OfferStore offers =
+          new OfferStore(ChangeStorage.of(FileDisk.forInspection(folder)), keys, plan.epoch());
+      Offer offer = find(offers, plan, offers.published(plan));
+      return offer == null ? null : offer.shape();
+    }
+  }
+
+  private static @Nullable Offer find(
+      OfferStore offers, ChangePlan plan, @Nullable Approval published) throws IOException {
+    return offers.list().stream()
+        .filter(
+            offer ->
+                published == null
+                    ? offer.plan().id().equals(plan.id()) && offers.hasKeyFile(offer)
+                    : offer.approval().equals(published))
+        .findFirst()
+        .orElse(null);
   }
 
   private static Result await(
@@ -103,12 +126,9 @@ public final class ClusterApproval {
       new Waiter().sleep(POLL_MILLIS);
       published = offers.published(plan);
     }
-    for (Offer offer : offers.list()) {
-      if (published == null
-          ? offer.plan().id().equals(plan.id()) && offers.hasKeyFile(offer)
-          : offer.approval().equals(published)) {
-        return new Result(offer.approval(), offer.shards(), published != null);
-      }
+    Offer offer = find(offers, plan, published);
+    if (offer != null) {
+      return new Result(offer.approval(), offer.shape(), published != null);
     }
     throw new IOException("its offer file in " + config.data() + " is missing or damaged");
   }

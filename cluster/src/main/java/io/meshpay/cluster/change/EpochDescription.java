@@ -1,9 +1,9 @@
 package io.meshpay.cluster.change;
 
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.member.EpochEnd;
-import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.state.epoch.EpochState;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,13 @@ record EpochDescription(String committeeJson, @Nullable Seat seat, @Nullable Epo
   /**
    * The cluster's membership in an epoch.
    *
-   * @param keyDocument the content of the key file, which is encrypted if the member's key is
+   * @param keyDocument the content of the key file, which is encrypted if the member's key is;
+   *     empty in the genesis epoch, and from a machine that the epoch has removed
    * @param openingBytes 0 in the genesis epoch, like {@code stateBytes}
    */
-  record Seat(int shards, String keyDocument, int openingBytes, int stateBytes) {
+  record Seat(Shape shape, String keyDocument, int openingBytes, int stateBytes) {
     Seat {
-      FieldReader.require(
-          shards >= 1 && shards <= ShardMap.SHARDS_MAX, "the shard count is out of range");
+
       FieldReader.require(
           Math.max(openingBytes, stateBytes) <= EpochState.BYTES_MAX, "a file is too long");
     }
@@ -33,14 +33,14 @@ record EpochDescription(String committeeJson, @Nullable Seat seat, @Nullable Epo
     /** Omits the key, so that it cannot reach a log. */
     @Override
     public String toString() {
-      return "Seat[shards=" + shards + "]";
+      return "Seat[" + shape + "]";
     }
   }
 
   static EpochDescription read(FieldReader in) {
     return new EpochDescription(
         readText(in),
-        in.optional(from -> new Seat(from.u8(), readText(from), from.i32(), from.i32())),
+        in.optional(from -> new Seat(Shape.read(from), readText(from), from.i32(), from.i32())),
         in.optional(EpochEnd::parse));
   }
 
@@ -54,7 +54,11 @@ record EpochDescription(String committeeJson, @Nullable Seat seat, @Nullable Epo
         .optional(
             seat,
             (own, out) ->
-                out.u8(own.shards).text(own.keyDocument).i32(own.openingBytes).i32(own.stateBytes))
+                own.shape
+                    .write(out)
+                    .text(own.keyDocument)
+                    .i32(own.openingBytes)
+                    .i32(own.stateBytes))
         .optional(end, EpochEnd::write)
         .toBytes();
   }

@@ -1,12 +1,18 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.EpochContext;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.change.EpochRequest.Kind;
+import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.config.Placement;
+import io.meshpay.cluster.config.Shape;
+import io.meshpay.cluster.config.ShardCapacity;
+import io.meshpay.cluster.net.AddressedCalls;
+import io.meshpay.cluster.net.MachineAddress;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.core.change.member.ApprovalFiles;
 import io.meshpay.core.change.member.ChangeStorage;
@@ -22,7 +28,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,7 +41,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +51,9 @@ import org.slf4j.LoggerFactory;
  * their quorum as the machines move on.
  *
  * <p>In each round, a machine asks the others for their {@link Inventory} and fetches what it
- * lacks. Not thread-safe, except where noted.
+ * lacks. The others are those of its cluster file, and those of every shape that it has seen, so an
+ * epoch reaches its machines even if none of them was in the previous one. Machines are identified
+ * by their ids here. Not thread-safe, except where noted.
  */
 final class EpochSync {
   private static final Logger LOG = LoggerFactory.getLogger(EpochSync.class);
@@ -82,35 +91,44 @@ final class EpochSync {
   private final OfferStore offers;
   private final EpochTransfer transfer;
   private final int self;
-  private final List<String> machines;
-  private final int replicas;
+  private final Map<Integer, MachineAddress> contacts = new TreeMap<>();
   private final Host host;
   private final long epoch;
   private final Waiter waiter = new Waiter();
   private final Semaphore wakeUps = new Semaphore(0);
   private final Map<Integer, String> problems = new HashMap<>();
-  private @Nullable MachineCalls calls;
+  private @Nullable AddressedCalls calls;
   private volatile Inventory inventory;
   private volatile boolean isStopped;
   private @Nullable Long storedNanos;
   private boolean hasMoved;
 
-  /**
-   * @param machines the names of all machines, by index
-   * @param replicas the number of replicas of each shard
-   */
-  EpochSync(MachineEpochs epochs, int self, List<String> machines, int replicas, Host host)
-      throws IOException {
+  /** Whether this machine was added, and waits for a change to include it. */
+  private boolean isWaiting;
+
+  private volatile String obstacle = "";
+
+  EpochSync(MachineEpochs epochs, Host host) throws IOException {
     this.epochs = epochs;
-    this.self = self;
-    this.machines = machines;
-    this.replicas = replicas;
     this.host = host;
-    epoch = epochs.membership().committee().epoch();
+    self = epochs.machine().self().id();
+    Membership membership = epochs.membership();
+    epoch = (epochs.opened() == null ? membership.newest() : membership.committee()).epoch();
     offers = new OfferStore(epochs.changeFiles(), epochs.keys(), epoch);
     offers.adoptApprovals();
     transfer = new EpochTransfer(epochs, offers);
     inventory = inventoryOf(List.of(), List.of());
+    addContacts(epochs.machine().cluster());
+  }
+
+  private void addContacts(@Nullable ClusterFile cluster) {
+    if (cluster != null) {
+      cluster.addresses().forEach(each -> contacts.putIfAbsent(each.id(), each));
+    }
+  }
+
+  private MachineAddress contact(int machine) {
+    return Objects.requireNonNull(contacts.get(machine));
   }
 
   /** Creates the service of a machine from its configuration. */
@@ -119,19 +137,14 @@ final class EpochSync {
       throws OperatorException {
     MachineConfig machine = MachineConfig.read(context.config());
     try {
-      return new EpochSync(
-          new MachineEpochs(context.config(), membership, context.keys(), lifecycle),
-          machine.index(),
-          machine.cluster().machines().stream().map(Machine::name).toList(),
-          machine.cluster().replicas(),
-          host);
+      return new EpochSync(new MachineEpochs(machine, membership, context.keys(), lifecycle), host);
     } catch (IOException e) {
       throw DataDirectory.unusable(e);
     }
   }
 
   /** Serves the other machines and runs rounds until the epoch closes. */
-  void start(EpochContext context, MachineCalls network) {
+  void start(EpochContext context, AddressedCalls network) {
     String name = context.config().name();
     ExecutorService server =
         new ThreadPoolExecutor(
@@ -160,7 +173,7 @@ final class EpochSync {
   }
 
   /** Serves the other machines, and reads files for them on {@code server}. */
-  void connect(MachineCalls network, Executor server) {
+  void connect(AddressedCalls network, Executor server) {
     calls = network;
     network.serve(MachineCalls.Service.EPOCHS, request -> handle(request, server));
   }
@@ -191,6 +204,11 @@ final class EpochSync {
   /** Thread-safe. */
   boolean isStopped() {
     return isStopped;
+  }
+
+  /** Returns why the latest approved shape could not start now, or an empty text. Thread-safe. */
+  String obstacle() {
+    return obstacle;
   }
 
   private CompletableFuture<byte[]> handle(byte[] bytes, Executor server) {
@@ -236,12 +254,12 @@ final class EpochSync {
         boolean isWoken = wakeUps.drainPermits() > 0;
         List<String> before = names;
         names = listQuietly();
-        boolean isMoving = !hasMoved && (epochs.next() != null || epochs.opened() == null);
+        boolean isMoving = !hasMoved && lacksItsEpoch();
         if (isWoken || isMoving || !names.equals(before) || System.nanoTime() - dueNanos >= 0) {
           round();
           dueNanos = System.nanoTime() + ROUND_NANOS;
         }
-        boolean isUrgent = isStopped || epochs.next() != null || epochs.opened() == null;
+        boolean isUrgent = isStopped || lacksItsEpoch();
         if (wakeUps.tryAcquire(
             isUrgent ? MOVING_TICK_MILLIS : TICK_MILLIS, TimeUnit.MILLISECONDS)) {
           wake();
@@ -250,6 +268,10 @@ final class EpochSync {
     } catch (InterruptedException | RuntimeException | Error failure) {
       onFailure.accept(failure);
     }
+  }
+
+  private boolean lacksItsEpoch() {
+    return epochs.next() != null || (epochs.opened() == null && !isWaiting);
   }
 
   private List<String> listQuietly() {
@@ -266,13 +288,15 @@ final class EpochSync {
     Map<Integer, Inventory> others = askOthers();
     MachineEpochs.Stored opened = epochs.opened();
     if (epochs.next() == null && (opened == null || opened.key() != null)) {
-      fetchEpoch(others, opened == null ? epochs.membership().newest().epoch() : epoch + 1);
+      fetchEpoch(others, opened == null && !isWaiting ? epoch : epoch + 1);
     }
-    if (epochs.next() == null && opened != null && opened.key() != null) {
+    if (epochs.next() == null && (isWaiting || (opened != null && opened.key() != null))) {
       Map<Integer, Inventory> peers = new TreeMap<>(others);
       peers.values().removeIf(each -> !each.isIn(epoch));
       peers.forEach((machine, theirs) -> attempt(machine, () -> fetchOffers(machine, theirs)));
-      attempt(self, () -> publish(peers));
+      attempt(self, this::announce);
+      attempt(self, () -> publish(others));
+      attempt(self, () -> obstacle = findObstacle(others));
       if (peers.values().stream().anyMatch(Inventory::isStopped)) {
         isStopped = true;
       }
@@ -289,7 +313,13 @@ final class EpochSync {
     List<Digest> held = new ArrayList<>();
     List<Digest> published = new ArrayList<>();
     for (Offer offer : epochs.next() == null ? offers.held() : List.<Offer>of()) {
-      held.add(offer.id());
+      addContacts(offer.shape().cluster());
+      attempt(
+          self,
+          () -> {
+            requireAllowed(offer.shape());
+            held.add(offer.id());
+          });
       if (offers.isPublished(offer)) {
         published.add(offer.id());
       }
@@ -301,24 +331,37 @@ final class EpochSync {
     }
   }
 
+  /** A machine whose settings refuse a shape would not start in that epoch. */
+  private void requireAllowed(Shape shape) throws IOException {
+    MachineConfig machine = epochs.machine();
+    try {
+      if (shape.cluster() != null && shape.includes(machine.self())) {
+        ShardCapacity.require(machine.authority(), shape.shards());
+        ClusterSection.requireCompatible(machine.authority(), shape.cluster().replicas());
+      }
+    } catch (OperatorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
   private Inventory inventoryOf(List<Digest> held, List<Digest> published) {
     MachineEpochs.Stored newest = epochs.newest();
     if (newest == null) {
-      return Inventory.EMPTY;
+      return new Inventory(null, false, false, held, List.of());
     }
     long stored = newest.committee().epoch();
     return stored == epoch
-        ? new Inventory(stored, newest.key() != null, isStopped, held, published)
-        : new Inventory(stored, newest.key() != null, false, List.of(), List.of());
+        ? new Inventory(stored, newest.isClusterMember(), isStopped, held, published)
+        : new Inventory(stored, newest.isClusterMember(), false, List.of(), List.of());
   }
 
   private Map<Integer, CompletableFuture<byte[]>> callOthers(Kind kind) {
     byte[] request = EpochRequest.of(kind).toBytes();
     Map<Integer, CompletableFuture<byte[]>> responses = new TreeMap<>();
-    for (int machine = 0; machine < machines.size(); machine++) {
-      if (machine != self) {
+    for (MachineAddress machine : contacts.values()) {
+      if (machine.id() != self) {
         responses.put(
-            machine,
+            machine.id(),
             Objects.requireNonNull(calls)
                 .call(machine, MachineCalls.Service.EPOCHS, request, INVENTORY_MILLIS));
       }
@@ -334,7 +377,7 @@ final class EpochSync {
               try {
                 answers.put(machine, Pieces.parse(waiter.await(response), Inventory::read));
               } catch (IOException e) {
-                LOG.trace("{} did not send its inventory", machines.get(machine), e);
+                LOG.trace("{} did not send its inventory", contact(machine), e);
               }
             });
     return answers;
@@ -360,7 +403,12 @@ final class EpochSync {
                   .anyMatch(
                       each -> each.isMember() && Objects.equals(each.epoch(), theirs.epoch()));
       if (epochs.next() == null && !isDisputed) {
-        attempt(machine, () -> transfer.fetchEpoch(peer(machine), epochMin));
+        attempt(
+            machine,
+            () ->
+                isWaiting |=
+                    !transfer.fetchEpoch(
+                        peer(machine), epochMin, shape -> addContacts(shape.cluster())));
       }
     }
   }
@@ -383,18 +431,22 @@ final class EpochSync {
     return request ->
         waiter.await(
             Objects.requireNonNull(calls)
-                .call(machine, MachineCalls.Service.EPOCHS, request.toBytes(), FETCH_MILLIS));
+                .call(
+                    contact(machine),
+                    MachineCalls.Service.EPOCHS,
+                    request.toBytes(),
+                    FETCH_MILLIS));
   }
 
   /** On the primary, commits the first offer of each plan that the machines have. */
-  private void publish(Map<Integer, Inventory> peers) throws IOException {
+  private void publish(Map<Integer, Inventory> others) throws IOException {
     ChangeStorage replicated = host.primaryFiles();
     if (replicated == null) {
       return;
     }
     for (Offer offer : offers.held()) {
       Approval committed = ApprovalFiles.find(replicated, offer.plan());
-      if (committed == null && isShared(offer, peers)) {
+      if (committed == null && isShared(offer, others)) {
         ApprovalFiles.save(replicated, offer.plan(), offer.approval());
         committed = offer.approval();
       }
@@ -404,19 +456,48 @@ final class EpochSync {
     }
   }
 
-  /** Requires every machine that answers, and a majority of each shard of the next epoch. */
-  private boolean isShared(Offer offer, Map<Integer, Inventory> peers) {
-    if (!peers.values().stream().allMatch(each -> each.held().contains(offer.id()))) {
-      return false;
+  /** Requires every machine that runs this epoch, and a majority of each shard of the next one. */
+  private boolean isShared(Offer offer, Map<Integer, Inventory> others) {
+    return inventory.held().contains(offer.id())
+        && others.values().stream()
+            .allMatch(each -> !each.isIn(epoch) || each.held().contains(offer.id()))
+        && missingMachines(offer, others).isEmpty();
+  }
+
+  /** Returns the names of the machines for whose lack a shard of the next epoch has no majority. */
+  private Set<String> missingMachines(Offer offer, Map<Integer, Inventory> others) {
+    ClusterFile cluster = offer.shape().clusterAfter(epochs.machine().cluster());
+    Placement next = cluster.placement(offer.shape().shards());
+    Set<String> missing = new TreeSet<>();
+    for (int shard = 0; shard < next.shards(); shard++) {
+      List<String> absent = new ArrayList<>();
+      for (int index : next.machinesOf(shard)) {
+        Machine machine = cluster.machines().get(index);
+        Inventory theirs = machine.id() == self ? inventory : others.get(machine.id());
+        if (theirs == null
+            || !(theirs.held().contains(offer.id()) || theirs.hasReached(epoch + 1))) {
+          absent.add(machine.name());
+        }
+      }
+      if (next.replicas() - absent.size() < next.majority()) {
+        missing.addAll(absent);
+      }
     }
-    Placement next = new Placement(machines.size(), offer.shards(), replicas);
-    return IntStream.range(0, offer.shards())
-        .allMatch(
-            shard ->
-                next.machinesOf(shard).stream()
-                        .filter(machine -> machine == self || peers.containsKey(machine))
-                        .count()
-                    >= next.majority());
+    return missing;
+  }
+
+  /** A machine can fail between an approval and its change. */
+  private String findObstacle(Map<Integer, Inventory> others) throws IOException {
+    for (Offer offer : offers.list()) {
+      if (offers.isPublished(offer)) {
+        Set<String> missing =
+            offer.shape().cluster() == null ? Set.of() : missingMachines(offer, others);
+        return missing.isEmpty()
+            ? ""
+            : "its next epoch needs machines that are not ready: " + String.join(", ", missing);
+      }
+    }
+    return "";
   }
 
   private void moveIfDue(Map<Integer, Inventory> others) {
@@ -448,7 +529,7 @@ final class EpochSync {
       if (!waiter.isClosed() && !problem.equals(problems.put(machine, problem))) {
         LOG.warn(
             "Cannot exchange the files of a committee change with {}, and will retry: {}",
-            machines.get(machine),
+            contact(machine).name(),
             problem);
       }
     }

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.cluster.change.EpochRequest.Kind;
-import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.member.ChangeFiles;
@@ -22,6 +22,7 @@ import io.meshpay.state.epoch.EpochState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Both sides of copying an offer or a stored epoch from one machine to another. It blocks. */
@@ -59,11 +60,10 @@ final class EpochTransfer {
         Pieces.parse(
             peer.call(new EpochRequest(Kind.OFFER, 0, 0, id)),
             in -> new KeyedOffer(Offer.read(in), EpochDescription.readText(in)));
-    if (!fetched.offer.id().equals(id)
-        || fetched.offer.plan().epoch() != epochs.membership().committee().epoch()) {
+    if (!fetched.offer.id().equals(id) || fetched.offer.plan().epoch() != offers.epoch()) {
       throw new IOException("the machine sent another approval than the requested one");
     }
-    offers.add(fetched.offer, fetched.keyDocument);
+    epochs.addUnlessMoved(offers, fetched.offer, fetched.keyDocument);
   }
 
   /** Describes the newest stored epoch to a machine that is leaving {@code callerEpoch}. */
@@ -76,14 +76,17 @@ final class EpochTransfer {
     long epoch = newest.committee().epoch();
     boolean isGenesis = epoch == directories.genesisEpoch();
     PublicKey key = newest.key();
+    Path files = epochs.filesOf(epoch);
     EpochDescription.Seat seat =
-        key == null
+        !newest.isClusterMember()
             ? null
             : new EpochDescription.Seat(
-                ClusterLayout.readShards(directories.folder(epoch)),
-                isGenesis ? "" : epochs.keys().document(key),
-                isGenesis ? 0 : Math.toIntExact(Files.size(directories.opening(epoch))),
-                isGenesis ? 0 : Math.toIntExact(Files.size(directories.state(epoch))));
+                epochs.shapeOf(newest),
+                isGenesis || key == null ? "" : epochs.keys().document(key),
+                isGenesis
+                    ? 0
+                    : Math.toIntExact(Files.size(files.resolve(EpochDirectories.OPENING))),
+                isGenesis ? 0 : Math.toIntExact(Files.size(files.resolve(EpochDirectories.STATE))));
     EpochEnd end =
         directories.isComplete(callerEpoch)
             ? EpochEnd.read(FileDisk.forInspection(directories.folder(callerEpoch)))
@@ -94,7 +97,7 @@ final class EpochTransfer {
   byte[] servePiece(EpochRequest request) throws IOException {
     String name =
         request.kind() == Kind.OPENING ? EpochDirectories.OPENING : EpochDirectories.STATE;
-    Path folder = epochs.directories().folder(request.epoch());
+    Path folder = epochs.filesOf(request.epoch());
     return ChangeFiles.read(FileDisk.forInspection(folder), name, request.offset(), PIECE_BYTES);
   }
 
@@ -102,8 +105,10 @@ final class EpochTransfer {
    * Fetches, verifies and stores a peer's newest epoch.
    *
    * @param epochMin the earliest epoch that this machine may open next
+   * @param onShape receives the epoch's shape, even if the epoch cannot be stored
+   * @return false if the peer's epoch is the one in which this machine was prepared, without it
    */
-  void fetchEpoch(Peer peer, long epochMin) throws IOException {
+  boolean fetchEpoch(Peer peer, long epochMin, Consumer<Shape> onShape) throws IOException {
     long leaving = epochs.membership().committee().epoch();
     EpochDescription description =
         Pieces.parse(
@@ -115,11 +120,18 @@ final class EpochTransfer {
         throw new IOException("the machine has retired, although the cluster is still a member");
       }
       epochs.retire(committee, description.end());
-    } else if (committee.epoch() == committee.genesisEpoch()) {
-      epochs.joinGenesis(committee, epochs.loadKey(committee), seat.shards());
+      return true;
+    }
+    onShape.accept(seat.shape());
+    if (committee.epoch() == offers.epoch() && !seat.shape().includes(epochs.machine().self())) {
+      return false;
+    }
+    if (committee.epoch() == committee.genesisEpoch()) {
+      epochs.joinGenesis(committee, epochs.loadKey(committee), seat.shape().shards());
     } else {
       fetchOpening(peer, committee, seat, description.end());
     }
+    return true;
   }
 
   private Committee verify(String committeeJson, long epochMin) throws IOException {
@@ -140,27 +152,36 @@ final class EpochTransfer {
       throws IOException {
     long epoch = committee.epoch();
     Offer chosen = offers.chosenBy(committee);
-    if (chosen != null && chosen.shards() != seat.shards()) {
+    if (chosen != null && !chosen.shape().isSameAs(seat.shape())) {
       throw new IOException(
-          "the machine has %d shards in epoch %d, but the approval says %d"
-              .formatted(seat.shards(), epoch, chosen.shards()));
+          "the machine has %s in epoch %d, but the approval has %s"
+              .formatted(seat.shape(), epoch, chosen.shape()));
+    }
+    boolean needsKey = seat.shape().includes(epochs.machine().self());
+    if (needsKey && seat.keyDocument().isEmpty() && epochs.keys().find(committee) == null) {
+      throw new IOException("the machine is removed, and no longer has the key of epoch " + epoch);
     }
     Opening opening;
     PublicKey key;
     try {
-      key = KeyDocument.publicKey(seat.keyDocument());
+      key =
+          needsKey && !seat.keyDocument().isEmpty()
+              ? KeyDocument.publicKey(seat.keyDocument())
+              : null;
       opening = Opening.parse(download(peer, Kind.OPENING, epoch, seat.openingBytes()));
     } catch (InvalidChangeException | KeyDocumentException e) {
       throw new IOException(e.getMessage(), e);
     }
     EpochState state = EpochState.parse(download(peer, Kind.STATE, epoch, seat.stateBytes()));
-    if (committee.indexOf(key) < 0
+    if ((key != null && committee.indexOf(key) < 0)
         || !opening.digest().equals(committee.genesisDigest())
         || !state.hash().equals(opening.stateHash())) {
       throw new IOException("the machine's key, opening or state is not of epoch " + epoch);
     }
-    epochs.keys().addNext(epoch - 1, key, seat.keyDocument());
-    epochs.install(committee, seat.shards(), opening, state, end);
+    if (key != null) {
+      epochs.keys().addNext(epoch - 1, key, seat.keyDocument());
+    }
+    epochs.install(committee, seat.shape(), opening, state, end);
   }
 
   private static byte[] download(Peer peer, Kind kind, long epoch, int length) throws IOException {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch the newest epoch that it has stored, or null if it waits for its first
  * @param isMember whether the cluster is a member of that epoch
  * @param isStopped whether a change is known to have stopped that epoch
- * @param held the ids of that epoch's offers whose keys it can read
+ * @param held the ids of the offers whose keys it can read, and whose shapes its settings allow
  * @param published those of them that the primary has published
  */
 record Inventory(
@@ -21,7 +21,6 @@ record Inventory(
     boolean isStopped,
     List<Digest> held,
     List<Digest> published) {
-  static final Inventory EMPTY = new Inventory(null, false, false, List.of(), List.of());
 
   boolean isIn(long wanted) {
     return epoch != null && epoch == wanted;

@@ -5,7 +5,10 @@ import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
+import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.MachineConfig;
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.cluster.shard.Shards;
 import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.core.change.member.EpochEnd;
@@ -14,6 +17,7 @@ import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.PublicKey;
@@ -25,17 +29,24 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores epochs on one machine. The steps are those of {@link EpochStore}, preceded by the shard
- * count and the end of the previous epoch, so the committee file remains the commit point. It
- * stores at most one epoch, because the machine then reopens. Thread-safe.
+ * Stores epochs on one machine. The steps are those of {@link EpochStore}, preceded by the shape
+ * and the end of the previous epoch, so the committee file remains the commit point. It stores at
+ * most one epoch, because the machine then reopens. Thread-safe.
  */
 final class MachineEpochs {
   /**
    * An epoch that is stored here.
    *
-   * @param key null if the cluster is not a member
+   * @param key null if the cluster is not a member, or this machine is removed
+   * @param isRemoved whether the cluster continues without this machine
    */
-  record Stored(Committee committee, @Nullable PublicKey key) {}
+  record Stored(Committee committee, @Nullable PublicKey key, boolean isRemoved) {
+    boolean isClusterMember() {
+      return key != null || isRemoved;
+    }
+  }
+
+  private final MachineConfig machine;
 
   private final AuthorityConfig config;
   private final Membership membership;
@@ -47,14 +58,14 @@ final class MachineEpochs {
   private volatile @Nullable Stored next;
 
   /**
-   * @param config the configuration with the root data directory
    * @param lifecycle null if the machine runs no replicas
    */
   MachineEpochs(
-      AuthorityConfig config, Membership membership, KeyRing keys, @Nullable Lifecycle lifecycle)
+      MachineConfig machine, Membership membership, KeyRing keys, @Nullable Lifecycle lifecycle)
       throws IOException {
     this.lifecycle = lifecycle;
-    this.config = config;
+    this.machine = machine;
+    config = machine.authority();
     this.membership = membership;
     this.keys = keys;
     directories = membership.directories(config);
@@ -75,7 +86,17 @@ final class MachineEpochs {
           case RETIRED -> hasRetired(directories, committee);
           case STANDBY -> false;
         };
-    return isStored ? new Stored(committee, membership.key()) : null;
+    if (!isStored) {
+      return null;
+    }
+    for (Committee each : committee.chain().committees()) {
+      if (membership.role() == Membership.Role.RETIRED
+          && ClusterLayout.hasShards(ClusterLayout.removed(directories.folder(each.epoch())))) {
+        // It knows nothing about the cluster in later epochs, whatever its committee file says.
+        return new Stored(each, null, true);
+      }
+    }
+    return new Stored(committee, membership.key(), false);
   }
 
   private static boolean hasRetired(EpochDirectories directories, Committee newest) {
@@ -86,6 +107,10 @@ final class MachineEpochs {
                 epoch != newest.genesisEpoch()
                     && Files.exists(directories.committee(epoch))
                     && !Files.exists(directories.opening(epoch)));
+  }
+
+  MachineConfig machine() {
+    return machine;
   }
 
   Membership membership() {
@@ -120,35 +145,80 @@ final class MachineEpochs {
     return later != null ? later : opened;
   }
 
+  /** Stores a fetched offer, unless it would bring back a key that a removal has just erased. */
+  synchronized void addUnlessMoved(OfferStore offers, Offer offer, String keyDocument)
+      throws IOException {
+    if (next == null) {
+      offers.add(offer, keyDocument);
+    }
+  }
+
   /** Stores the shard count of the genesis epoch, which has no opening. */
   synchronized void joinGenesis(Committee genesis, PublicKey key, int shards) throws IOException {
     if (next == null) {
       ClusterLayout.writeShards(directories.folder(genesis.epoch()), shards);
-      next = new Stored(genesis, key);
+      next = new Stored(genesis, key, false);
     }
   }
 
   /**
-   * Stores an epoch of which the cluster is a member. Its key must be in the key ring.
+   * Stores an epoch of which the cluster is a member. Its key must be in the key ring, unless the
+   * epoch removes this machine.
    *
    * @param end null unless the cluster has the whole history of the epoch that this machine leaves
    */
   synchronized void install(
-      Committee committee, int shards, Opening opening, EpochState state, @Nullable EpochEnd end)
+      Committee sealed, Shape shape, Opening opening, EpochState state, @Nullable EpochEnd end)
       throws IOException {
     if (next != null) {
+      return;
+    }
+    Committee committee = listMachines(sealed, shape);
+    if (!shape.includes(machine.self())) {
+      remove(committee, shape, opening, state, end);
       return;
     }
     PublicKey key = loadKey(committee);
     OpeningBlobs.save(changeFiles, committee, opening, state);
     endEpoch(end);
-    ClusterLayout.writeShards(directories.folder(committee.epoch()), shards);
+    ClusterLayout.writeShape(directories.folder(committee.epoch()), shape);
     if (lifecycle == null) {
       directories.install(committee, opening, state);
     } else {
       lifecycle.switchEpoch(committee, opening, state);
     }
-    next = new Stored(committee, key);
+    next = new Stored(committee, key, false);
+  }
+
+  /** Lists the epoch's machines in the committee, but keeps an edited list that still applies. */
+  private Committee listMachines(Committee committee, Shape shape) {
+    ClusterFile cluster = shape.clusterAfter(machine.cluster());
+    int index =
+        committee.members().stream().map(AuthorityMember::name).toList().indexOf(config.name());
+    boolean isKept =
+        index < 0
+            || (cluster.layout().equals(machine.cluster().layout())
+                && committee.machines(index).size() == cluster.machines().size());
+    return isKept ? committee : committee.withMachines(index, cluster.clients());
+  }
+
+  /**
+   * Stores an epoch that has removed this machine. It keeps what the epoch's machines need apart
+   * from the key, because all machines that have it may be removed.
+   */
+  private void remove(
+      Committee committee, Shape shape, Opening opening, EpochState state, @Nullable EpochEnd end)
+      throws IOException {
+    Path kept = ClusterLayout.removed(directories.folder(committee.epoch()));
+    ClusterLayout.writeShape(kept, shape);
+    DataDirectory.DISK.replace(kept.resolve(EpochDirectories.STATE), state.bytes());
+    DataDirectory.DISK.replace(kept.resolve(EpochDirectories.OPENING), opening.toBytes());
+    // With the next key, the machine would take itself for a member that waits for that epoch.
+    PublicKey current = keys.configuredKey();
+    keys.keepOnly(
+        current == null || committee.indexOf(current) >= 0 ? null : current, committee.epoch());
+    leave(committee, end);
+    next = new Stored(committee, null, true);
   }
 
   /** Returns the cluster's key in a committee, after checking that this machine can read it. */
@@ -181,13 +251,31 @@ final class MachineEpochs {
           ClusterLayout.files(directories.folder(opened.committee.epoch()), Shards.PRIMARY);
       OpeningBlobs.copy(FileDisk.forInspection(replicated), changeFiles, committee);
     }
+    leave(committee, end);
+    next = new Stored(committee, null, false);
+  }
+
+  private void leave(Committee committee, @Nullable EpochEnd end) throws IOException {
     endEpoch(end);
     if (lifecycle == null) {
       directories.install(committee);
     } else {
       lifecycle.retire(committee);
     }
-    next = new Stored(committee, null);
+  }
+
+  /** Returns the directory with the shape, the opening and the state of a stored epoch. */
+  Path filesOf(long epoch) {
+    Path kept = ClusterLayout.removed(directories.folder(epoch));
+    return ClusterLayout.hasShards(kept) ? kept : directories.folder(epoch);
+  }
+
+  /** Returns the shape of a stored epoch of which the cluster is a member. */
+  Shape shapeOf(Stored stored) throws OperatorException, IOException {
+    Path folder = filesOf(stored.committee.epoch());
+    return stored.equals(opened) && !stored.isRemoved
+        ? machine.shape(folder)
+        : ClusterLayout.readShape(folder);
   }
 
   private void endEpoch(@Nullable EpochEnd end) throws IOException {

@@ -1,25 +1,23 @@
 package io.meshpay.cluster.change;
 
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.plan.Approval;
 import io.meshpay.core.change.plan.ChangePlan;
-import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 
 /**
- * An approval that one machine has signed, with the shard count for the next epoch. The primary
- * publishes it to the coordinator once the machines have it.
+ * An approval that one machine has signed, with the shape of the next epoch. The primary publishes
+ * it to the coordinator once the machines have it.
  *
  * <p>Every offer has a next key of its own, and is written once, before that key is stored
  * anywhere. The sealed committee names exactly one key of this member. All machines therefore
- * derive the same shard count from it, even if operators approved on several machines at once.
+ * derive the same shape from it, even if operators approved on several machines at once.
  */
-record Offer(ChangePlan plan, Approval approval, int shards) {
+record Offer(ChangePlan plan, Approval approval, Shape shape) {
   Offer {
-    FieldReader.require(
-        shards >= 1 && shards <= ShardMap.SHARDS_MAX, "the shard count is out of range");
     FieldReader.require(approval.plan().equals(plan.id()), "the approval is of another plan");
   }
 
@@ -30,12 +28,12 @@ record Offer(ChangePlan plan, Approval approval, int shards) {
   }
 
   static Offer read(FieldReader in) {
-    return new Offer(ChangePlan.read(in), Approval.read(in), in.u8());
+    return new Offer(ChangePlan.read(in), Approval.read(in), Shape.read(in));
   }
 
   FieldWriter write(FieldWriter out) {
     plan.write(out);
     approval.write(out);
-    return out.u8(shards);
+    return shape.write(out);
   }
 }

@@ -1,6 +1,7 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.config.KeyRing;
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.member.ApprovalFiles;
 import io.meshpay.core.change.member.ChangeFiles;
@@ -40,6 +41,11 @@ final class OfferStore {
     this.files = files;
     this.keys = keys;
     this.epoch = epoch;
+  }
+
+  /** Returns the epoch that the offers end. */
+  long epoch() {
+    return epoch;
   }
 
   /** Returns the readable offers, with or without their keys, highest serial first. */
@@ -125,7 +131,7 @@ final class OfferStore {
    */
   synchronized void adoptApprovals() throws IOException {
     for (ApprovalFiles.Approved each : ApprovalFiles.list(files, epoch)) {
-      Offer single = new Offer(each.plan(), each.approval(), 1);
+      Offer single = new Offer(each.plan(), each.approval(), new Shape(1, null));
       if (!files.exists(nameOf(single))) {
         save(single);
       }

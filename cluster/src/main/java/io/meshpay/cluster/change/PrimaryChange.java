@@ -186,7 +186,7 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
             "its shard %d has no leader; see \"meshpay cluster status\"".formatted(shard));
       }
     }
-    return health;
+    return sync.obstacle().isEmpty() ? health : health.withObstacle(sync.obstacle());
   }
 
   @Override
@@ -219,10 +219,10 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
     Offer offer = sync.offers().chosenBy(next);
     if (offer == null) {
       throw new IOException(
-          "this machine lacks the approval with the next key and the shard count; start the"
+          "this machine lacks the approval with the next key and the cluster's shape; start the"
               + " cluster's other machines");
     }
-    sync.epochs().install(next, offer.shards(), opening, state, end(isHistoryComplete));
+    sync.epochs().install(next, offer.shape(), opening, state, end(isHistoryComplete));
     sync.wake();
   }
 

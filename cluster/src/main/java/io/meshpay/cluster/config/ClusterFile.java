@@ -17,8 +17,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of {@code cluster.toml}, of which every machine has a copy. The shard count is
- * stored with each epoch's data; see {@link ClusterLayout#readShards}.
+ * The contents of {@code cluster.toml}, of which every machine has a copy. The machines and the
+ * replica count can change with the epoch, like the shard count; see {@link Shape}.
  *
  * @param id distinguishes this cluster from any other, even of the same member
  * @param member the authority's name in the committee file
@@ -53,11 +53,15 @@ public record ClusterFile(
               .formatted(replicas, MACHINES_MAX, machines.size()));
     }
     Set<String> names = new HashSet<>();
+    Set<Integer> ids = new HashSet<>();
     Set<Endpoint> addresses = new HashSet<>();
     for (Machine machine : machines) {
       requireValidName(machine.name());
       if (!names.add(machine.name())) {
         throw new IllegalArgumentException("two machines are named " + machine.name());
+      }
+      if (!ids.add(machine.id())) {
+        throw new IllegalArgumentException("two machines have the id " + machine.id());
       }
       for (Endpoint address : List.of(machine.client(), machine.raft(), machine.internal())) {
         if (address.isAnywhere()) {
@@ -105,21 +109,46 @@ public record ClusterFile(
     return indexOf(MachineIdentity.machineOf(peerId));
   }
 
+  /** Returns whether this file lists the machine with an id. */
+  public boolean lists(int machineId) {
+    return machines.stream().anyMatch(each -> each.id() == machineId);
+  }
+
+  /** Returns the file of the same cluster with other machines. */
+  public ClusterFile with(List<Machine> nextMachines, int nextReplicas) {
+    return new ClusterFile(id, member, nextReplicas, electionTimeoutMillis, nextMachines);
+  }
+
   /** Returns the machines' addresses on the machine network. */
   public List<MachineAddress> addresses() {
-    return machines.stream().map(each -> new MachineAddress(each.name(), each.internal())).toList();
+    return machines.stream().map(Machine::address).toList();
+  }
+
+  /** Returns the machines' addresses for clients, as a committee file lists them. */
+  public List<Endpoint> clients() {
+    return machines.stream().map(Machine::client).toList();
   }
 
   /**
-   * Returns what a machine or a command declares on the machine network. It omits addresses and the
-   * timeout, which you can change one machine at a time.
+   * Describes what is fixed for an epoch. It omits addresses and the timeout, which you can change
+   * one machine at a time.
+   */
+  public String layout() {
+    List<String> names = new ArrayList<>();
+    for (Machine machine : machines) {
+      names.add(machine.name() + (machine.id() == names.size() ? "" : "#" + machine.id()));
+    }
+    return "machines %s; replicas %d".formatted(String.join(",", names), replicas);
+  }
+
+  /**
+   * Returns what a machine or a command declares on the machine network.
    *
    * @param machine a machine's index, or {@link Handshake#COMMAND}
    */
   public Handshake handshake(int machine, Handshake.@Nullable Epoch epoch) {
-    String names = String.join(",", machines.stream().map(Machine::name).toList());
-    String layout = "machines %s; replicas %d".formatted(names, replicas);
-    return new Handshake(id.toString(), layout, machine, epoch);
+    int machineId = machine == Handshake.COMMAND ? machine : machines.get(machine).id();
+    return new Handshake(id.toString(), layout(), machine, machineId, epoch);
   }
 
   public static ClusterFile read(Path file) throws OperatorException {
@@ -147,6 +176,7 @@ public record ClusterFile(
     for (TomlTable each : table.sections("machine")) {
       machines.add(
           new Machine(
+              (int) each.number("id", 0, Integer.MAX_VALUE, (long) machines.size()),
               each.text("name", ClusterSection.MACHINE_NAME_FORM, ClusterSection.MACHINE_NAME),
               endpoint(each, "client"),
               endpoint(each, "raft"),
@@ -180,7 +210,7 @@ public record ClusterFile(
         new StringBuilder(
             """
             # The machines of one MeshPay authority. Keep this file the same on all of them.
-            # Never change the id, the member, the replicas, or the machines' names and order.
+            # Never edit the ids, the member, the replicas, or the machines' names and order.
 
             id = "%s"
             member = %s
@@ -188,7 +218,8 @@ public record ClusterFile(
             electionTimeoutMillis = %d   # a follower waits 1 to 2 times this for its leader
             """
                 .formatted(id, TomlText.quoted(member), replicas, electionTimeoutMillis));
-    for (Machine machine : machines) {
+    for (int index = 0; index < machines.size(); index++) {
+      Machine machine = machines.get(index);
       toml.append(
           """
 
@@ -199,6 +230,10 @@ public record ClusterFile(
           internal = "%s"   # forwarded requests, credits and commands, TLS
           """
               .formatted(machine.name(), machine.client(), machine.raft(), machine.internal()));
+      // Release 1.2.0 refuses the key, which only a change of machines makes necessary.
+      if (machine.id() != index) {
+        toml.append("id = ").append(machine.id()).append('\n');
+      }
     }
     return toml.toString();
   }

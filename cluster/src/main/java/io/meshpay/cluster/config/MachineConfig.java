@@ -2,8 +2,11 @@ package io.meshpay.cluster.config;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +17,8 @@ import java.util.stream.Collectors;
 /**
  * A machine's configuration and its cluster file, checked against each other.
  *
+ * @param cluster the configured cluster file, unless the machine has stored an epoch with other
+ *     machines
  * @param index this machine's index in the cluster file
  */
 public record MachineConfig(
@@ -31,7 +36,7 @@ public record MachineConfig(
                   + " machine directories that `meshpay cluster create` writes")
               .formatted(authority.name()));
     }
-    ClusterFile cluster = ClusterFile.read(section.file());
+    ClusterFile cluster = current(ClusterFile.read(section.file()), authority.data());
     if (!cluster.member().equals(authority.name())) {
       throw OperatorException.configuration(
           "cluster file %s belongs to %s, not to %s. Copy the file from another machine of %s"
@@ -50,6 +55,40 @@ public record MachineConfig(
     }
     ClusterSection.requireCompatible(authority, cluster.replicas());
     return new MachineConfig(authority, section, cluster, index);
+  }
+
+  /** With the same layout, the configured file takes precedence, because operators edit it. */
+  private static ClusterFile current(ClusterFile configured, Path data) throws OperatorException {
+    try {
+      for (Path folder : EpochDirectories.laterFolders(DataDirectory.DISK, data).reversed()) {
+        ClusterFile stored =
+            Files.exists(folder.resolve(EpochDirectories.COMMITTEE))
+                ? ClusterLayout.readCluster(folder)
+                : null;
+        if (stored != null) {
+          // Data of another cluster is reported with the machine's identity.
+          boolean isOutdated =
+              stored.id().equals(configured.id()) && !stored.layout().equals(configured.layout());
+          return isOutdated ? stored : configured;
+        }
+      }
+      return configured;
+    } catch (IOException e) {
+      throw DataDirectory.unusable(e);
+    }
+  }
+
+  /** Writes the current machines to the configured cluster file, if it lists others. */
+  public void updateClusterFile() throws OperatorException, IOException {
+    if (!ClusterFile.read(section.file()).equals(cluster)) {
+      DurableFiles.replace(section.file(), cluster.toToml());
+    }
+  }
+
+  /** Returns the shape of the epoch in which this machine runs, with the configured addresses. */
+  public Shape shape(Path epochFolder) throws OperatorException, IOException {
+    Shape stored = ClusterLayout.readShape(epochFolder);
+    return stored.cluster() == null ? stored : new Shape(stored.shards(), cluster);
   }
 
   /** Returns this machine's entry in the cluster file. */
@@ -112,6 +151,12 @@ public record MachineConfig(
           ("data directory %s belongs to %s, not to %s, and a replica must not be copied."
                   + " If the setting cluster.machine is wrong, correct it. Otherwise, %s")
               .formatted(data, identity.machine(), section.machine(), advice));
+    }
+    if (identity.addedId() != MachineIdentity.addedIdOf(self())) {
+      throw OperatorException.configuration(
+          ("data directory %s is of another machine named %s than the one in %s. Use the directory"
+                  + " that the latest `meshpay cluster add` wrote for it, or %s")
+              .formatted(data, section.machine(), section.file(), advice));
     }
     return identity;
   }

@@ -15,24 +15,30 @@ import java.util.regex.Pattern;
  * it has stored, so empty or older data must not run under an existing peer id. The other machines
  * remember the incarnation and the number of runs, and so recognise a copy.
  *
+ * @param addedId the {@link Machine#id} of a machine that was added to its cluster; otherwise 0
  * @param incarnation 16 random hexadecimal digits for a replacement; empty for a machine that
- *     {@code cluster create} wrote
+ *     {@code cluster create} or {@code cluster add} wrote
  * @param joinEpoch the epoch whose existing groups a replacement joins; otherwise -1
  */
-public record MachineIdentity(UUID clusterId, String machine, String incarnation, long joinEpoch) {
+public record MachineIdentity(
+    UUID clusterId, String machine, int addedId, String incarnation, long joinEpoch) {
   private static final String INCARNATION = "[0-9a-f]{16}";
   private static final Pattern SUFFIX = Pattern.compile("-" + INCARNATION + "$");
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Returns the identity of one of a new cluster's machines. */
-  public static MachineIdentity founder(UUID clusterId, String machine) {
-    return new MachineIdentity(clusterId, machine, "", -1);
+  /** Returns the identity of a new machine, which founds the groups of its epochs. */
+  public static MachineIdentity founder(UUID clusterId, Machine machine) {
+    return new MachineIdentity(clusterId, machine.name(), addedIdOf(machine), "", -1);
+  }
+
+  static int addedIdOf(Machine machine) {
+    return machine.isAdded() ? machine.id() : 0;
   }
 
   /** Returns a new identity for an empty machine that joins the groups of a running epoch. */
-  public static MachineIdentity replacement(UUID clusterId, String machine, long epoch) {
+  public static MachineIdentity replacement(UUID clusterId, Machine machine, long epoch) {
     String incarnation = HexFormat.of().toHexDigits(RANDOM.nextLong());
-    return new MachineIdentity(clusterId, machine, incarnation, epoch);
+    return new MachineIdentity(clusterId, machine.name(), addedIdOf(machine), incarnation, epoch);
   }
 
   /** Returns whether the machine is among the initial peers of an epoch's groups. */
@@ -51,7 +57,7 @@ public record MachineIdentity(UUID clusterId, String machine, String incarnation
   }
 
   public MachineIdentity withJoinEpoch(long epoch) {
-    return new MachineIdentity(clusterId, machine, incarnation, epoch);
+    return new MachineIdentity(clusterId, machine, addedId, incarnation, epoch);
   }
 
   public static MachineIdentity read(Path file) throws OperatorException, IOException {
@@ -60,6 +66,7 @@ public record MachineIdentity(UUID clusterId, String machine, String incarnation
         new MachineIdentity(
             ClusterFile.id(table, "cluster"),
             table.text("machine", "a name", ".+"),
+            (int) table.number("id", 0, Integer.MAX_VALUE, 0L),
             table.text("incarnation", "empty or 16 hexadecimal digits", "(" + INCARNATION + ")?"),
             table.number("joinEpoch", -1, Long.MAX_VALUE, null));
     if (identity.incarnation.isEmpty() != (identity.joinEpoch < 0)) {
@@ -80,6 +87,7 @@ public record MachineIdentity(UUID clusterId, String machine, String incarnation
         incarnation = "%s"
         joinEpoch = %d
         """
-            .formatted(clusterId, machine, incarnation, joinEpoch));
+                .formatted(clusterId, machine, incarnation, joinEpoch)
+            + (addedId == 0 ? "" : "id = " + addedId + "\n"));
   }
 }

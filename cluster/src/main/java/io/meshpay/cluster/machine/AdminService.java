@@ -22,8 +22,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,9 @@ final class AdminService implements MachineCalls.Handler {
   private final PeerMonitor peers;
   private final FormatGate formats;
 
+  /** The shards that an operator has moved off this machine, which it therefore does not claim. */
+  private final Set<Integer> released = ConcurrentHashMap.newKeySet();
+
   AdminService(ClusterFile cluster, MachineShards shards, PeerMonitor peers, FormatGate formats) {
     this.cluster = cluster;
     this.shards = shards;
@@ -53,7 +58,7 @@ final class AdminService implements MachineCalls.Handler {
     try {
       done =
           switch (AdminRequest.parse(request)) {
-            case Handover handover -> handOver(handover);
+            case Handover handover -> release(handover);
             case Join join -> swapIn(join);
             case AdminRequest.CheckFormat(int level) -> confirm(FormatLevel.LATEST, "reads", level);
             case AdminRequest.CheckFinalized(int level) ->
@@ -86,6 +91,32 @@ final class AdminService implements MachineCalls.Handler {
             throw new CompletionException(e);
           }
         });
+  }
+
+  /** Handing all shards over precedes maintenance, so the machine then claims none. */
+  private CompletableFuture<String> release(Handover request) {
+    List<Integer> concerned =
+        shards.replicas().stream()
+            .map(Replica::shard)
+            .filter(shard -> request.shard() == Handover.ALL_SHARDS || shard == request.shard())
+            .toList();
+    return handOver(request)
+        .thenApply(
+            text -> {
+              if (request.target() != shards.self()) {
+                released.addAll(concerned);
+              }
+              return text;
+            });
+  }
+
+  boolean hasReleased(int shard) {
+    return released.contains(shard);
+  }
+
+  /** Ends the effect of an operator's handover, once this machine leads the shard again. */
+  void onLeading(int shard) {
+    released.remove(shard);
   }
 
   /** Hands leaderships over, based on a fresh status of the other machines. */

@@ -125,7 +125,8 @@ final class ClusterAssembly extends Assembly {
     ShardMap map = ShardMap.of(committee, storage.placement().shards());
     boolean isFirstStart = storage.isFirstStart();
     long writtenMicros = storage.writtenMicros();
-    RunLog runs = RunLog.read(context.config().data(), self, storage.identity().incarnation());
+    RunLog runs =
+        RunLog.read(context.config().data(), machine.self().id(), storage.identity().incarnation());
 
     Base base = openBase(committee, files.index(), files.key().publicKey());
     MeshVertx mesh = base.mesh();
@@ -192,8 +193,7 @@ final class ClusterAssembly extends Assembly {
     AdminService admin = new AdminService(machine.cluster(), shards, peers, context.formats());
     TransferService transfer = new TransferService(config.name() + "-transfer", shards::replica);
     steps.add("copies", _ -> transfer.close());
-    calls.serve(
-        Service.STATUS, PeerMonitor.handler(runs, names.size(), () -> status(storage, shards)));
+    calls.serve(Service.STATUS, PeerMonitor.handler(runs, () -> status(storage, shards)));
     calls.serve(Service.ADMIN, admin);
     calls.serve(Service.TRANSFER, transfer);
     calls.serve(Service.STATISTICS, ledger);
@@ -230,7 +230,7 @@ final class ClusterAssembly extends Assembly {
                 shards,
                 new Admission(names, self, storage.placement(), peers::report),
                 consistency,
-                new LeaderPlacement(shards, calls, storage.peerId(), isFirstStart),
+                new LeaderPlacement(shards, calls, admin, storage.peerId(), isFirstStart),
                 new MachineHealth(
                     shards,
                     config.name(),
@@ -256,6 +256,15 @@ final class ClusterAssembly extends Assembly {
     steps.add("key", _ -> lifecycle.close());
     storage.check();
     EpochStore.finish(context.config(), membership, context.keys());
+    try {
+      machine.updateClusterFile();
+    } catch (IOException e) {
+      LOG.warn(
+          "cannot update {}, so the cluster file in {} applies instead: {}",
+          machine.section().file(),
+          storage.config().data(),
+          FailureText.describe(e));
+    }
     renewDataIdOnStop(lifecycle);
     return storage;
   }

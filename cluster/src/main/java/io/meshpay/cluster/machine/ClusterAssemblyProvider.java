@@ -43,15 +43,14 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
     RunLog runs = readRuns(machine, identity);
     return new IdleAssembly(
         context,
+        machine,
         membership,
         (vertx, services) -> {
           MachineNetwork network = ports.network(vertx, null);
           network.serve(
               Service.STATUS,
-              PeerMonitor.handler(
-                  runs,
-                  machine.cluster().machines().size(),
-                  () -> idleStatus(context, membership, identity)));
+              PeerMonitor.handler(runs, () -> idleStatus(context, membership, identity)));
+
           services.accept(network);
           ports.listen(network);
         });
@@ -60,7 +59,7 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
   private static RunLog readRuns(MachineConfig machine, MachineIdentity identity)
       throws OperatorException {
     try {
-      return RunLog.read(machine.authority().data(), machine.index(), identity.incarnation());
+      return RunLog.read(machine.authority().data(), machine.self().id(), identity.incarnation());
     } catch (IOException e) {
       throw DataDirectory.unusable(e);
     }

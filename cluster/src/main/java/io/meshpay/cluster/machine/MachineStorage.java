@@ -81,7 +81,7 @@ final class MachineStorage {
     boolean isJoining = !stored.incarnation().isEmpty() && !Files.exists(data.resolve(JOINED));
     long epoch = files.committee().epoch();
     identity = isJoining ? stored.withJoinEpoch(Math.max(epoch, stored.joinEpoch())) : stored;
-    placement = machine.cluster().placement(ClusterLayout.readShards(config.data()));
+    placement = machine.cluster().placement(ClusterLayout.readShape(config.data()).shards());
     replicas =
         placement.shardsOf(machine.index()).stream()
             .map(shard -> new ReplicaDirectory(config.data(), shard))

@@ -95,6 +95,9 @@ final class MachineSupervisor {
       parts.shards().replicas().forEach(Replica::admit);
     }
     parts.placement().step(nowNanos);
+    if (waitReason == null) {
+      waitReason = parts.placement().joinFailure();
+    }
     Current state = parts.health().evaluate(waitReason, nowNanos, parts.placement().isClaiming());
     if (parts.health().hasStarted() && !hasJoined) {
       markJoined();

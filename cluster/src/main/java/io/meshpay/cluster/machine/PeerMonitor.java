@@ -63,7 +63,7 @@ final class PeerMonitor {
   }
 
   /** Returns the handler of the STATUS service. */
-  static MachineCalls.Handler handler(RunLog runs, int machines, Supplier<MachineStatus> status) {
+  static MachineCalls.Handler handler(RunLog runs, Supplier<MachineStatus> status) {
     return request -> {
       byte[] own = status.get().toBytes();
       if (request.length == 0) {
@@ -71,9 +71,7 @@ final class PeerMonitor {
       }
       try {
         RunClaim claim = RunClaim.parse(request);
-        if (claim.machine() >= machines) {
-          throw new InvalidChangeException("the cluster has no machine named " + claim.machine());
-        }
+
         return CompletableFuture.completedFuture(
             ByteBuffer.allocate(PREFIX_BYTES + own.length)
                 .put((byte) runs.judge(claim).ordinal())

@@ -37,7 +37,7 @@ import java.util.zip.CRC32C;
 final class RunLog {
   static final String FILE = "runs";
   private static final String NUMBER = "[0-9]{1,18}";
-  private static final String MACHINE = "[0-9]{1,2} #[0-9a-f]{0,16}";
+  private static final String MACHINE = "[0-9]{1,10} #[0-9a-f]{0,16}";
 
   /** Bounds the file. A machine's first incarnation is always recognised, because it is empty. */
   private static final int REPLACED_MAX = 256;
@@ -90,7 +90,8 @@ final class RunLog {
       count = Long.parseLong(words[1]);
     } else if (line.matches("generation " + NUMBER)) {
       generation = Long.parseLong(words[1]);
-    } else if (line.matches("heard " + MACHINE + "( " + NUMBER + "){3}")) {
+    } else if (line.matches("heard " + MACHINE + "( " + NUMBER + "){3}")
+        && Long.parseLong(words[1]) <= Integer.MAX_VALUE) {
       heard.put(
           Integer.valueOf(words[1]),
           new Heard(

@@ -22,7 +22,7 @@ final class Dialer implements MachineConnection.Owner {
     void onFailure(Kind kind, String reason);
   }
 
-  private final int machine;
+  private final MachineAddress machine;
   private final Hello local;
   private final Supplier<Future<NetSocket>> connect;
   private final BiConsumer<NetSocket, Dialer> open;
@@ -34,7 +34,7 @@ final class Dialer implements MachineConnection.Owner {
    * @param open starts a {@link MachineConnection} that this dialer owns
    */
   Dialer(
-      int machine,
+      MachineAddress machine,
       Hello local,
       Supplier<Future<NetSocket>> connect,
       BiConsumer<NetSocket, Dialer> open,
@@ -75,11 +75,11 @@ final class Dialer implements MachineConnection.Owner {
     if (mismatch != null) {
       throw new ProtocolException(mismatch);
     }
-    if (remote.handshake().machine() != machine) {
+    if (remote.handshake().machineId() != machine.id()) {
       throw new ProtocolException(
-          ("it runs as machine number %d of the cluster file, not as number %d; check the"
-                  + " addresses in that file and the machine's name")
-              .formatted(remote.handshake().machine() + 1, machine + 1));
+          ("it runs as machine number %d of its cluster file, and is not this %s; check the"
+                  + " addresses in the cluster file, and which directory was started there")
+              .formatted(remote.handshake().machine() + 1, machine.name()));
     }
     opened.useFor(local.lane());
     return user.onConnected(opened, remote.handshake());

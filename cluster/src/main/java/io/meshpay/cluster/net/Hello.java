@@ -4,13 +4,16 @@ import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.core.change.codec.FieldWriter;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
  * The first message in each direction. Its first two bytes are the range of protocol versions that
  * the sender supports, and keep that meaning in all versions. Two sides can communicate if their
  * ranges overlap, so a release that adds a version keeps the previous one for rolling upgrades. It
- * adds its fields to the extension at the end, which older releases skip.
+ * adds its fields to the extension at the end, which older releases skip. The extension begins with
+ * the machine's id, unless that equals its index.
  *
  * @param lane the purpose of the connection, which the connecting side chooses
  */
@@ -39,7 +42,10 @@ record Hello(int versionMin, int versionMax, Lane lane, Handshake handshake) {
         .optional(
             handshake.epoch(),
             (epoch, out) -> out.i64(epoch.number()).i32(epoch.shards()).fixed(epoch.memberKey()))
-        .bytes(new byte[0])
+        .bytes(
+            handshake.machineId() == handshake.machine()
+                ? new byte[0]
+                : new FieldWriter().i32(handshake.machineId()).toBytes())
         .toBytes();
   }
 
@@ -66,14 +72,14 @@ record Hello(int versionMin, int versionMax, Lane lane, Handshake handshake) {
     int min = in.u8();
     int max = in.u8();
     Lane lane = in.oneOf(Lane.values());
-    Handshake handshake =
-        new Handshake(
-            text(in),
-            text(in),
-            in.i32() + Handshake.COMMAND,
-            in.optional(epoch -> new Handshake.Epoch(epoch.i64(), epoch.i32(), epoch.key())));
-    var _ = in.bytes();
-    return new Hello(min, max, lane, handshake);
+    String clusterId = text(in);
+    String layout = text(in);
+    int machine = in.i32() + Handshake.COMMAND;
+    Handshake.Epoch epoch =
+        in.optional(each -> new Handshake.Epoch(each.i64(), each.i32(), each.key()));
+    ByteBuffer extension = ByteBuffer.wrap(in.bytes()).order(ByteOrder.LITTLE_ENDIAN);
+    int machineId = extension.remaining() < Integer.BYTES ? machine : extension.getInt();
+    return new Hello(min, max, lane, new Handshake(clusterId, layout, machine, machineId, epoch));
   }
 
   /** A layout may be longer than {@link FieldReader#text} allows. */

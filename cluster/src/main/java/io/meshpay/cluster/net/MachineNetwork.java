@@ -25,13 +25,13 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * <p>A holder of the cluster's TLS key is fully trusted, since every machine holds the member's key
  * anyway. Host names are not verified; the {@link Handshake} detects wrong addresses.
  */
-public final class MachineNetwork implements MachineCalls, MachineStreams, AutoCloseable {
+public final class MachineNetwork implements AddressedCalls, MachineStreams, AutoCloseable {
   /** The limit on open connections: four for each other machine, and the rest for commands. */
   static final int CONNECTIONS_MAX = 1_024;
 
@@ -60,12 +60,16 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
 
   private final Vertx vertx;
   private final Context loop;
+
+  /** The machines of the cluster file, followed by the others that were called by address. */
   private final List<MachineAddress> machines;
+
+  private final int listedMachines;
   private final Handshake self;
   private final KeyCertOptions keys;
   private final TrustOptions trust;
   private final CallServer services = new CallServer();
-  private final List<CallClient> clients = new ArrayList<>();
+  private final List<CallClient> clients = new CopyOnWriteArrayList<>();
   private volatile @Nullable Listener streams;
 
   // Event loop only.
@@ -78,7 +82,8 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
 
   public MachineNetwork(Vertx vertx, List<MachineAddress> machines, Handshake self, PinnedTls tls) {
     this.vertx = vertx;
-    this.machines = List.copyOf(machines);
+    this.machines = new CopyOnWriteArrayList<>(machines);
+    listedMachines = machines.size();
     this.self = self;
     keys = KeyCertOptions.wrap(tls.keyManagerFactory());
     trust = TrustOptions.wrap(tls.trustManager());
@@ -123,7 +128,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
   }
 
   private void connectAll() {
-    for (int machine = 0; machine < machines.size(); machine++) {
+    for (int machine = 0; machine < listedMachines; machine++) {
       connect(machine, Lane.CALLS);
       if (streams != null && self.epoch() != null) {
         connect(machine, Lane.STREAM);
@@ -161,6 +166,22 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     return isQueued ? result : failure(Kind.UNREACHABLE, "the machine network is closed");
   }
 
+  @Override
+  public CompletableFuture<byte[]> call(
+      MachineAddress machine, Service service, byte[] request, long timeoutMillis) {
+    return call(indexOf(machine), service, request, timeoutMillis);
+  }
+
+  private synchronized int indexOf(MachineAddress machine) {
+    int index = machines.indexOf(machine);
+    if (index >= 0) {
+      return index;
+    }
+    clients.add(new CallClient(vertx, machine, self));
+    machines.add(machine);
+    return machines.size() - 1;
+  }
+
   private static CompletableFuture<byte[]> failure(Kind kind, String message) {
     return CompletableFuture.failedFuture(new MachineCallException(kind, message));
   }
@@ -174,7 +195,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     Endpoint endpoint = machines.get(machine).endpoint();
     Dialer dialer =
         new Dialer(
-            machine,
+            machines.get(machine),
             new Hello(lane, self),
             () -> loop.executeBlocking(() -> resolve(endpoint), false).compose(this::dial),
             (socket, owner) -> open(socket, owner.hello(), owner),

@@ -12,9 +12,10 @@ import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.ClusterLayout;
-import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineIdentity;
 import io.meshpay.cluster.config.ShardCapacity;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.config.TomlTable;
@@ -27,11 +28,14 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +64,11 @@ public final class ClusterCreator {
    * @param isRepeat whether an earlier run had already committed the cluster
    */
   public record Created(Path directory, ClusterFile cluster, boolean isRepeat) {
+    /** Returns whether the cluster waits for a change to add it to the committee. */
+    public boolean isNewMember() {
+      return Files.exists(ClusterLayout.standby(machine(0).data()));
+    }
+
     public MachineDirectory machine(int index) {
       return new MachineDirectory(directory.resolve(cluster.machines().get(index).name()));
     }
@@ -82,16 +91,28 @@ public final class ClusterCreator {
   /** Returns the member's endpoint, after checking that a cluster supports its settings. */
   public Endpoint endpoint() throws OperatorException {
     ClusterSection.requireCompatible(config, config.name());
-    return EpochStore.read(config).newest().members().stream()
-        .filter(member -> member.name().equals(config.name()))
-        .map(AuthorityMember::endpoint)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                OperatorException.configuration(
-                    ("committee file %s has no authority named %s. A new member joins on a single"
-                            + " machine, and can become a cluster after the change")
-                        .formatted(config.committee(), config.name())));
+    ChangePlan open;
+    try (KeyRing keys = new KeyRing(config.key(), null)) {
+      open = Files.exists(record()) ? null : Membership.read(config, keys).plan();
+    }
+    return (open == null ? EpochStore.read(config).newest().members() : open.newMembers())
+        .stream()
+            .filter(member -> member.name().equals(config.name()))
+            .map(AuthorityMember::endpoint)
+            .findFirst()
+            .or(this::convertedEndpoint)
+            .orElseThrow(
+                () ->
+                    OperatorException.configuration(
+                        "committee file %s has no authority named %s, and no plan beside it adds one"
+                            .formatted(config.committee(), config.name())));
+  }
+
+  /** A new member that is converted already has no key, by which its plan would be found. */
+  private Optional<Endpoint> convertedEndpoint() {
+    return Files.exists(record())
+        ? Optional.of(new Endpoint(config.mesh().host(), config.mesh().port()))
+        : Optional.empty();
   }
 
   /**
@@ -104,8 +125,8 @@ public final class ClusterCreator {
     if (config.cluster() != null) {
       throw OperatorException.configuration(
           config.name()
-              + " is already a cluster. To change its shard count, use `meshpay committee change"
-              + " approve --shards`; to rebuild a machine, use `meshpay cluster replace`");
+              + " is already a cluster. To grow it, see `meshpay cluster add --help`;"
+              + " to rebuild a machine, use `meshpay cluster replace`");
     }
     try (KeyRing keys = new KeyRing(config.key(), passphrase)) {
       if (!Files.exists(record())) {
@@ -149,9 +170,10 @@ public final class ClusterCreator {
     requireStopped(data);
     requireSettledMember(membership);
     var _ = NetworkComponent.checkBaseline(config);
+    SigningKey key = keys.load(membership.key());
     AuthorityFiles files =
-        AuthorityFiles.of(config, membership.committee(), keys.load(membership.key()));
-    if (!data.isConversionStarted()) {
+        membership.plan() == null ? AuthorityFiles.of(config, membership.committee(), key) : null;
+    if (files != null && !data.isConversionStarted()) {
       progress.start();
       progress.update("checking the data");
       var _ = StorageComponent.preflight(config, membership, files, _ -> {});
@@ -168,7 +190,11 @@ public final class ClusterCreator {
         formats.raise(formats.level());
       }
       data.fence();
-      writeMachines(plan, cluster, files, data, draftOf(directory));
+      Committee committee =
+          files == null
+              ? membership.committee()
+              : files.committee().withMachines(files.index(), cluster.clients());
+      writeMachines(plan, cluster, committee, membership.plan(), data, draftOf(directory));
       DurableFiles.replace(
           record(),
           """
@@ -193,10 +219,13 @@ public final class ClusterCreator {
   }
 
   private void requireSettledMember(Membership membership) throws OperatorException {
+    if (membership.plan() != null) {
+      return;
+    }
     if (membership.role() != Membership.Role.MEMBER) {
       throw OperatorException.refused(
-          ("%s is not a member of the current committee. A new member joins on a single machine,"
-                  + " and can become a cluster after the change")
+          ("%s is neither a member of the current committee nor added by an open plan. If a change"
+                  + " has added it, run it until it votes, stop it, then run this command again")
               .formatted(config.name()));
     }
     if (membership.isStopped(config)) {
@@ -250,10 +279,17 @@ public final class ClusterCreator {
     }
   }
 
+  /**
+   * @param joining the plan that adds the member, or null if it is one already
+   */
   private void writeMachines(
-      ClusterPlan plan, ClusterFile cluster, AuthorityFiles files, MemberData data, Path draft)
+      ClusterPlan plan,
+      ClusterFile cluster,
+      Committee committee,
+      @Nullable ChangePlan joining,
+      MemberData data,
+      Path draft)
       throws OperatorException, IOException {
-    Committee committee = files.committee().withMachines(files.index(), clients(cluster));
     PinnedTls tls = PinnedTls.create();
     Path marker = markerOf(config.key());
     DurableFiles.createFolders(draft);
@@ -264,12 +300,20 @@ public final class ClusterCreator {
       MachineDirectory machine = new MachineDirectory(draft.resolve(name));
       machine.write(config, committee, cluster, tls, plan.places().get(i));
       boolean hasReplica = cluster.placement(plan.shards()).hosts(i, 0);
-      data.copyTo(machine.data(), plan.shards(), hasReplica);
+      if (joining == null) {
+        data.copyTo(machine.data(), plan.shards(), hasReplica);
+      } else {
+        DurableFiles.replace(
+            machine.folder().resolve(Membership.PLAN_FILE), ChangePlanJson.write(joining));
+        ClusterLayout.fence(machine.data());
+        ClusterLayout.writeShards(ClusterLayout.standby(machine.data()), plan.shards());
+      }
       new FormatLevelFile(config.data()).copyTo(machine.data());
       if (hasReplica && data.isUsed()) {
         FileTrees.copyIfExists(marker, markerOf(machine.key()));
       }
-      MachineIdentity.founder(cluster.id(), name).write(ClusterLayout.identity(machine.data()));
+      MachineIdentity.founder(cluster.id(), cluster.machines().get(i))
+          .write(ClusterLayout.identity(machine.data()));
     }
     DurableFiles.replace(draft.resolve(ClusterFile.NAME), cluster.toToml());
   }
@@ -278,10 +322,6 @@ public final class ClusterCreator {
   static Path markerOf(Path key) {
     Path target = DurableFiles.target(key);
     return target.resolveSibling(target.getFileName() + ".used");
-  }
-
-  private static List<Endpoint> clients(ClusterFile cluster) {
-    return cluster.machines().stream().map(Machine::client).toList();
   }
 
   /** Requires the data directory's lock, so that two runs do not write the same files at once. */
@@ -301,20 +341,21 @@ public final class ClusterCreator {
     }
     ClusterFile cluster = ClusterFile.read(file);
     if (Files.exists(config.key())) {
-      listMachines(cluster);
+      listMachines(cluster, keys.configuredKey());
       keys.keepOnly(null, Long.MAX_VALUE);
     }
     return new Created(directory, cluster, isRepeat);
   }
 
-  /** Adds the machines to the member's entry in the committee file. */
-  private void listMachines(ClusterFile cluster) throws OperatorException, IOException {
+  /** Adds the machines to the member's entry in the committee file. A new member has none yet. */
+  private void listMachines(ClusterFile cluster, @Nullable PublicKey key)
+      throws OperatorException, IOException {
     Committee committee = CommitteeFiles.readCommittee(config.committee());
-    int index =
-        committee.members().stream().map(AuthorityMember::name).toList().indexOf(config.name());
+    int index = key == null ? -1 : committee.indexOf(key);
     if (index >= 0) {
       DurableFiles.replace(
-          config.committee(), CommitteeJson.write(committee.withMachines(index, clients(cluster))));
+          config.committee(),
+          CommitteeJson.write(committee.withMachines(index, cluster.clients())));
     }
   }
 }

@@ -65,7 +65,7 @@ public record ClusterPlan(List<Place> places, int shards, int replicas, int elec
     Endpoint raft = new Endpoint(client.host(), client.port() + 2);
     Endpoint internal = new Endpoint(client.host(), client.port() + 3);
     return new Place(
-        new Machine(machineName(number), client, raft, internal),
+        new Machine(number - 1, machineName(number), client, raft, internal),
         clientHost,
         clusterHost.equals(client.host()) ? null : clusterHost,
         http);
@@ -81,7 +81,8 @@ public record ClusterPlan(List<Place> places, int shards, int replicas, int elec
     List<Place> places = new ArrayList<>();
     for (int i = 0; i < all.size(); i += PORTS_PER_MACHINE) {
       String name = machineName(places.size() + 1);
-      Machine machine = new Machine(name, all.get(i), all.get(i + 2), all.get(i + 3));
+      Machine machine =
+          new Machine(places.size(), name, all.get(i), all.get(i + 2), all.get(i + 3));
       places.add(new Place(machine, host, null, all.get(i + 1)));
     }
     return places;
@@ -97,6 +98,11 @@ public record ClusterPlan(List<Place> places, int shards, int replicas, int elec
     ClusterFile file =
         new ClusterFile(UUID.randomUUID(), member, replicas, electionTimeoutMillis, machines);
     var _ = file.placement(shards);
+    requireFreeHttpPorts(places, machines);
+    return file;
+  }
+
+  static void requireFreeHttpPorts(List<Place> places, List<Machine> machines) {
     for (Place place : places) {
       Endpoint http = new Endpoint(place.machine().client().host(), place.http().port());
       if (machines.stream()
@@ -105,6 +111,5 @@ public record ClusterPlan(List<Place> places, int shards, int replicas, int elec
             "the address %s is used twice: each machine needs four ports".formatted(http));
       }
     }
-    return file;
   }
 }

@@ -106,19 +106,19 @@ public final class Replacement {
     return identity;
   }
 
-  /** Binds as the source does, with the lost machine's host in place of the source's own. */
-  private static ClusterPlan.Place place(MachineConfig source, Machine lost) {
+  /** Binds as the source does, with another machine's hosts in place of the source's own. */
+  static ClusterPlan.Place place(MachineConfig source, Machine other) {
     String own = source.self().client().host();
-    UnaryOperator<String> moved = host -> host.equals(own) ? lost.client().host() : host;
+    UnaryOperator<String> moved = host -> host.equals(own) ? other.client().host() : host;
     String clusterHost = source.section().host();
     return new ClusterPlan.Place(
-        lost,
+        other,
         moved.apply(source.authority().mesh().host()),
         clusterHost == null ? null : moved.apply(clusterHost),
-        new Endpoint(moved.apply(source.authority().http().host()), lost.client().port() + 1));
+        new Endpoint(moved.apply(source.authority().http().host()), other.client().port() + 1));
   }
 
-  private static Committee committee(MachineConfig machine, long epoch) throws OperatorException {
+  static Committee committee(MachineConfig machine, long epoch) throws OperatorException {
     Committee committee = EpochStore.read(machine.authority()).newest();
     if (committee.epoch() != epoch) {
       throw OperatorException.refused(
@@ -133,7 +133,7 @@ public final class Replacement {
   private static MachineIdentity prepare(
       ClusterFile cluster, Machine machine, Path data, long epoch, FormatLevel level)
       throws OperatorException, IOException {
-    MachineIdentity identity = MachineIdentity.replacement(cluster.id(), machine.name(), epoch);
+    MachineIdentity identity = MachineIdentity.replacement(cluster.id(), machine, epoch);
     ClusterLayout.fence(data);
     new FormatLevelFile(data).raise(level);
     identity.write(ClusterLayout.identity(data));

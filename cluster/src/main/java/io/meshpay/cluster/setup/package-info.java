@@ -1,4 +1,6 @@
-/** Writes the directories of a cluster's machines, for a new cluster or for a replacement. */
+/**
+ * Writes the directories of a cluster's machines, for a new cluster, an addition or a replacement.
+ */
 @NullMarked
 package io.meshpay.cluster.setup;
 

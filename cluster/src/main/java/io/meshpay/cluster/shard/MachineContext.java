@@ -5,7 +5,7 @@ import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.epoch.Membership;
-import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.cluster.net.AddressedCalls;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -29,7 +29,7 @@ public record MachineContext(
     AuthorityConfig config,
     AuthorityFiles files,
     List<String> machines,
-    MachineCalls calls,
+    AddressedCalls calls,
     Shards shards,
     Lifecycle lifecycle,
     Vertx vertx,

@@ -3,6 +3,7 @@ package io.meshpay.cluster.change;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.meshpay.cluster.config.Shape;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.member.ChangeLedger;
@@ -48,7 +49,9 @@ final class ChangeMessagesFuzzTest {
     fuzz(inventory, inventory.toBytes(), bytes -> Pieces.parse(bytes, Inventory::read));
     EpochDescription description =
         new EpochDescription(
-            "{}", new EpochDescription.Seat(2, "key", 3, 4), new EpochEnd(List.of(5L, 6L)));
+            "{}",
+            new EpochDescription.Seat(new Shape(2, null), "key", 3, 4),
+            new EpochEnd(List.of(5L, 6L)));
     fuzz(description, description.toBytes(), bytes -> Pieces.parse(bytes, EpochDescription::read));
     ChangePlan plan =
         ChangePlan.unchanged(members.committee(), 1, TestCommittee.key(9).publicKey());
@@ -56,7 +59,7 @@ final class ChangeMessagesFuzzTest {
         new Offer(
             plan,
             Approval.sign(members.committee(), plan, members.memberKey(0), TestCommittee.key(8)),
-            2);
+            new Shape(2, TestCluster.file(List.of("a", "b", "c"))));
     fuzz(
         offer, offer.write(new FieldWriter()).toBytes(), bytes -> Pieces.parse(bytes, Offer::read));
   }

@@ -27,18 +27,29 @@ final class ClusterFileTest {
           "authority-1",
           3,
           700,
-          List.of(machine("a", "10.0.0.1"), machine("b", "fd00::2"), machine("c-1", "c.example")));
+          List.of(
+              machine(0, "a", "10.0.0.1"),
+              machine(1, "b", "fd00::2"),
+              machine(70_000, "c-1", "c.example")));
 
   @TempDir Path folder;
 
-  private static Machine machine(String name, String host) {
+  private static Machine machine(int id, String name, String host) {
     return new Machine(
-        name, new Endpoint(host, 7400), new Endpoint(host, 7402), new Endpoint(host, 7403));
+        id, name, new Endpoint(host, 7400), new Endpoint(host, 7402), new Endpoint(host, 7403));
   }
 
   @Test
   void readsWhatItWrites() throws OperatorException {
     assertEquals(CLUSTER, ClusterFile.parse(CLUSTER.toToml(), "cluster.toml"));
+  }
+
+  @Test
+  void theFirstMachinesHaveTheFileAndTheLayoutOfRelease12() {
+    ClusterFile created = CLUSTER.with(CLUSTER.machines().subList(0, 2), 1);
+    assertEquals("machines a,b; replicas 1", created.layout());
+    assertEquals(1, created.toToml().lines().filter(line -> line.startsWith("id = ")).count());
+    assertEquals("machines a,b,c-1#70000; replicas 3", CLUSTER.layout());
   }
 
   @ParameterizedTest
@@ -54,7 +65,8 @@ final class ClusterFileTest {
           10.0.0.1:7402 | 10.0.0.1:7400             | 10.0.0.1:7400 is used twice
           10.0.0.1:7400 | 0.0.0.0:7400              | needs a fixed address
           10.0.0.1:7403 | 10.0.0.1                  | machine[1].internal
-          = 700         | = 5                       | from 100 to 60000
+          Millis = 700  | Millis = 5                | from 100 to 60000
+          id = 70000    | id = 1                    | two machines have the id 1
           """)
   void explainsAnInvalidFile(String valid, String invalid, String message) {
     String toml = CLUSTER.toToml().replace(valid, invalid);
@@ -81,10 +93,12 @@ final class ClusterFileTest {
 
   @Test
   void aReplacementHasANewPeerIdOnlyInTheEpochThatItJoins() throws Exception {
-    MachineIdentity identity = MachineIdentity.replacement(CLUSTER.id(), "c-1", 4);
+    MachineIdentity identity =
+        MachineIdentity.replacement(CLUSTER.id(), CLUSTER.machines().getLast(), 4);
     assertNotEquals("c-1", identity.peerId(4));
     assertNotEquals(
-        MachineIdentity.replacement(CLUSTER.id(), "c-1", 4).peerId(4), identity.peerId(4));
+        MachineIdentity.replacement(CLUSTER.id(), CLUSTER.machines().getLast(), 4).peerId(4),
+        identity.peerId(4));
     assertEquals(2, CLUSTER.indexOfPeer(identity.peerId(4)));
     assertEquals("c-1", identity.peerId(5));
     identity.write(ClusterLayout.identity(folder));
@@ -96,7 +110,7 @@ final class ClusterFileTest {
     long seed = Seed.printed();
     Random random = new Random(seed);
     Path file = ClusterLayout.identity(folder);
-    MachineIdentity.replacement(CLUSTER.id(), "a", 1).write(file);
+    MachineIdentity.replacement(CLUSTER.id(), CLUSTER.machines().getFirst(), 1).write(file);
     String identity = Files.readString(file);
     int refused = 0;
     for (int i = 0; i < 400; i++) {

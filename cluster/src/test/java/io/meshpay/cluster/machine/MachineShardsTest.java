@@ -55,7 +55,7 @@ final class MachineShardsTest {
             MachineStatus status = running.get(machine);
             return status == null
                 ? CompletableFuture.failedFuture(new IOException("it is down"))
-                : PeerMonitor.handler(witness, 3, () -> status).handle(request);
+                : PeerMonitor.handler(witness, () -> status).handle(request);
           }
         };
     PeerMonitor peers = new PeerMonitor(List.of("a", "b", "c"), 0, COMMITTEE, 1, calls, own);

@@ -1,6 +1,7 @@
 package io.meshpay.cluster.net;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -25,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +62,9 @@ final class MachineNetworkTest {
 
   MachineNetworkTest() throws IOException {
     for (int port : FreePorts.onLoopback(2)) {
-      addresses.add(new MachineAddress("m" + addresses.size(), new Endpoint("127.0.0.1", port)));
+      addresses.add(
+          new MachineAddress(
+              addresses.size(), "m" + addresses.size(), new Endpoint("127.0.0.1", port)));
     }
   }
 
@@ -77,7 +79,7 @@ final class MachineNetworkTest {
   }
 
   private static Handshake handshake(int machine, Handshake.@Nullable Epoch epoch) {
-    return new Handshake("one", "two machines", machine, epoch);
+    return new Handshake("one", "two machines", machine, machine, epoch);
   }
 
   private MachineNetwork create(Handshake self, PinnedTls tls) {
@@ -194,19 +196,38 @@ final class MachineNetworkTest {
   @Test
   void anotherClusterLayoutMachineOrCertificateIsRefused() {
     start(0);
-    Handshake otherId = new Handshake("other", "two machines", Handshake.COMMAND, EPOCH);
+    Handshake otherId =
+        new Handshake("other", "two machines", Handshake.COMMAND, Handshake.COMMAND, EPOCH);
     assertFails(
         Kind.MISMATCH, "belongs to cluster one", call(create(otherId, TLS), Service.STATUS));
-    Handshake otherLayout = new Handshake("one", "three machines", Handshake.COMMAND, EPOCH);
+    Handshake otherLayout =
+        new Handshake("one", "three machines", Handshake.COMMAND, Handshake.COMMAND, EPOCH);
     assertFails(Kind.MISMATCH, "its layout", call(create(otherLayout, TLS), Service.STATUS));
     MachineNetwork stranger = create(handshake(Handshake.COMMAND, EPOCH), PinnedTls.create());
     assertFails(Kind.MISMATCH, "same TLS file", call(stranger, Service.STATUS));
-    Collections.reverse(addresses);
+    addresses.set(1, new MachineAddress(1, "m1", addresses.getFirst().endpoint()));
     assertFails(
         Kind.MISMATCH,
         "runs as machine number 1",
         command(EPOCH).call(1, Service.STATUS, REQUEST, TIMEOUT_MILLIS));
     assertEquals(0, handled.get());
+  }
+
+  @Test
+  void anotherLayoutIsRefusedOnlyWithinOneEpoch() {
+    start(0);
+    MachineAddress first = addresses.getFirst();
+    Handshake.Epoch later = new Handshake.Epoch(EPOCH.number() + 1, 1, EPOCH.memberKey());
+    MachineNetwork ofLaterEpoch = create(new Handshake("one", "others", 1, 99, later), TLS);
+    assertDoesNotThrow(
+        () -> ofLaterEpoch.call(first, Service.STATUS, REQUEST, TIMEOUT_MILLIS).join());
+    MachineAddress namesake = new MachineAddress(77, first.name(), first.endpoint());
+    assertFails(
+        Kind.MISMATCH,
+        "is not this m0",
+        ofLaterEpoch.call(namesake, Service.STATUS, REQUEST, TIMEOUT_MILLIS));
+    MachineNetwork ofSameEpoch = create(new Handshake("one", "others", 1, 99, EPOCH), TLS);
+    assertFails(Kind.MISMATCH, "its layout", call(ofSameEpoch, Service.STATUS));
   }
 
   @Test

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 final class WireFuzzTest {
   private static final int BYTES_MAX = 10_000;
   private static final Handshake HANDSHAKE =
-      new Handshake("id", "layout", 2, new Handshake.Epoch(3, 4, TestCommittee.key(1).publicKey()));
+      new Handshake(
+          "id", "layout", 2, 99, new Handshake.Epoch(3, 4, TestCommittee.key(1).publicKey()));
 
   private final Random random = Seed.random();
 

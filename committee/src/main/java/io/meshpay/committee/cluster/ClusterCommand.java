@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       ClusterCreateCommand.class,
       ClusterStatusCommand.class,
+      ClusterAddCommand.class,
       ClusterHandoverCommand.class,
       ClusterReplaceCommand.class,
       ClusterFinalizeCommand.class

@@ -72,7 +72,8 @@ final class ClusterCreateCommand extends ClusterSubcommand {
   @Option(
       names = "--shards",
       paramLabel = "N",
-      description = "Number of shards, 1 to 64; only 1 if the authority has run. Default: 1.")
+      description =
+          "Number of shards, 1 to 64; only 1 if the authority has voted in this epoch. Default: 1.")
   int shards = 1;
 
   @Option(
@@ -176,13 +177,18 @@ final class ClusterCreateCommand extends ClusterSubcommand {
       lines.add(
           "  meshpay authority run --config %s   # %s".formatted(shown(file), machine.client()));
     }
-    lines.add("Then check the cluster:");
+    lines.add(
+        created.isNewMember()
+            ? "Apply the plan, and then check the cluster:"
+            : "Then check the cluster:");
     lines.add(
         "  meshpay cluster status --config %s --wait 60"
             .formatted(shown(created.machine(0).config())));
-    lines.add(
-        "%s now lists the machines. Give it to the other members and to clients, so that they fail over."
-            .formatted(shown(config.committee())));
+    if (!created.isNewMember()) {
+      lines.add(
+          "%s now lists the machines. Give it to the other members and to clients, so that they fail over."
+              .formatted(shown(config.committee())));
+    }
     if (cluster.machines().stream().noneMatch(machine -> machine.client().equals(endpoint))) {
       lines.add(
           "No machine has the member's endpoint, %s. Make it a floating address; see docs/clusters/setup.md."

@@ -2,8 +2,10 @@ package io.meshpay.committee.cluster;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,16 +32,41 @@ final class ClusterStatusCommand extends ClusterSubcommand {
   protected int run(Output output)
       throws CommandFailure, OperatorException, IOException, InterruptedException {
     requireRange("--wait", waitSeconds, 0, WAIT_SECONDS_MAX);
-    try (ClusterConnection connection = new ClusterConnection(machine.read())) {
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+    MachineConfig config;
+    ClusterView view;
+    do {
+      config = machine.read();
+      view =
+          await(
+              config, Math.ceilDiv(deadlineNanos - System.nanoTime(), TimeUnit.SECONDS.toNanos(1)));
+    } while (hasOtherMachines(config));
+    ClusterStatusReport report = new ClusterStatusReport(view);
+    output.result(report.json(), report.lines());
+    return view.health().exitCode;
+  }
+
+  private ClusterView await(MachineConfig config, long seconds)
+      throws IOException, InterruptedException {
+    try (ClusterConnection connection = new ClusterConnection(config)) {
       ClusterView view =
           connection.await(
-              each -> each.health() == ClusterView.Health.HEALTHY, waitSeconds, progress());
-      if (view.health() == ClusterView.Health.HEALTHY) {
-        view = connection.checkReleases(view);
-      }
-      ClusterStatusReport report = new ClusterStatusReport(view);
-      output.result(report.json(), report.lines());
-      return view.health().exitCode;
+              each -> each.health() == ClusterView.Health.HEALTHY || hasOtherMachines(config),
+              seconds,
+              progress());
+      return view.health() == ClusterView.Health.HEALTHY ? connection.checkReleases(view) : view;
+    }
+  }
+
+  /** Returns whether a committee change has altered the machines since the files were read. */
+  private static boolean hasOtherMachines(MachineConfig config) {
+    try {
+      return !MachineConfig.read(config.authority())
+          .cluster()
+          .layout()
+          .equals(config.cluster().layout());
+    } catch (OperatorException unreadable) {
+      return false;
     }
   }
 }

@@ -54,6 +54,13 @@ final class ClusterStatusReport {
         lines.add(view.name(i) + ": " + problem);
       }
     }
+    List<Integer> displaced = view.displacedShards();
+    if (view.health() == ClusterView.Health.HEALTHY && !displaced.isEmpty()) {
+      lines.add(
+          ("The shards %s are not led by their preferred machines, so the load is uneven. They return"
+                  + " by themselves unless they were handed over; `meshpay cluster handover --balance` returns them now.")
+              .formatted(displaced));
+    }
     lines.add(verdict());
     return lines.stream().map(line -> SavedText.printable(line).stripTrailing()).toList();
   }

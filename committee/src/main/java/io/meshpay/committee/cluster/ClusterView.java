@@ -145,6 +145,14 @@ record ClusterView(ClusterFile cluster, List<Reply> replies) {
     return IntStream.range(0, shards()).filter(shard -> !hasMajority(shard, -1)).boxed().toList();
   }
 
+  /** Returns the shards whose leader is not the one that spreads the load evenly. */
+  List<Integer> displacedShards() {
+    return IntStream.range(0, shards())
+        .filter(shard -> shards() > 1 && leader(shard) != machinesOf(shard).getFirst())
+        .boxed()
+        .toList();
+  }
+
   /** Returns what is wrong with a machine; empty if nothing is. */
   List<String> problems(int machine) {
     MachineStatus status = status(machine);

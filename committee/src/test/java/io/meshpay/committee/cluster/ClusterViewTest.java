@@ -44,7 +44,11 @@ final class ClusterViewTest {
             .map(
                 name ->
                     new Machine(
-                        name, new Endpoint(name, 1), new Endpoint(name, 2), new Endpoint(name, 3)))
+                        PEERS.indexOf(name),
+                        name,
+                        new Endpoint(name, 1),
+                        new Endpoint(name, 2),
+                        new Endpoint(name, 3)))
             .toList();
     return new ClusterView(
         new ClusterFile(new UUID(0, 1), "authority-1", 3, 700, machines), List.of(replies));
