@@ -40,7 +40,7 @@ public final class HistoryBackfill {
   private static final long START_MICROS = 1_000_000;
 
   private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(10);
-  private static final long CHECKPOINT_BYTES = (MemoryProfile.isSmall() ? 2 : 8) << 20;
+  private static final long CHECKPOINT_BYTES = (MemoryProfile.isSmall() ? 2L : 8L) << 20;
   private static final long CHECKPOINT_MICROS = TimeUnit.SECONDS.toMicros(30);
   private static final long PROGRESS_MICROS = TimeUnit.MINUTES.toMicros(1);
 

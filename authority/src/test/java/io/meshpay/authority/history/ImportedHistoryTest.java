@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.index.RoleFilter;
@@ -12,12 +13,17 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.LongRun;
+import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +74,40 @@ final class ImportedHistoryTest {
 
     Files.writeString(history.folder().resolve(EpochDirectories.COMPLETE), "4 certificates\n");
     assertThrows(IOException.class, this::open);
+  }
+
+  /** The signatures are not checked at this stage, so one order stands for all. */
+  @Test
+  void memoryDoesNotGrowWithTheNumberOfPayments() throws IOException {
+    int count = LongRun.pick(10_000, 10_000_000);
+    byte[] certificate = paid(1, 0).toBytes();
+    Random random = Seed.random();
+    ImportedHistory history = new ImportedHistory(directories(), THIRD);
+    ExternalSorter download = history.download();
+    long earlyBytes = 0;
+    for (int added = 1; added <= count; added++) {
+      download.add(random.nextLong(Long.MAX_VALUE), certificate);
+      if (download.bufferedBytes() >= LongRun.pick(1 << 18, 8 << 20) || added == count) {
+        download.checkpoint(new byte[0]);
+      }
+      earlyBytes = added == count / 10 ? liveHeapBytes() : earlyBytes;
+    }
+    long grownBytes = liveHeapBytes() - earlyBytes;
+    history.commit(download);
+
+    // Other tests share the heap in the default run. Even four bytes per payment exceed this.
+    assertTrue(!LongRun.IS_ON || grownBytes < 32 << 20, grownBytes + " bytes more");
+    assertEquals(
+        count + " certificates\n",
+        Files.readString(history.folder().resolve(EpochDirectories.COMPLETE)));
+  }
+
+  private static long liveHeapBytes() {
+    MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    if (LongRun.IS_ON) {
+      memory.gc();
+    }
+    return memory.getHeapMemoryUsage().getUsed();
   }
 
   @Test

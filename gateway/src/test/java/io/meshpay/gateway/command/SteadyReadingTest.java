@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A reading is a difference, and 0 agrees. */
 final class SteadyReadingTest {
-  private static Integer settle(IntStream differences) throws Exception {
+  private static @Nullable Integer settle(IntStream differences) throws Exception {
     return SteadyReading.of(differences.iterator()::next, each -> each == 0, Duration.ZERO);
   }
 
