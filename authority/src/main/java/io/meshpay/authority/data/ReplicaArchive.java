@@ -78,6 +78,11 @@ public record ReplicaArchive(Path root, Path data, Path folder) {
     }
   }
 
+  /** Returns whether the replica's directory names its owner, as it must before it has segments. */
+  public boolean isInitialised() {
+    return Files.exists(folder.resolve(ArchiveIdentity.FILE));
+  }
+
   /**
    * Creates the replica's directory unless it exists.
    *

@@ -134,6 +134,12 @@ public final class HistoryReader implements Closeable {
       IndexFactory factory =
           first -> logged(HistoryIndex.open(disk, identity, first, end, background, entries));
       HistoryIndex index = factory.open(1);
+      if (index.firstPosition() > 1 && source.startsBefore(index.firstPosition())) {
+        LOG.info("rebuilding the history index, because the archive now has earlier segments");
+        index.close();
+        HistoryIndex.delete(disk);
+        index = factory.open(1);
+      }
       if (index.addedPosition() + 1 < source.indexingReader().firstPosition()) {
         index = openWithMissingSegments(index, source, factory);
       }
@@ -173,8 +179,7 @@ public final class HistoryReader implements Closeable {
     index.close();
     LOG.warn(
         "the history is indexed only from position {}, because earlier segments are"
-            + " unavailable. To index them, mount the archive, delete history/ in the data"
-            + " directory, and restart",
+            + " unavailable. To index them, mount the archive and restart",
         first);
     return factory.open(first);
   }

@@ -23,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -77,6 +78,7 @@ public final class HistoryService implements MessageHandler {
   private final RetrySchedule retry;
   private final Thread thread;
   private final AtomicReference<@Nullable CompletableFuture<Long>> flush = new AtomicReference<>();
+  private final AtomicBoolean isReopenWanted = new AtomicBoolean();
   private volatile boolean isClosing;
   private volatile boolean areCommitsAnnounced;
 
@@ -263,6 +265,12 @@ public final class HistoryService implements MessageHandler {
     return requested;
   }
 
+  /** Has the index extended, because the archive has gained earlier segments. Thread-safe. */
+  public void reopenSoon() {
+    isReopenWanted.set(true);
+    requests.wake();
+  }
+
   private void flushIfRequested() {
     CompletableFuture<Long> requested = flush.getAndSet(null);
     if (requested == null) {
@@ -293,6 +301,8 @@ public final class HistoryService implements MessageHandler {
         if (!isRetryDue()) {
           return false;
         }
+        reopen();
+      } else if (isReopenWanted.getAndSet(false)) {
         reopen();
       }
       boolean hasMore = history.feed();

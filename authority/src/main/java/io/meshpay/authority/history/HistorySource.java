@@ -75,6 +75,16 @@ final class HistorySource implements Closeable {
     return JournalReader.open(both, identity);
   }
 
+  /** Returns whether the journal and the archive reach back beyond a position, without a gap. */
+  boolean startsBefore(long position) {
+    try (JournalReader both = openReader()) {
+      return both.firstPosition() < position;
+    } catch (IOException e) {
+      LOG.debug("cannot read archive {}", archive, e);
+      return false;
+    }
+  }
+
   /** Returns the reader that feeds the index. */
   JournalReader indexingReader() {
     return indexingReader;

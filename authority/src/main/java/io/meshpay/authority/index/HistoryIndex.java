@@ -98,6 +98,11 @@ public final class HistoryIndex implements AutoCloseable {
     return index;
   }
 
+  /** Deletes a closed index. The next {@link #open} removes its runs. */
+  public static void delete(Disk disk) throws IOException {
+    disk.delete(HistoryManifest.FILE_NAME);
+  }
+
   /** Returns why the existing index was discarded on open, for logging, or null if it was kept. */
   public @Nullable String discarded() {
     return folder.discarded();

@@ -22,6 +22,7 @@ import io.meshpay.raft.RaftStatus.Role;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.shard.Shard;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -255,7 +256,8 @@ public final class Replica implements TransferService.Source {
       }
       member.stateMachine().pump();
       followLeadership(member, current);
-      problem = disk.check(current);
+      String diskProblem = disk.check(current);
+      problem = diskProblem.isEmpty() ? current.archiveBackfill().activity() : diskProblem;
       refreshRoots(current);
     }
   }
@@ -496,6 +498,12 @@ public final class Replica implements TransferService.Source {
   @Override
   public JournalIdentity identity() {
     return identity;
+  }
+
+  @Override
+  public @Nullable Path archiveFolder() {
+    ReplicaPipeline current = opened;
+    return current == null ? null : current.retention().archiveFolder();
   }
 
   @Override

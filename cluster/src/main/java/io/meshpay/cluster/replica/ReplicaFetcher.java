@@ -59,7 +59,8 @@ final class ReplicaFetcher {
     }
   }
 
-  private byte[] call(int machine, byte[] request) throws IOException, InterruptedException {
+  /** Calls a machine's TRANSFER service. */
+  byte[] call(int machine, byte[] request) throws IOException, InterruptedException {
     CompletableFuture<byte[]> response =
         context.calls().call(machine, Service.TRANSFER, request, CALL_TIMEOUT_MILLIS);
     while (!isClosing.getAsBoolean()) {

@@ -60,6 +60,7 @@ public final class ReplicaPipeline {
   private final TreeHeadSigner treeHeads;
   private final SegmentStats segments;
   private final ReplicaRetention retention;
+  private final ArchiveBackfill archiveBackfill;
 
   /** Whether the account map may differ from the journal, whatever their positions say. */
   private volatile boolean isSuspect = true;
@@ -165,6 +166,11 @@ public final class ReplicaPipeline {
     history = background.history(host.earlierEpochs().apply(shard), context.messageBytesMax());
     steps.add("history of shard " + shard, history::close);
     history.start();
+    archiveBackfill =
+        new ArchiveBackfill(
+            host, files, retention, storage.rebuild().identity(), history::reopenSoon);
+    steps.add("archive copy of shard " + shard, archiveBackfill::close);
+    archiveBackfill.start();
     receiver = pipeline.receiver(Map.of(AuxiliaryService.HISTORY, history));
     treeHeads =
         new TreeHeadSigner(
@@ -211,6 +217,10 @@ public final class ReplicaPipeline {
 
   ShardLeader asLeader(ReplicatedFiles files) {
     return new ShardLeader(shard, pipeline, storage, history, files, receiver);
+  }
+
+  ArchiveBackfill archiveBackfill() {
+    return archiveBackfill;
   }
 
   ReplicaRetention retention() {

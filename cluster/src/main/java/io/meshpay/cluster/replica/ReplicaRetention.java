@@ -52,6 +52,14 @@ final class ReplicaRetention {
     return archive == null ? null : archive.folder();
   }
 
+  /** Returns the archive directory, unless it is unmounted or has not been initialised yet. */
+  Path requireArchive() throws IOException {
+    if (archive == null || !archive.isInitialised()) {
+      throw new IOException("the archive is unavailable");
+    }
+    return archive.folder();
+  }
+
   /** See {@link SegmentRetention#check}. No fault of the archive takes a replica out of service. */
   void check(LedgerServices ledger, DataIdentity owner, SegmentStats stats) {
     SegmentPolicy policy = ledger.config().journal().segments();

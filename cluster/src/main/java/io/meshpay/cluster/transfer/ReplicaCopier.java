@@ -4,19 +4,14 @@ import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.transfer.ReplicaFileRequest.Area;
-import io.meshpay.cluster.transfer.ReplicaFileRequest.Kind;
 import io.meshpay.core.change.InvalidChangeException;
-import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.SegmentName;
-import io.meshpay.state.journal.format.SegmentPageCache;
-import io.meshpay.state.journal.write.GroupCommitBuffer;
 import io.meshpay.state.snapshot.SnapshotStore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -33,13 +28,11 @@ public final class ReplicaCopier {
     byte[] call(byte[] request) throws IOException, InterruptedException;
   }
 
-  private record SegmentEnd(long offset, int segmentBytes) {}
-
   private final ReplicaDirectory directory;
   private final DataIdentity owner;
   private final JournalIdentity identity;
   private final Connection source;
-  private final SegmentPageCache pages = new SegmentPageCache();
+  private final SourceFiles downloads;
 
   public ReplicaCopier(
       ReplicaDirectory directory, DataIdentity owner, JournalIdentity identity, Connection source) {
@@ -47,6 +40,7 @@ public final class ReplicaCopier {
     this.owner = owner;
     this.identity = identity;
     this.source = source;
+    downloads = new SourceFiles(directory.shard(), identity, source);
   }
 
   /**
@@ -115,31 +109,10 @@ public final class ReplicaCopier {
   private boolean copyFile(Area area, String name, FileDisk to)
       throws IOException, InterruptedException {
     try (DiskFile file = to.create(name, 0)) {
-      boolean exists = download(area, name, file, Long.MAX_VALUE);
+      boolean exists = downloads.download(area, name, file, Long.MAX_VALUE);
       file.force();
       return exists;
     }
-  }
-
-  /** Downloads the start of a file, and returns whether the source still has it. */
-  private boolean download(Area area, String name, DiskFile to, long bytesMax)
-      throws IOException, InterruptedException {
-    long offset = 0;
-    while (offset < bytesMax) {
-      byte[] chunk =
-          source.call(
-              new ReplicaFileRequest(Kind.CHUNK, directory.shard(), area, name, offset).toBytes());
-      if (chunk.length == 0 || chunk[0] == 0) {
-        return false;
-      }
-      int length = (int) Math.min(chunk.length - 1, bytesMax - offset);
-      to.writeFully(ByteBuffer.wrap(chunk, 1, length), offset);
-      offset += length;
-      if (length < ReplicaFileRequest.CHUNK_BYTES) {
-        break;
-      }
-    }
-    return true;
   }
 
   /** Returns the last position of the copied journal. */
@@ -163,47 +136,17 @@ public final class ReplicaCopier {
       if (follows && index >= 0 && index + 2 < own.size() && own.get(index + 1) == next) {
         Files.createLink(journal.resolve(name), Area.JOURNAL.in(directory.folder()).resolve(name));
       } else {
-        copySegment(to, name, next);
+        var _ = downloads.copySegment(Area.JOURNAL, name, next, to, name);
       }
     }
-    return copySegment(to, SegmentName.of(segments.getLast()), 0);
-  }
-
-  /**
-   * Copies the valid records of a segment, and returns their last position.
-   *
-   * @param next the first position of the next segment, or 0 for the last segment
-   */
-  private long copySegment(FileDisk to, String name, long next)
-      throws IOException, InterruptedException, InvalidChangeException {
-    ReplicaFileRequest request =
-        new ReplicaFileRequest(Kind.SEGMENT_END, directory.shard(), Area.JOURNAL, name, 0);
-    SegmentEnd end =
-        FieldReader.parse(
-            source.call(request.toBytes()),
-            "segment end",
-            in -> new SegmentEnd(in.i64(), in.i32()));
-    // The journal continues to write to the last segment, so only that one needs its space
-    // reserved.
-    try (DiskFile file = to.create(name, next == 0 ? end.segmentBytes() : 0)) {
-      file.writeFully(ByteBuffer.allocate(1), end.segmentBytes() - 1L);
-      boolean exists = download(Area.JOURNAL, name, file, end.offset());
-      SegmentScan scan = SegmentScan.of(file, name, identity, pages);
-      if (!exists
-          || scan.endOffset() != end.offset()
-          || (next > 0 && scan.position() + 1 != next)) {
-        throw new IOException("segment " + name + " is damaged, here or at the source");
+    // If the source has rotated since the manifest, the next segment follows the END record.
+    String name = SegmentName.of(segments.getLast());
+    while (true) {
+      SegmentScan scan = downloads.copySegment(Area.JOURNAL, name, 0, to, name);
+      if (!scan.isEnded()) {
+        return scan.position();
       }
-      if (next > 0 && !scan.isEnded()) {
-        // The source writes the END record only after it has started the next segment.
-        GroupCommitBuffer.writeEnd(
-            file, scan.header().salt(), (int) scan.endOffset(), scan.position());
-      }
-      file.force();
-      // If the source has rotated since the manifest, the next segment follows the END record.
-      return next == 0 && scan.isEnded()
-          ? copySegment(to, SegmentName.of(scan.position() + 1), 0)
-          : scan.position();
+      name = SegmentName.of(scan.position() + 1);
     }
   }
 }

@@ -28,7 +28,9 @@ record ReplicaFileRequest(Kind kind, int shard, Area area, String name, long off
   enum Area {
     FILES("files"),
     SNAPSHOTS(DataDirectory.SNAPSHOTS),
-    JOURNAL(DataDirectory.JOURNAL);
+    JOURNAL(DataDirectory.JOURNAL),
+    /** The replica's archive, which is elsewhere. Release 1.2.0 refuses such a request. */
+    ARCHIVE("");
 
     private final String directory;
 

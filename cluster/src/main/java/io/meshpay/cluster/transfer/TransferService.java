@@ -36,6 +36,9 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
 
     JournalIdentity identity();
 
+    /** Returns the replica's own archive directory, or null. */
+    @Nullable Path archiveFolder();
+
     /** Returns a checkpoint whose effects are durable, or null if the replica is not in service. */
     @Nullable Checkpoint durableCheckpoint();
 
@@ -88,14 +91,25 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
     if (source == null || checkpoint == null) {
       throw new IOException("it has no replica of shard %d in service".formatted(request.shard()));
     }
-    source.retainLog();
     Path folder = source.directory().folder();
-    FileDisk disk = FileDisk.forInspection(request.area().in(folder));
+    FileDisk disk = FileDisk.forInspection(open(source, request.area()));
     return switch (request.kind()) {
       case MANIFEST -> manifest(checkpoint, folder).toBytes();
       case SEGMENT_END -> segmentEnd(disk, request.name(), source.identity());
       case CHUNK -> chunk(disk, request.name(), request.offset());
     };
+  }
+
+  private static Path open(Source source, Area area) throws IOException {
+    if (area != Area.ARCHIVE) {
+      source.retainLog();
+      return area.in(source.directory().folder());
+    }
+    Path archive = source.archiveFolder();
+    if (archive == null) {
+      throw new IOException("it has no archive");
+    }
+    return archive;
   }
 
   /** Lists the journal last, so that it reaches the snapshot. */

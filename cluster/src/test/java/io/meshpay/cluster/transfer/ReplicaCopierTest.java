@@ -155,6 +155,43 @@ final class ReplicaCopierTest implements TransferService.Source {
   }
 
   @Test
+  void archivedSegmentsAreCopiedBackwardsAndADamagedOneIsRefused() throws Exception {
+    for (int i = 0; i < 4; i++) {
+      rotate();
+    }
+    copyAndInstall();
+    List<Long> firsts = TransferService.segments(target.folder());
+    Files.createDirectories(archiveFolder());
+    for (long first : firsts.subList(0, 3)) {
+      String name = SegmentName.of(first);
+      Files.move(target.journal().resolve(name), archiveFolder().resolve(name));
+    }
+    Path oldest = archiveFolder().resolve(SegmentName.of(1));
+    byte[] intact = Files.readAllBytes(oldest);
+    byte[] damaged = intact.clone();
+    damaged[4096 + 100] ^= 1;
+    Files.write(oldest, damaged);
+    Path archive = Files.createDirectory(folder.resolve("archive"));
+
+    ArchiveCopier interrupted = new ArchiveCopier(target, archive, identity(), this::call);
+    assertEquals(firsts.get(3), interrupted.firstPosition());
+    interrupted.copyPrevious();
+    ArchiveCopier resumed = new ArchiveCopier(target, archive, identity(), this::call);
+    resumed.copyPrevious();
+    assertThrows(IOException.class, resumed::copyPrevious);
+    assertEquals(
+        firsts.subList(1, 3).stream().map(SegmentName::of).toList(),
+        FileDisk.existing(archive).list());
+
+    Files.write(oldest, intact);
+    resumed.copyPrevious();
+    assertEquals(1, resumed.firstPosition());
+    for (String name : FileDisk.existing(archiveFolder()).list()) {
+      assertEquals(-1, Files.mismatch(archiveFolder().resolve(name), archive.resolve(name)), name);
+    }
+  }
+
+  @Test
   void sharesNoSegmentThatFollowsAnotherOneHere() throws Exception {
     copyAndInstall();
     try (Journal own = open(target)) {
@@ -329,6 +366,11 @@ final class ReplicaCopierTest implements TransferService.Source {
   @Override
   public ReplicaDirectory directory() {
     return new ReplicaDirectory(folder.resolve("source"), 0);
+  }
+
+  @Override
+  public Path archiveFolder() {
+    return folder.resolve("source-archive");
   }
 
   @Override

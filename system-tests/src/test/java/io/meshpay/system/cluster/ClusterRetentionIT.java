@@ -81,6 +81,11 @@ final class ClusterRetentionIT {
 
       site.machine(1).stop();
       payers.payRound(1, 2, 3);
+      // The leader is the source of a copy.
+      for (int shard = 0; shard < SHARDS; shard++) {
+        site.machine(2)
+            .expect(ExitCode.DONE, "cluster handover", "--shard", "" + shard, "--to", "machine-2");
+      }
       RecordedVotes.replace(site.machine(1));
       site.machine(2).expect(ExitCode.DONE, "cluster status", "--wait", "60");
       assertTrue(isPruned(site.machine(1)));
@@ -92,6 +97,10 @@ final class ClusterRetentionIT {
       try (Stream<Path> replicas = Files.list(archive.resolve("replicas"))) {
         assertEquals(3 * SHARDS, replicas.count());
       }
+
+      // The new replicas have fetched the archive of their source, and serve its payments.
+      SyncRequest oldest = new SyncRequest(1, TestSite.key(site.wallet(1)).publicKey(), 0, 1);
+      assertEquals(1, site.machine(1).askUntil(SyncResponse.class, oldest).certificates().size());
 
       // Only the copied replicas can tell the member what it has missed, and it asks from the
       // start.
@@ -115,7 +124,7 @@ final class ClusterRetentionIT {
                 site.files().committee());
         assertEquals(digest, report.path("stateDigest").asString(), report::toString);
         assertEquals(
-            machine.equals(site.machine(2)),
+            !machine.equals(site.machine(3)),
             report.at("/shards/0/firstPosition").asString().equals("1"),
             report::toString);
       }
