@@ -212,7 +212,7 @@ public final class PeerComponent {
           equivocationRecorder.resume(equivocations.known());
           checkpointTimer =
               context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoint));
-          links.open();
+          links.open(config.committee());
           discovery.start(
               new AnnouncementSigner(
                   files.committee(), files.index(), files.key(), port, clockMicros),

@@ -14,8 +14,10 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -69,14 +71,17 @@ final class PeerLinks {
         new CommitteeLinks(committee, discovery, true, this::connector, random, context, responses);
   }
 
-  private LinkConnector connector(int authority) {
-    return committee.machines(authority).isEmpty()
-        ? nodes
-        : new ClusterConnector(
-            nodes, committee, ClusterConnector.Routing.TO_PRIMARY, context, random);
+  private LinkConnector connector(Committee newest) {
+    return new ClusterConnector(
+        nodes, newest, ClusterConnector.Routing.TO_PRIMARY, context, random);
   }
 
-  void open() {
+  /** Connects to the peers, and stores the machines that they report in the committee file. */
+  void open(Path committeeFile) {
+    streams.learnMachines(
+        list -> {
+          var _ = context.executeBlocking(Executors.callable(() -> list.saveTo(committeeFile)));
+        });
     IntStream.range(0, committee.members().size()).filter(i -> i != self).forEach(streams::open);
   }
 

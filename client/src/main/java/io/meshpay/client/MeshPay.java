@@ -150,7 +150,7 @@ public final class MeshPay implements AutoCloseable {
       SigningKey key = opened.unlock(passphrase);
       ClientOptions ofMesh = ofMesh(options, committee);
       CommitteeClient client = CommitteeClient.open(members, ofMesh);
-      client.onCommitteeChange(store::save);
+      client.saveCommitteesTo(store);
       ClientCalls asking =
           new ClientCalls(
               client, FlowSettings.DEFAULT, options.microClock(), ClientCalls.ProgressDisplay.NONE);

@@ -1,7 +1,10 @@
 package io.meshpay.authority.epoch;
 
+import io.meshpay.mesh.link.MachineList;
 import io.meshpay.pipeline.admission.MessageHandler;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeChain;
+import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.transport.Link;
@@ -12,6 +15,8 @@ import org.agrona.DirectBuffer;
 public final class LinkService implements MessageHandler {
   private final Supplier<CommitteeChain> chain;
 
+  private volatile byte[] machines = new byte[0];
+
   /**
    * @param chain returns the longest verified chain; called on the event loops
    */
@@ -19,9 +24,19 @@ public final class LinkService implements MessageHandler {
     this.chain = chain;
   }
 
+  /** Serves the {@link MachineList} that a committee file has for this authority. Thread-safe. */
+  public void listMachines(Committee committee, int authority, Signer key) {
+    machines = MachineList.sign(committee, authority, key);
+  }
+
   @Override
   public void onMessage(Link link, DirectBuffer buffer, int offset, int length) {
     LinkRequest request = (LinkRequest) Responses.decode(buffer, offset, length);
-    Responses.send(link, request, LinkResponse.of(chain.get(), request));
+    Responses.send(
+        link,
+        request,
+        request.epoch() == MachineList.REQUEST_EPOCH
+            ? MachineList.respond(machines, chain.get().current().epoch(), request)
+            : LinkResponse.of(chain.get(), request));
   }
 }

@@ -88,7 +88,7 @@ public final class NetworkOptions {
     CommitteeClient client = CommitteeClient.open(committee, options);
     CommitteeStore store = CommitteeOption.store(command);
     if (store != null) {
-      client.onCommitteeChange(store::save);
+      client.saveCommitteesTo(store);
     }
     return client;
   }

@@ -1,5 +1,6 @@
 package io.meshpay.client.committee;
 
+import io.meshpay.mesh.link.MachineList;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.committee.InvalidLinkException;
@@ -100,6 +101,15 @@ public final class CommitteeStore {
           committee.epoch(),
           problem);
     }
+  }
+
+  /** Stores a cluster's machines in those files that have the list's epoch. */
+  public void saveMachines(MachineList list) {
+    Path stored = storedFile();
+    if (stored != null) {
+      list.saveTo(stored);
+    }
+    list.saveTo(committeeFile);
   }
 
   private @Nullable Path storedFile() {

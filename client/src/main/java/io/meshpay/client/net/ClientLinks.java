@@ -5,10 +5,15 @@ import io.meshpay.mesh.link.AuthorityLink;
 import io.meshpay.mesh.link.ClusterConnector;
 import io.meshpay.mesh.link.CommitteeLinks;
 import io.meshpay.mesh.link.LinkConnector;
+import io.meshpay.mesh.link.MachineList;
 import io.meshpay.protocol.committee.Committee;
 import io.vertx.core.Context;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +33,8 @@ final class ClientLinks implements FlowRunner.Outlet {
   private final AuthorityLink.Events events;
   private final Runnable afterSwitch;
   private final Runnable flush;
+  private final List<MachineList> machineLists = new ArrayList<>();
+  private final List<Consumer<MachineList>> machineListeners = new ArrayList<>();
 
   /** Null to use the mesh's links. */
   private @Nullable LinkConnector customConnector;
@@ -58,19 +65,37 @@ final class ClientLinks implements FlowRunner.Outlet {
 
   void open(Committee committee) {
     MeshLimits limits = MeshLimits.of(committee).withOutboundBytesMax(OUTBOUND_BYTES_MAX);
-    LinkConnector connector =
-        customConnector == null
-            ? new ClusterConnector(
-                loop.ways(committee, limits),
-                committee,
-                ClusterConnector.Routing.BY_ACCOUNT,
-                context,
-                jitter)
-            : customConnector;
+    LinkConnector custom = customConnector;
+    Function<Committee, LinkConnector> connectors =
+        newest ->
+            custom != null
+                ? custom
+                : new ClusterConnector(
+                    loop.ways(committee, limits),
+                    newest,
+                    ClusterConnector.Routing.BY_ACCOUNT,
+                    context,
+                    jitter);
+    Committee known = links == null ? committee : links.withLearnedMachines(committee);
     links =
         new CommitteeLinks(
-            committee, loop.discovery(committee), isUdp, _ -> connector, jitter, context, events);
+            known, loop.discovery(committee), isUdp, connectors, jitter, context, events);
+    if (usesMesh()) {
+      machineLists.clear();
+      links.learnMachines(this::onMachineList);
+    }
     links.openAuthorities();
+  }
+
+  /** Adds a listener, which also receives the lists of this epoch that have already arrived. */
+  void addListener(Consumer<MachineList> listener) {
+    machineListeners.add(listener);
+    machineLists.forEach(listener);
+  }
+
+  private void onMachineList(MachineList list) {
+    machineLists.add(list);
+    machineListeners.forEach(listener -> listener.accept(list));
   }
 
   CommitteeLinks current() {

@@ -1,5 +1,6 @@
 package io.meshpay.client.net;
 
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.Flow;
@@ -175,6 +176,15 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   @Override
   public void onCommitteeChange(Consumer<Committee> listener) {
     execute(() -> runner.onCommitteeChange(listener));
+  }
+
+  /**
+   * Keeps a store up to date with each later committee, before any operation continues with it, and
+   * with the machines that clusters report.
+   */
+  public void saveCommitteesTo(CommitteeStore store) {
+    onCommitteeChange(store::save);
+    execute(() -> links.addListener(store::saveMachines));
   }
 
   @Override

@@ -45,6 +45,7 @@ public final class ClusterChange implements LeaderService {
   private final EpochSync sync;
   private final ExecutorService worker;
   private final Map<Integer, ClosingShard> leaders = new ConcurrentHashMap<>();
+  private final LinkService links = new LinkService(this::chain);
   private volatile @Nullable PrimaryChange primary;
 
   /** The newest committee from this machine's committee file. */
@@ -56,6 +57,7 @@ public final class ClusterChange implements LeaderService {
     this.sources = sources;
     context = machine.process();
     newest = machine.membership().newest();
+    listMachines(machine.files().committee());
     context.changeProgress().set(ChangeProgress.Phase.NONE);
     // Only the primary sends requests, and it waits for the responses. The pipeline's threads also
     // submit tasks here, so a task after the shutdown must be dropped without an exception.
@@ -140,7 +142,12 @@ public final class ClusterChange implements LeaderService {
 
   /** Returns the handler of LINK_REQUEST, which every machine answers. */
   public MessageHandler links() {
-    return new LinkService(this::chain);
+    return links;
+  }
+
+  /** Tells clients the machines that this machine's committee file lists. */
+  public void listMachines(Committee committee) {
+    links.listMachines(committee, machine.files().index(), machine.files().key());
   }
 
   private CommitteeChain chain() {

@@ -215,6 +215,7 @@ final class ClusterAssembly extends Assembly {
         committee,
         moved -> {
           services.member().moveTo(moved);
+          services.change().listMachines(moved);
           members.follow(moved);
         },
         services.change()::adopt);

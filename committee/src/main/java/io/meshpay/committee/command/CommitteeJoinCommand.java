@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -204,11 +203,6 @@ final class CommitteeJoinCommand extends ChangeSubcommand {
           files.committee(), CommitteeJson.write(withPlannedEndpoints(base, plan)));
     }
     List<String> lines = describe(plan, base);
-    if (IntStream.range(0, base.members().size())
-        .anyMatch(index -> !base.machines(index).isEmpty())) {
-      lines.add(
-          "warning: the fingerprint does not cover the \"machines\" of clusters, so they are left out. After joining, get each list from its operator, and add it to your committee.json");
-    }
     lines.add("Fingerprint: " + plan.digest().toHex());
     report(
         output, own, json(status(), plan, base).put("fingerprint", plan.digest().toHex()), lines);

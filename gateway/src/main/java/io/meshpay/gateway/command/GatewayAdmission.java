@@ -44,7 +44,7 @@ final class GatewayAdmission {
     }
     boolean isPlanned = Files.exists(wallet.resolveSibling(PLAN_FILE));
     try (CommitteeClient client = CommitteeClient.open(stored, options)) {
-      client.onCommitteeChange(store::save);
+      client.saveCommitteesTo(store);
       Committee newest = CommitteeRefresh.of(client, options);
       if (!isPlanned || newest.issuers().contains(account)) {
         return newest;

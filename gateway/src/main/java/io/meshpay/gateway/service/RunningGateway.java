@@ -156,7 +156,7 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
     CommitteeClient client = CommitteeClient.open(committee, dependencies.options());
     shutdown.add("client", _ -> client.close());
-    client.onCommitteeChange(dependencies.store()::save);
+    client.saveCommitteesTo(dependencies.store());
     client.onCommitteeChange(metrics::addTokens);
     MeshReceipts receipts = MeshReceipts.of(calls(client));
     WithdrawalSubsystem withdrawalModule =

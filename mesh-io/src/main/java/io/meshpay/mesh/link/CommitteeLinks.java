@@ -1,16 +1,21 @@
 package io.meshpay.mesh.link;
 
 import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.MessageCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -25,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommitteeLinks {
   private final MeshDiscovery discovery;
   private final boolean isUdp;
-  private final IntFunction<LinkConnector> connectors;
+  private final Function<Committee, LinkConnector> connectors;
   private final RandomGenerator jitter;
   private final Context context;
   private final AuthorityLink.Events events;
@@ -36,7 +41,11 @@ public final class CommitteeLinks {
   /** The endpoints of the links that follow the gateways. */
   private final List<Endpoint> laterEndpoints = new ArrayList<>();
 
+  /** The authorities that have sent their {@link MachineList}. */
+  private final BitSet listed = new BitSet();
+
   private Committee committee;
+  private @Nullable Consumer<MachineList> listListener;
   private boolean isStopped;
   private boolean isFlushQueued;
 
@@ -44,13 +53,13 @@ public final class CommitteeLinks {
    * Creates an empty pool.
    *
    * @param isUdp whether to use datagrams with the authorities
-   * @param connectors returns the connector for a new link to a node
+   * @param connectors returns the connector for a new link, given the newest addresses
    */
   public CommitteeLinks(
       Committee committee,
       MeshDiscovery discovery,
       boolean isUdp,
-      IntFunction<LinkConnector> connectors,
+      Function<Committee, LinkConnector> connectors,
       RandomGenerator jitter,
       Context context,
       AuthorityLink.Events events) {
@@ -62,6 +71,30 @@ public final class CommitteeLinks {
     this.context = context;
     this.events = events;
     links.addAll(Collections.nCopies(knownNodes(), null));
+  }
+
+  /**
+   * Makes the pool ask each authority for its machines, and use them. Call it before any link is
+   * open.
+   *
+   * @param listener receives each authority's list once
+   */
+  public void learnMachines(Consumer<MachineList> listener) {
+    listListener = listener;
+  }
+
+  /**
+   * Returns a later committee with the machines that this pool has learned, until it knows more.
+   */
+  public Committee withLearnedMachines(Committee next) {
+    Committee merged = next;
+    for (int node = 0; node < next.members().size(); node++) {
+      String name = next.members().get(node).name();
+      if (listed.stream().anyMatch(each -> committee.members().get(each).name().equals(name))) {
+        merged = merged.withMachines(node, List.of());
+      }
+    }
+    return merged.withMachinesOf(committee).withMachinesOf(next);
   }
 
   private int knownNodes() {
@@ -96,15 +129,59 @@ public final class CommitteeLinks {
               node,
               () -> discovery.find(node, configured),
               isUdp && node < committee.members().size(),
-              connectors.apply(node),
+              connectors.apply(committee),
               jitter,
               context,
-              events);
+              mayHaveNewMachines(node) ? queryMachines(node) : events);
       links.set(node, link);
       link.onLoss(this::shortenBackoffs);
       link.open();
     }
     return link;
+  }
+
+  /** Machines change only with the epoch, and a member that is found by discovery has only one. */
+  private boolean mayHaveNewMachines(int node) {
+    return listListener != null
+        && committee.epoch() > committee.genesisEpoch()
+        && node < committee.members().size()
+        && !committee.members().get(node).endpoint().isAnywhere()
+        && !listed.get(node);
+  }
+
+  private MachineListQuery queryMachines(int node) {
+    return new MachineListQuery(
+        committee,
+        node,
+        context,
+        events,
+        new MachineListQuery.Owner() {
+          @Override
+          public void send(LinkRequest request, boolean overStream) {
+            AuthorityLink link = link(node);
+            if (!isStopped && !listed.get(node) && link != null && link.isReachable()) {
+              byte[] frame = MessageCodec.encode(request);
+              CommitteeLinks.this.send(node, Buffers.of(frame), frame.length, overStream);
+            }
+          }
+
+          @Override
+          public void onList(MachineList list) {
+            listed.set(node);
+            Objects.requireNonNull(listListener).accept(list);
+            // Not while the link is delivering a frame.
+            context.runOnContext(_ -> reconnectTo(list));
+          }
+        });
+  }
+
+  private void reconnectTo(MachineList list) {
+    Committee before = committee;
+    committee = list.applyTo(before);
+    if (!isStopped && !committee.equals(before) && drop(list.authority())) {
+      events.onDisconnected(list.authority());
+      open(list.authority());
+    }
   }
 
   /**
@@ -154,13 +231,13 @@ public final class CommitteeLinks {
    * @param onAdded receives the node index of each new link
    */
   public void addLaterEpochNodes(IntConsumer onAdded) {
-    List<Endpoint> listed = discovery.laterEpochEndpoints();
-    for (Endpoint endpoint : listed) {
+    List<Endpoint> found = discovery.laterEpochEndpoints();
+    for (Endpoint endpoint : found) {
       if (laterEndpoints.contains(endpoint)) {
         continue;
       }
       int slot = 0;
-      while (slot < laterEndpoints.size() && listed.contains(laterEndpoints.get(slot))) {
+      while (slot < laterEndpoints.size() && found.contains(laterEndpoints.get(slot))) {
         slot++;
       }
       if (slot == laterEndpoints.size()) {
@@ -170,7 +247,7 @@ public final class CommitteeLinks {
       laterEndpoints.set(slot, endpoint);
       int node = knownNodes() + slot;
       drop(node);
-      LinkConnector connector = connectors.apply(node).toAnyNode();
+      LinkConnector connector = connectors.apply(committee).toAnyNode();
       links.set(
           node, new AuthorityLink(node, () -> endpoint, false, connector, jitter, context, events));
       onAdded.accept(node);

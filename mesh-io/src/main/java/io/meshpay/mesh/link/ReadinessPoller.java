@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -189,16 +190,15 @@ public final class ReadinessPoller implements AutoCloseable {
       discovery = MeshDiscovery.of(security, interfaceName);
       RandomGenerator random = new SplittableRandom();
       // Any node may answer, so that a standby or an authority of another epoch can say what it is.
-      LinkConnector connector =
-          new ClusterConnector(
-              new NodeConnector(network, MeshLimits.DEFAULT, security.forInterface(interfaceName))
-                  .toAnyNode(),
-              committee,
-              ClusterConnector.Routing.TO_PRIMARY,
-              context,
-              random);
-      links =
-          new CommitteeLinks(committee, discovery, false, _ -> connector, random, context, this);
+      LinkConnector nodes =
+          new NodeConnector(network, MeshLimits.DEFAULT, security.forInterface(interfaceName))
+              .toAnyNode();
+      Function<Committee, LinkConnector> connectors =
+          newest ->
+              new ClusterConnector(
+                  nodes, newest, ClusterConnector.Routing.TO_PRIMARY, context, random);
+      links = new CommitteeLinks(committee, discovery, false, connectors, random, context, this);
+      links.learnMachines(_ -> {});
     }
 
     void open() {

@@ -10,6 +10,11 @@ import io.meshpay.mesh.Futures;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
+import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
@@ -25,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +83,8 @@ final class CommitteeLinksTest implements LinkConnector {
     final FrameReceiver receiver;
     final List<String> calls = new CopyOnWriteArrayList<>();
 
+    volatile byte[] lastSent = new byte[0];
+
     FakeLink(int port, FrameReceiver receiver) {
       this.port = port;
       this.receiver = receiver;
@@ -94,6 +102,8 @@ final class CommitteeLinksTest implements LinkConnector {
     @Override
     public void send(DirectBuffer buffer, int offset, int length) {
       calls.add("send");
+      lastSent = new byte[length];
+      buffer.getBytes(offset, lastSent);
     }
 
     @Override
@@ -157,6 +167,55 @@ final class CommitteeLinksTest implements LinkConnector {
         });
     Await.until(() -> link.calls.contains("flush"));
     assertEquals(List.of("send", "send", "flush"), link.calls);
+  }
+
+  @Test
+  void asksForAClustersMachinesUntilItHasTheListOfItsEpoch() throws Exception {
+    TestCommittee second = COMMITTEE.next();
+    // The list needs several chunks.
+    List<Endpoint> machines =
+        IntStream.range(0, 100)
+            .mapToObj(i -> new Endpoint("machine-" + i + ".example", 1))
+            .toList();
+    List<List<Endpoint>> dialed = new CopyOnWriteArrayList<>();
+    List<MachineList> learned = new CopyOnWriteArrayList<>();
+    CommitteeLinks links =
+        new CommitteeLinks(
+            second.committee(),
+            pool.discovery(),
+            false,
+            newest -> {
+              dialed.add(newest.machines(0));
+              return this;
+            },
+            new EndlessBackoff(),
+            context,
+            (node, _, _, _) -> senders.add(node));
+    links.learnMachines(learned::add);
+    run(() -> links.open(0));
+    Await.until(() -> !opened.isEmpty());
+    FakeLink link = opened.getFirst();
+
+    for (TestCommittee epoch : List.of(COMMITTEE, second)) {
+      assertEquals(List.of(), learned);
+      byte[] signed =
+          MachineList.sign(epoch.committee().withMachines(0, machines), 0, epoch.memberKey(0));
+      for (int offset = 0; offset < signed.length; offset += LinkResponse.CHUNK_BYTES_MAX) {
+        Await.until(() -> link.calls.contains("flush"));
+        link.calls.clear();
+        LinkRequest request =
+            (LinkRequest) MessageCodec.decode(Buffers.of(link.lastSent), 0, link.lastSent.length);
+        byte[] chunk = MessageCodec.encode(MachineList.respond(signed, 2, request));
+        run(() -> link.receiver.onFrame(link, Buffers.of(chunk), 0, chunk.length));
+      }
+    }
+
+    Await.until(() -> opened.size() == 2);
+    assertEquals(List.of(new MachineList(second.committee().id(), 0, machines)), learned);
+    assertEquals(List.of(List.of(), machines), dialed);
+    assertEquals(List.of(), senders);
+    Committee third = second.next().committee();
+    assertEquals(machines, onLoop(() -> links.withLearnedMachines(third)).machines(0));
   }
 
   @Test

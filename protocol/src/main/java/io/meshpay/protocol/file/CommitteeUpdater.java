@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.function.UnaryOperator;
 
 /** Keeps a committee file up to date as the committee changes. */
 public final class CommitteeUpdater {
@@ -43,10 +44,29 @@ public final class CommitteeUpdater {
       if (stored.chain().merge(newer.chain()).current().epoch() == stored.epoch()) {
         return false;
       }
-      if (!Files.isWritable(target)) {
-        throw new AccessDeniedException(file.toString());
-      }
       written = newer.withLocalEndpointsOf(stored);
+    }
+    write(target, written, exists);
+    return true;
+  }
+
+  /**
+   * Atomically replaces a committee file with an edit of its addresses, unless that changes
+   * nothing.
+   */
+  public static synchronized void edit(Path file, UnaryOperator<Committee> edit)
+      throws IOException {
+    Path target = DurableFiles.target(file).toAbsolutePath();
+    Committee stored = CommitteeReader.readCommittee(target);
+    Committee edited = edit.apply(stored);
+    if (!edited.equals(stored)) {
+      write(target, edited, true);
+    }
+  }
+
+  private static void write(Path target, Committee written, boolean exists) throws IOException {
+    if (exists && !Files.isWritable(target)) {
+      throw new AccessDeniedException(target.toString());
     }
     // Each process has its own draft, because wallets share a committee file without a lock.
     Path draft =
@@ -71,7 +91,6 @@ public final class CommitteeUpdater {
       Files.deleteIfExists(draft);
     }
     DurableFiles.forceFolderOf(target);
-    return true;
   }
 
   /** Keeps the file readable for a service when root, or another user, updates it. */

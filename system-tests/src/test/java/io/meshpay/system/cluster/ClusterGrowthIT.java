@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
+import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.committee.local.ClusterShape;
-import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.web.config.WebConfig;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +31,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,11 +55,6 @@ final class ClusterGrowthIT {
   private boolean usesProcesses;
   private int changes;
 
-  @BeforeEach
-  void createCommittee() throws Exception {
-    site = TestSite.committee(folder.resolve("c")).wallets(WALLETS).create();
-  }
-
   @AfterEach
   void stopServers() {
     site.close();
@@ -64,8 +62,10 @@ final class ClusterGrowthIT {
 
   @Test
   void oneChangeAddsAMachineAndRemovesAnother() throws Exception {
+    site = TestSite.committee(folder.resolve("c")).wallets(WALLETS).webNode().create();
     machines.addAll(site.convertToCluster(1, new ClusterShape(3, 2, 3)));
     site.start(site.machines(1, 2, 3));
+    site.start(List.of(site.gateway(), site.web()));
     whilePaying(
         () -> {
           Server added = add(1).getFirst();
@@ -82,7 +82,10 @@ final class ClusterGrowthIT {
                   "--shards=3");
           assertEquals("machine-4", approved.at("/machines/2/name").asString());
           apply(change, List.of(machines.get(1)));
+          awaitMachinesIn(GatewayConfig.read(site.gateway().config()).committee());
+          awaitMachinesIn(WebConfig.read(site.web().config()).committee());
         });
+    site.stop(List.of(site.web(), site.gateway()));
     assertHistoryAndAudit();
   }
 
@@ -91,16 +94,18 @@ final class ClusterGrowthIT {
   @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void growsShrinksAndIsReplacedByANewCluster(boolean killsAMachine) throws Exception {
     usesProcesses = true;
+    site =
+        TestSite.committee(folder.resolve("c"))
+            .wallets(WALLETS)
+            .idleAccounts(100_000)
+            .set("accountsMax", 200_000)
+            .create();
     machines.addAll(site.convertToCluster(1, new ClusterShape(1, 1, 1)));
     site.authorities().forEach(Server::asProcess);
     site.start(site.machines(1, 2, 3));
     whilePaying(
         () -> {
           grow(2, "--add-machines=machine-2,machine-3", "--replicas=3");
-          // Until then, everybody depends on the only machine that they know.
-          DurableFiles.replace(
-              site.files().committee(),
-              Files.readString(machines.getFirst().settings().committee()));
           Path change = plan();
           for (Server each : add(3)) {
             each.launch().awaitStatus("state", AuthorityState.STANDBY);
@@ -231,7 +236,7 @@ final class ClusterGrowthIT {
     awaitHealthy();
   }
 
-  private void awaitHealthy() {
+  private void awaitHealthy() throws IOException {
     machines.forEach(Server::awaitReady);
     JsonNode status =
         Commands.json(0, "cluster status", "--config", machines.getFirst().config(), "--wait=60");
@@ -239,9 +244,17 @@ final class ClusterGrowthIT {
     assertEquals(changes + 1, status.path("epoch").asInt());
     int paid = rounds.get();
     Poll.until(() -> rounds.get() > paid + 1 || !isPaying.get());
+    awaitMachinesIn(site.files().committee());
+    awaitMachinesIn(site.authority(2).settings().committee());
     System.out.printf(
         "epoch %d: the slowest round of payments took %d ms%n",
         changes + 1, TimeUnit.NANOSECONDS.toMillis(roundNanosMax.getAndSet(0)));
+  }
+
+  /** Waits until a committee file, which nobody hands out, lists the cluster's machines. */
+  private void awaitMachinesIn(Path committeeFile) {
+    List<Endpoint> expected = machines.stream().map(Server::endpoint).toList();
+    Poll.until(() -> CommitteeFile.read(committeeFile).machines(0), expected::equals);
   }
 
   private interface Steps {

@@ -6,11 +6,13 @@ import static io.meshpay.system.cluster.RecordedVotes.epoch;
 import static io.meshpay.system.cluster.RecordedVotes.key;
 import static io.meshpay.system.cluster.RecordedVotes.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.node.file.FormatLevel;
@@ -29,10 +31,12 @@ import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.ShardMapRequest;
 import io.meshpay.protocol.message.ShardMapResponse;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.FileTrees;
 import io.meshpay.system.harness.Poll;
 import io.meshpay.system.harness.ReleasedData;
 import io.meshpay.system.harness.Response;
+import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.system.released.Facts;
 import io.meshpay.system.released.JsonFields;
@@ -49,6 +53,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +120,39 @@ final class ReleasedClusterIT {
     assertLevel(FormatLevel.LATEST);
     useCommands();
     ReleasedList.CLUSTER.check("", outputs);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
+  void growsOnlyOnceItsUpgradeIsFinalized() throws Exception {
+    cluster = TestSite.released(folder.resolve("1.2.0"), "1.2.0/cluster.zip");
+    cluster.launchMachines(1, 2, 3);
+    Server first = cluster.machine(1);
+    var _ = awaitClusterStatus(first, "Healthy");
+    Object[] add = {"--hosts=127.0.0.4:" + TestSite.freePort(), "--dir", folder};
+    CommandRun refused = first.run("cluster add", add);
+    assertNotEquals(ExitCode.DONE, refused.exitCode());
+    assertTrue(refused.err().contains("run `meshpay cluster finalize`"), refused::toString);
+    assertFalse(Files.exists(folder.resolve("machine-4")));
+
+    finalizeUpgrade();
+    first.expect(ExitCode.DONE, "cluster add", add);
+    Server added = cluster.add(folder.resolve("machine-4/authority.toml"));
+    added.launch().awaitStatus("state", AuthorityState.STANDBY);
+    Path change = folder.resolve("change");
+    Commands.json(
+        0, "committee change plan", "--committee", first.file("committee.json"), "--dir", change);
+    first.approve(change, "--add-machines=machine-4");
+    Commands.json(0, "committee change apply", "--dir", change, "--yes");
+
+    added.awaitReady();
+    assertEquals(4, added.json(0, "cluster status", "--wait=60").path("machines").size());
+    AccountInfo info =
+        added
+            .askUntil(AccountInfoResponse.class, new AccountInfoRequest(1, key(6).publicKey()))
+            .info();
+    assertEquals(999_890, info.balances().getFirst().balance().longValueExact());
+    assertEquals(2, info.nextSequenceNumber());
   }
 
   private void finalizeUpgrade() throws Exception {

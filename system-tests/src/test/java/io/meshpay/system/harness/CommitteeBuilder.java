@@ -54,6 +54,7 @@ public final class CommitteeBuilder {
       new HashMap<>(Map.of("accountsMax", TestSite.ACCOUNTS_MAX, "segmentBytes", 2 << 20));
 
   private int wallets;
+  private int idleAccounts;
   private long openingCents = 1_000_000;
   private int gateways;
   private boolean hasWebNode;
@@ -69,6 +70,12 @@ public final class CommitteeBuilder {
 
   public CommitteeBuilder wallets(int count) {
     wallets = count;
+    return this;
+  }
+
+  /** Adds funded accounts that have no wallet. */
+  public CommitteeBuilder idleAccounts(int count) {
+    idleAccounts = count;
     return this;
   }
 
@@ -134,7 +141,9 @@ public final class CommitteeBuilder {
 
   /** Writes the files, and starts nothing. */
   public TestSite create() throws Exception {
-    new CommitteeCreator(plan(), Commands.SILENT).create(directory, null, null);
+    new CommitteeCreator(plan(), Commands.SILENT)
+        .withIdleAccounts(idleAccounts)
+        .create(directory, null, null);
     TestSite site = TestSite.in(directory);
     for (int number = 1; number <= MEMBERS; number++) {
       Server member = site.add(site.files().authorityConfig(number));

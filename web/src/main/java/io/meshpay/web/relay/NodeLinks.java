@@ -8,6 +8,7 @@ import io.meshpay.mesh.link.ClusterConnector;
 import io.meshpay.mesh.link.CommitteeLinks;
 import io.meshpay.mesh.link.CommitteeWatcher;
 import io.meshpay.mesh.link.LinkConnector;
+import io.meshpay.mesh.link.MachineList;
 import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -43,6 +44,7 @@ final class NodeLinks implements Upstream.Links {
   private @Nullable CommitteeWatcher watcher;
   private @Nullable RouterEvents events;
   private @Nullable CommitteeLinks links;
+  private Consumer<MachineList> machineListener = _ -> {};
 
   NodeLinks(
       MeshNetwork network,
@@ -67,23 +69,27 @@ final class NodeLinks implements Upstream.Links {
     connectAll();
   }
 
+  void onMachineList(Consumer<MachineList> listener) {
+    machineListener = listener;
+  }
+
   private void connectAll() {
     MeshSecurity security = MeshSecurity.of(committee, meshKeys);
     MeshLimits limits = MeshLimits.of(committee).withOutboundBytesMax(OUTBOUND_BYTES_MAX);
     LinkConnector nodes = new NodeConnector(network, limits, security.forInterface(interfaceName));
-    LinkConnector connector =
-        new ClusterConnector(
-            nodes, committee, ClusterConnector.Routing.BY_ACCOUNT, context, jitter);
     MeshDiscovery discovery = MeshDiscovery.of(security, interfaceName);
     links =
         new CommitteeLinks(
-            committee,
+            links == null ? committee : links.withLearnedMachines(committee),
             discovery,
             false,
-            _ -> connector,
+            newest ->
+                new ClusterConnector(
+                    nodes, newest, ClusterConnector.Routing.BY_ACCOUNT, context, jitter),
             jitter,
             context,
             Objects.requireNonNull(events));
+    links.learnMachines(list -> machineListener.accept(list));
     discovery.advertiseClient();
     discovery.start(null, node -> context.runOnContext(_ -> links().onAddressChanged(node)));
     IntStream.range(0, committee.members().size() + committee.gateways().size())

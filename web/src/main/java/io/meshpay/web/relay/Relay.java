@@ -1,6 +1,7 @@
 package io.meshpay.web.relay;
 
 import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.link.MachineList;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.node.http.NodeHttpServer;
@@ -112,6 +113,11 @@ public final class Relay {
           "the committee has grown so much that its certificates may exceed the WebSocket frame limit; restart the web node");
     }
     changeListener.accept(next);
+  }
+
+  /** Calls the listener on the event loop with the machines that a cluster reports. */
+  public void watchMachines(Consumer<MachineList> listener) {
+    context.runOnContext(_ -> links.onMachineList(listener));
   }
 
   /**

@@ -109,6 +109,7 @@ public final class RunningWebNode implements AutoCloseable {
     Relay relay =
         Relay.open(
             mesh, committee, baseline.meshKeys(), relayLimits(), ReadPolicy.of(config), registry);
+    relay.watchMachines(list -> list.saveTo(config.committee()));
     ReadinessPoller members =
         new ReadinessPoller(
                 committee,
