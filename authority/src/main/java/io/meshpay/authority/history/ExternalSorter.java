@@ -56,6 +56,7 @@ final class ExternalSorter {
     void add(long key, byte[] record) throws IOException;
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // Entries are never compared for equality.
   private record Entry(long key, byte[] record) {}
 
   private record Run(long number, int level, long records, long bytes) {
@@ -68,6 +69,7 @@ final class ExternalSorter {
     }
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // Checkpoints are never compared.
   private record Checkpoint(List<Run> runs, byte[] position) {}
 
   private final Path folder;

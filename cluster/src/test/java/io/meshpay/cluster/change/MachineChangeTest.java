@@ -28,7 +28,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -43,6 +45,8 @@ final class MachineChangeTest {
   private final Map<Long, String> opened = new HashMap<>();
 
   @TempDir private Path root;
+
+  @SuppressWarnings("NullAway.Init") // Each test begins with start().
   private TestCluster cluster;
 
   private Node start() throws Exception {
@@ -54,11 +58,16 @@ final class MachineChangeTest {
     return cluster.nodes.getFirst();
   }
 
+  private static Path clusterFile(Node node) {
+    return Objects.requireNonNull(node.config.cluster()).file();
+  }
+
   private static List<String> names(List<Node> nodes) {
     return nodes.stream().map(each -> each.self.name()).toList();
   }
 
-  private static ShapeChange change(List<Node> added, List<Node> removed, Integer replicas) {
+  private static ShapeChange change(
+      List<Node> added, List<Node> removed, @Nullable Integer replicas) {
     return new ShapeChange(names(added), names(removed), null, replicas);
   }
 
@@ -113,13 +122,16 @@ final class MachineChangeTest {
 
   /** Seals the published approval, and stores the next epoch on the primary, as a change does. */
   private Committee apply(Committee base, ChangePlan plan) throws Exception {
-    Node primary = cluster.primary;
+    Node primary = Objects.requireNonNull(cluster.primary);
     Approval approval = ApprovalFiles.find(cluster.replicated(base.epoch()), plan);
     assertNotNull(approval, "the approval is not published");
     Next next =
         TestCluster.seal(
-            base, primary.keys.load(base.members().getFirst().key()), approval.nextKey());
-    Shape shape = primary.sync().offers().chosenBy(next.committee()).shape();
+            base,
+            primary.keys.load(base.members().getFirst().key()),
+            Objects.requireNonNull(approval.nextKey()));
+    Shape shape =
+        Objects.requireNonNull(primary.sync().offers().chosenBy(next.committee())).shape();
     primary.sync().epochs().install(next.committee(), shape, next.opening(), next.state(), null);
     return next.committee();
   }
@@ -132,12 +144,14 @@ final class MachineChangeTest {
       assertEquals(committee.members().getFirst().key(), membership.key(), node.toString());
       assertEquals(List.of(node.config.key()), node.keyFiles());
       List<Machine> machines = members.stream().map(each -> each.self).toList();
-      assertEquals(machines, ClusterFile.read(node.config.cluster().file()).machines());
+      assertEquals(machines, ClusterFile.read(clusterFile(node)).machines());
       assertEquals(
           machines.stream().map(Machine::client).toList(), membership.committee().machines(0));
     }
     for (Node node : removed) {
-      assertTrue(MachineEpochs.stored(node.config, node.open()).isRemoved(), node.toString());
+      assertTrue(
+          Objects.requireNonNull(MachineEpochs.stored(node.config, node.open())).isRemoved(),
+          node.toString());
       assertEquals(List.of(), node.keyFiles());
     }
   }
@@ -225,13 +239,10 @@ final class MachineChangeTest {
         cluster.nodes.stream().filter(each -> !each.equals(earlier)).toList(),
         List.of(earlier));
 
-    Files.writeString(
-        earlier.config.cluster().file(), Files.readString(later.config.cluster().file()));
-    OperatorException refused =
-        assertThrows(
-            OperatorException.class,
-            () -> MachineConfig.read(earlier.config).readIdentity(earlier.config.data()));
-    assertTrue(refused.getMessage().contains("another machine named"), refused.getMessage());
+    Files.writeString(clusterFile(earlier), Files.readString(clusterFile(later)));
+    assertRefused(
+        "another machine named",
+        () -> MachineConfig.read(earlier.config).readIdentity(earlier.config.data()));
   }
 
   @Test
@@ -241,7 +252,7 @@ final class MachineChangeTest {
     ChangePlan plan = TestCluster.plan(cluster.genesis, 1);
     var _ = first.approve(change(List.of(cluster.add(first, "fourth")), List.of(), null), plan);
     heal(cluster.nodes);
-    assertEquals(4, ClusterApproval.approved(first.config, plan).shards());
+    assertEquals(4, Objects.requireNonNull(ClusterApproval.approved(first.config, plan)).shards());
     Committee next = apply(cluster.genesis, plan);
     settle();
     Files.delete(first.sync().epochs().filesOf(next.epoch()).resolve(ClusterFile.NAME));
@@ -278,7 +289,7 @@ final class MachineChangeTest {
   }
 
   private static void assertRefused(String reason, Executable command) {
-    String message = assertThrows(OperatorException.class, command).getMessage();
+    String message = String.valueOf(assertThrows(OperatorException.class, command).getMessage());
     assertTrue(message.contains(reason), message);
   }
 }

@@ -46,7 +46,10 @@ final class ClusterGrowthIT {
   private static final int WALLETS = 4;
 
   @TempDir Path folder;
+
+  @SuppressWarnings("NullAway.Init") // Each test creates it first.
   private TestSite site;
+
   private final List<Server> machines = new ArrayList<>();
   private final List<Server> removed = new ArrayList<>();
   private final AtomicBoolean isPaying = new AtomicBoolean(true);
@@ -252,7 +255,7 @@ final class ClusterGrowthIT {
   }
 
   /** Waits until a committee file, which nobody hands out, lists the cluster's machines. */
-  private void awaitMachinesIn(Path committeeFile) {
+  private void awaitMachinesIn(Path committeeFile) throws IOException {
     List<Endpoint> expected = machines.stream().map(Server::endpoint).toList();
     Poll.until(() -> CommitteeFile.read(committeeFile).machines(0), expected::equals);
   }
