@@ -204,6 +204,11 @@ public final class HistoryReader implements Closeable {
     return fedPosition() < durablePosition();
   }
 
+  /** Returns whether the index has yet to reach the journal's end at the time it was opened. */
+  boolean isRebuilding() {
+    return fedPosition() < openedPosition;
+  }
+
   /**
    * Returns whether a change may be lost because the disk failed before it was durable.
    * Thread-safe.

@@ -11,6 +11,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.SettlementRequest;
@@ -353,6 +354,11 @@ public final class HistoryService implements MessageHandler {
     Message.Request request = pending.request();
     boolean isMember = memberOf.applyAsInt(pending.link()) != PeerRateLimiter.NO_MEMBER;
     int bytesMax = ResponseLimits.bytesMax(request, pending.link(), messageBytesMax, isMember);
+    // The newest page would look complete without the recent payments.
+    if (request instanceof HistoryRequest && !isBroken && history.isRebuilding()) {
+      refuse(pending, ErrorCode.OVERLOADED, 0);
+      return;
+    }
     try {
       handOver(pending, responder.find(request, bytesMax));
     } catch (HistoryUnavailableException e) {

@@ -12,7 +12,7 @@ import java.util.List;
  * @param position the last durable position of its journal; the difference from the leader's is its
  *     lag
  * @param peers the Raft peer ids of the shard's group, or an empty list if they are unknown
- * @param problem why the replica is not in service or should not lead; empty if it is healthy
+ * @param problem what is wrong with the replica; empty if it is healthy
  */
 public record ReplicaStatus(
     int shard,
@@ -22,7 +22,15 @@ public record ReplicaStatus(
     long position,
     List<String> peers,
     String problem) {
+  /** Begins the only problem that leaves a replica fit to lead. The format has no flag for it. */
+  public static final String INCOMPLETE_ARCHIVE = "its archive is incomplete: ";
+
   private static final int PEERS_MAX = 16;
+
+  /** Returns whether the problem is a reason for another replica to lead. */
+  public boolean isImpaired() {
+    return !problem.isEmpty() && !problem.startsWith(INCOMPLETE_ARCHIVE);
+  }
 
   void write(FieldWriter out) {
     out.i32(shard).u8(role.ordinal()).i32(leader + 1).i64(term).i64(position);

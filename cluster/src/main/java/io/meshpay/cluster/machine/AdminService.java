@@ -100,6 +100,11 @@ final class AdminService implements MachineCalls.Handler {
             .map(Replica::shard)
             .filter(shard -> request.shard() == Handover.ALL_SHARDS || shard == request.shard())
             .toList();
+    // A follower is told too, so that it does not undo a handover between two other machines.
+    shards.replicas().stream()
+        .filter(each -> each.shard() == request.shard() && each.electedMachine() != shards.self())
+        .filter(_ -> request.target() != shards.self())
+        .forEach(each -> released.add(each.shard()));
     return handOver(request)
         .thenApply(
             text -> {
@@ -214,7 +219,7 @@ final class AdminService implements MachineCalls.Handler {
     if (!target.role().isInService()) {
       return "has a replica that is " + target.role();
     }
-    if (!target.problem().isEmpty()) {
+    if (target.isImpaired()) {
       return "has a problem: " + target.problem();
     }
     boolean isCurrent =

@@ -102,7 +102,7 @@ final class LeaderPlacement {
     boolean isClaimDue =
         own != null && own.step(position(status, leader), nowNanos) && !admin.hasReleased(shard);
     if (status.leader() == shards.self()) {
-      boolean isUnfit = status.role() == ReplicaRole.REBUILDING || !status.problem().isEmpty();
+      boolean isUnfit = status.role() == ReplicaRole.REBUILDING || status.isImpaired();
       return isUnfit ? admin.handOver(new Handover(shard, Handover.ANY_MACHINE)) : null;
     }
     if (leader != Shards.NO_LEADER && status.role() == ReplicaRole.JOINING) {
@@ -117,7 +117,7 @@ final class LeaderPlacement {
     }
     return status.role() == ReplicaRole.FOLLOWER
             && leader != Shards.NO_LEADER
-            && status.problem().isEmpty()
+            && !status.isImpaired()
         ? LeadershipClaims.Position.FOLLOWING
         : LeadershipClaims.Position.UNFIT;
   }

@@ -1,11 +1,15 @@
 package io.meshpay.cluster.replica;
 
+import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.transfer.ArchiveCopier;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.run.RetrySchedule;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.journal.format.JournalIdentity;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,11 +33,11 @@ final class ArchiveBackfill {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
-  private boolean isShortfallLogged;
-  private int source;
+  /** The machines that have answered that they lack the next segment. */
+  private final Set<Integer> lacking = new HashSet<>();
 
-  /** The first position so far while segments are arriving, and otherwise 0. */
-  private volatile long reachedPosition;
+  private int source;
+  private volatile String problem = "";
 
   /**
    * @param onExtended called when no further segments arrive for now
@@ -62,13 +66,12 @@ final class ArchiveBackfill {
     }
   }
 
-  /** Says what is being copied, or returns an empty text. Thread-safe. */
-  String activity() {
-    long position = reachedPosition;
-    return position == 0
-        ? ""
-        : "it is still copying the archive of another replica, %,d positions to go"
-            .formatted(position - 1);
+  /**
+   * Says why no other machine should be replaced yet, or returns an empty text. Thread-safe. Before
+   * an upgrade is finalized, the sources may be unable to answer, which must not stop the upgrade.
+   */
+  String problem() {
+    return host.context().process().formats().level().allows(FormatLevel.V1_3) ? problem : "";
   }
 
   private boolean isClosing() {
@@ -95,10 +98,12 @@ final class ArchiveBackfill {
               retention.requireArchive(),
               identity,
               request -> fetcher.call(source, request));
+      long firstPosition = copier.firstPosition();
+      report(copier, "it is looking for a source");
       for (int machine : host.copySources().apply(directory.shard())) {
         copyFrom(machine, copier);
       }
-      if (reachedPosition > 0) {
+      if (copier.firstPosition() < firstPosition) {
         LOG.info(
             "shard {} has copied archived segments, and now starts at position {}",
             directory.shard(),
@@ -109,29 +114,41 @@ final class ArchiveBackfill {
     } catch (IOException e) {
       LOG.debug("shard {} cannot read its archive", directory.shard(), e); // Retention reports it.
       return false;
-    } finally {
-      reachedPosition = 0;
     }
   }
 
   private void copyFrom(int machine, ArchiveCopier copier) throws InterruptedException {
     source = machine;
+    String name = host.context().machines().get(machine);
     try {
       while (copier.firstPosition() > 1 && !isClosing()) {
         copier.copyPrevious();
-        reachedPosition = copier.firstPosition();
+        lacking.clear();
+        report(copier, "it is copying them from " + name);
+      }
+    } catch (ArchiveCopier.NotArchivedException e) {
+      if (lacking.add(machine) && !mayHaveSource()) {
+        problem = "";
+        LOG.warn(
+            "shard {} cannot serve the history before position {}, because no other replica has archived the preceding segment",
+            directory.shard(),
+            copier.firstPosition());
       }
     } catch (IOException e) {
-      if (!isShortfallLogged && !isClosing()) {
-        isShortfallLogged = true;
-        LOG.info(
-            "shard {} cannot copy the segments before position {} from {}, and keeps asking the other replicas: {}",
-            directory.shard(),
-            copier.firstPosition(),
-            host.context().machines().get(machine),
-            FailureText.describe(e));
-      }
+      report(copier, "it cannot copy them from %s: %s".formatted(name, FailureText.describe(e)));
     }
+  }
+
+  private boolean mayHaveSource() {
+    return lacking.size() < host.cluster().replicas() - 1;
+  }
+
+  private void report(ArchiveCopier copier, String activity) {
+    problem =
+        copier.firstPosition() == 1 || !mayHaveSource()
+            ? ""
+            : "%s%,d positions are missing, and %s"
+                .formatted(ReplicaStatus.INCOMPLETE_ARCHIVE, copier.firstPosition() - 1, activity);
   }
 
   void close(long millis) throws InterruptedException, TimeoutException {

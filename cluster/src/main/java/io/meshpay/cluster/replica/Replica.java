@@ -257,7 +257,7 @@ public final class Replica implements TransferService.Source {
       member.stateMachine().pump();
       followLeadership(member, current);
       String diskProblem = disk.check(current);
-      problem = diskProblem.isEmpty() ? current.archiveBackfill().activity() : diskProblem;
+      problem = diskProblem.isEmpty() ? current.archiveBackfill().problem() : diskProblem;
       refreshRoots(current);
     }
   }
@@ -501,9 +501,13 @@ public final class Replica implements TransferService.Source {
   }
 
   @Override
-  public @Nullable Path archiveFolder() {
+  public @Nullable Path archiveFolder() throws IOException {
     ReplicaPipeline current = opened;
-    return current == null ? null : current.retention().archiveFolder();
+    if (current == null) {
+      throw new IOException("its replica is loading");
+    }
+    ReplicaRetention retention = current.retention();
+    return retention.archiveFolder() == null ? null : retention.requireArchive();
   }
 
   @Override

@@ -22,6 +22,15 @@ import java.nio.file.Path;
 public final class ArchiveCopier {
   private static final String TEMP_FILE = "copying.part";
 
+  /** The source has answered that it has not archived a segment. */
+  public static final class NotArchivedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NotArchivedException(String name) {
+      super("it has not archived " + name);
+    }
+  }
+
   private final Path journal;
   private final Path archive;
   private final JournalIdentity identity;
@@ -65,7 +74,7 @@ public final class ArchiveCopier {
   /**
    * Copies and verifies the segment that ends before {@link #firstPosition}, which must exceed 1.
    *
-   * @throws IOException also if the source lacks it; the archive's segments are then unchanged
+   * @throws IOException leaving the archive's segments unchanged
    */
   public void copyPrevious() throws IOException, InterruptedException {
     String name = SegmentName.of(oldest.previousFirstPosition());

@@ -56,11 +56,12 @@ final class SourceFiles {
   SegmentScan copySegment(Area area, String name, long next, FileDisk to, String copyName)
       throws IOException, InterruptedException, InvalidChangeException {
     ReplicaFileRequest request = new ReplicaFileRequest(Kind.SEGMENT_END, shard, area, name, 0);
+    byte[] response = source.call(request.toBytes());
+    if (response.length == 0) {
+      throw new ArchiveCopier.NotArchivedException(name);
+    }
     SegmentEnd end =
-        FieldReader.parse(
-            source.call(request.toBytes()),
-            "segment end",
-            in -> new SegmentEnd(in.i64(), in.i32()));
+        FieldReader.parse(response, "segment end", in -> new SegmentEnd(in.i64(), in.i32()));
     // The journal continues to write to the last segment, so only that one needs its space
     // reserved.
     try (DiskFile file = to.create(copyName, next == 0 ? end.segmentBytes() : 0)) {

@@ -12,6 +12,7 @@ import io.meshpay.state.journal.format.SegmentName;
 import io.meshpay.state.journal.format.SegmentPageCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,8 +37,8 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
 
     JournalIdentity identity();
 
-    /** Returns the replica's own archive directory, or null. */
-    @Nullable Path archiveFolder();
+    /** Returns the replica's own archive directory, or null if none is configured. */
+    @Nullable Path archiveFolder() throws IOException;
 
     /** Returns a checkpoint whose effects are durable, or null if the replica is not in service. */
     @Nullable Checkpoint durableCheckpoint();
@@ -50,41 +51,55 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
 
   private final IntFunction<? extends @Nullable Source> sources;
   private final ExecutorService reader;
+
+  /** An archive is often a network mount, which must not stall the copies of shards if it hangs. */
+  private final ExecutorService archiveReader;
+
   private final SegmentPageCache pages = new SegmentPageCache();
+  private final SegmentPageCache archivePages = new SegmentPageCache();
 
   /**
    * @param sources returns this machine's replica of a shard, or null
    */
   public TransferService(String threadName, IntFunction<? extends @Nullable Source> sources) {
     this.sources = sources;
-    reader =
-        new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(QUEUED_REQUESTS_MAX),
-            Thread.ofPlatform().daemon().name(threadName).factory());
+    reader = executor(threadName);
+    archiveReader = executor(threadName + "-archive");
+  }
+
+  private static ExecutorService executor(String threadName) {
+    return new ThreadPoolExecutor(
+        0,
+        1,
+        1,
+        TimeUnit.MINUTES,
+        new ArrayBlockingQueue<>(QUEUED_REQUESTS_MAX),
+        Thread.ofPlatform().daemon().name(threadName).factory());
   }
 
   @Override
-  public CompletableFuture<byte[]> handle(byte[] request) {
+  public CompletableFuture<byte[]> handle(byte[] bytes) {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     try {
-      reader.execute(
-          () -> {
-            try {
-              response.complete(respond(ReplicaFileRequest.parse(request)));
-            } catch (IOException | InvalidChangeException | RuntimeException failure) {
-              response.completeExceptionally(failure);
-            }
-          });
+      ReplicaFileRequest request = ReplicaFileRequest.parse(bytes);
+      (request.area() == Area.ARCHIVE ? archiveReader : reader)
+          .execute(
+              () -> {
+                try {
+                  response.complete(respond(request));
+                } catch (IOException | RuntimeException failure) {
+                  response.completeExceptionally(failure);
+                }
+              });
+    } catch (InvalidChangeException e) {
+      response.completeExceptionally(e);
     } catch (RejectedExecutionException e) {
       response.completeExceptionally(new IOException("the machine is busy or stopping"));
     }
     return response;
   }
 
+  /** The response is empty if the archive is known to lack the file. */
   private byte[] respond(ReplicaFileRequest request) throws IOException {
     Source source = sources.apply(request.shard());
     Checkpoint checkpoint = source == null ? null : source.durableCheckpoint();
@@ -92,24 +107,21 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
       throw new IOException("it has no replica of shard %d in service".formatted(request.shard()));
     }
     Path folder = source.directory().folder();
-    FileDisk disk = FileDisk.forInspection(open(source, request.area()));
+    boolean isArchive = request.area() == Area.ARCHIVE;
+    Path area = isArchive ? source.archiveFolder() : request.area().in(folder);
+    if (area == null || (isArchive && Files.notExists(area.resolve(request.name())))) {
+      return new byte[0];
+    }
+    if (!isArchive) {
+      source.retainLog();
+    }
+    FileDisk disk = FileDisk.forInspection(area);
     return switch (request.kind()) {
       case MANIFEST -> manifest(checkpoint, folder).toBytes();
-      case SEGMENT_END -> segmentEnd(disk, request.name(), source.identity());
+      case SEGMENT_END ->
+          segmentEnd(disk, request.name(), source.identity(), isArchive ? archivePages : pages);
       case CHUNK -> chunk(disk, request.name(), request.offset());
     };
-  }
-
-  private static Path open(Source source, Area area) throws IOException {
-    if (area != Area.ARCHIVE) {
-      source.retainLog();
-      return area.in(source.directory().folder());
-    }
-    Path archive = source.archiveFolder();
-    if (archive == null) {
-      throw new IOException("it has no archive");
-    }
-    return archive;
   }
 
   /** Lists the journal last, so that it reaches the snapshot. */
@@ -135,7 +147,8 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
     return FileDisk.forInspection(area.in(folder)).list();
   }
 
-  private byte[] segmentEnd(FileDisk disk, String name, JournalIdentity identity)
+  private static byte[] segmentEnd(
+      FileDisk disk, String name, JournalIdentity identity, SegmentPageCache pages)
       throws IOException {
     try (ReadableFile file = disk.openToRead(name)) {
       SegmentScan scan = SegmentScan.of(file, name, identity, pages);
@@ -156,5 +169,6 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
   @Override
   public void close() {
     reader.shutdown();
+    archiveReader.shutdown();
   }
 }

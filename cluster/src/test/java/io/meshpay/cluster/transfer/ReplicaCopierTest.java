@@ -178,7 +178,11 @@ final class ReplicaCopierTest implements TransferService.Source {
     interrupted.copyPrevious();
     ArchiveCopier resumed = new ArchiveCopier(target, archive, identity(), this::call);
     resumed.copyPrevious();
-    assertThrows(IOException.class, resumed::copyPrevious);
+    assertFalse(
+        assertThrows(IOException.class, resumed::copyPrevious)
+            instanceof ArchiveCopier.NotArchivedException);
+    Files.delete(oldest);
+    assertThrows(ArchiveCopier.NotArchivedException.class, resumed::copyPrevious);
     assertEquals(
         firsts.subList(1, 3).stream().map(SegmentName::of).toList(),
         FileDisk.existing(archive).list());

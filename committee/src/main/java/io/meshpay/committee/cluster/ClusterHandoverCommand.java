@@ -114,8 +114,28 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
               TAKEOVER_SECONDS,
               progress());
       requireDone(view, moves);
+      if (!isBalancing) {
+        suspendClaims(connection, view, source, target);
+      }
       report(view, moves, source, output);
       return ExitCode.DONE;
+    }
+  }
+
+  /** Tells preferred leaders that were not leading to leave their shards where they are now. */
+  private void suspendClaims(
+      ClusterConnection connection, ClusterView view, int source, int target) {
+    for (int shard = 0; shard < view.shards(); shard++) {
+      int preferred = view.machinesOf(shard).getFirst();
+      if ((onlyShard == null ? preferred == source : shard == onlyShard)
+          && preferred != view.leader(shard)
+          && view.status(preferred) != null) {
+        try {
+          var _ = connection.command(preferred, new AdminRequest.Handover(shard, target));
+        } catch (CommandFailure _) {
+          // A follower refuses the handover, but remembers it.
+        }
+      }
     }
   }
 

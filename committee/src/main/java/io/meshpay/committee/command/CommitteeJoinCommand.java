@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -203,6 +204,11 @@ final class CommitteeJoinCommand extends ChangeSubcommand {
           files.committee(), CommitteeJson.write(withPlannedEndpoints(base, plan)));
     }
     List<String> lines = describe(plan, base);
+    if (IntStream.range(0, base.members().size())
+        .anyMatch(index -> !base.machines(index).isEmpty())) {
+      lines.add(
+          "note: the fingerprint does not cover the \"machines\" of clusters, so they are left out. Clusters announce them after the change. If one runs 1.2.0 or earlier, add its list to your committee.json");
+    }
     lines.add("Fingerprint: " + plan.digest().toHex());
     report(
         output, own, json(status(), plan, base).put("fingerprint", plan.digest().toHex()), lines);

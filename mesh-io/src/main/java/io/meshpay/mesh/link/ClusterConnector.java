@@ -4,8 +4,10 @@ import io.meshpay.mesh.CloseableLink;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.transport.FrameReceiver;
+import io.netty.util.NetUtil;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,9 @@ public final class ClusterConnector implements LinkConnector {
     TO_PRIMARY
   }
 
+  /** A member chooses its machines' names, and must not be able to occupy all worker threads. */
+  private static final int LOOKUPS_MAX = 4;
+
   private final LinkConnector target;
   private final Committee committee;
   private final Routing routing;
@@ -38,6 +43,9 @@ public final class ClusterConnector implements LinkConnector {
 
   /** By authority, the machine that the next link tries first. */
   private final Map<Integer, Integer> firstMachines = new HashMap<>();
+
+  /** By authority, the number of unfinished name lookups. */
+  private final Map<Integer, Integer> lookups = new HashMap<>();
 
   /**
    * Creates a connector.
@@ -101,7 +109,7 @@ public final class ClusterConnector implements LinkConnector {
             node, (_, last) -> last == null ? random.nextInt(machines) : (last + 1) % machines);
     ClusterLink.Dialer dialer =
         (machine, connection) ->
-            resolve(endpoints.get(machine))
+            resolve(node, endpoints.get(machine))
                 .compose(
                     address ->
                         isTcp
@@ -113,8 +121,17 @@ public final class ClusterConnector implements LinkConnector {
   }
 
   /** Resolves on a worker thread, because a DNS lookup may block. */
-  private Future<InetSocketAddress> resolve(Endpoint endpoint) {
-    return context.executeBlocking(
-        () -> new InetSocketAddress(endpoint.host(), endpoint.port()), false);
+  private Future<InetSocketAddress> resolve(int node, Endpoint endpoint) {
+    if (NetUtil.isValidIpV4Address(endpoint.host())
+        || NetUtil.isValidIpV6Address(endpoint.host())) {
+      return Future.succeededFuture(new InetSocketAddress(endpoint.host(), endpoint.port()));
+    }
+    if (lookups.getOrDefault(node, 0) >= LOOKUPS_MAX) {
+      return Future.failedFuture(new IOException("earlier name lookups have not finished"));
+    }
+    lookups.merge(node, 1, Integer::sum);
+    return context
+        .executeBlocking(() -> new InetSocketAddress(endpoint.host(), endpoint.port()), false)
+        .andThen(_ -> lookups.merge(node, -1, Integer::sum));
   }
 }

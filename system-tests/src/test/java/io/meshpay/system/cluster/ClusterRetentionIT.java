@@ -65,6 +65,7 @@ final class ClusterRetentionIT {
       Poll.until(
           () -> {
             payers.payRound(1, 2, 3);
+            site.awaitEqualDigests(); // Member 4 catches up only while the committee is idle.
             return site.machines(1).stream().allMatch(ClusterRetentionIT::isPruned)
                 && JournalReader.segmentAfter(
                             FileDisk.existing(site.machine(3).file("data/shards/0/journal")), 0)

@@ -151,7 +151,8 @@ final class ReleasedClusterIT {
         added
             .askUntil(AccountInfoResponse.class, new AccountInfoRequest(1, key(6).publicKey()))
             .info();
-    assertEquals(999_890, info.balances().getFirst().balance().longValueExact());
+    // The change executes the four pending orders of 0.07, because their votes are a quorum.
+    assertEquals(999_890 + 4 * 7, info.balances().getFirst().balance().longValueExact());
     assertEquals(2, info.nextSequenceNumber());
   }
 
