@@ -15,6 +15,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,12 @@ public final class Addition {
       throws OperatorException, IOException {
     ShapeChange.requireFinalized(source.authority());
     Committee committee = Replacement.committee(source, epoch);
+    for (Machine existing : source.cluster().machines()) {
+      if (hosts.stream().anyMatch(each -> each.client().equals(existing.client()))) {
+        throw OperatorException.configuration(
+            "%s is already in the cluster, as %s".formatted(existing.client(), existing.name()));
+      }
+    }
     PreparedMachines prepared = new PreparedMachines(source.authority());
     List<Machine> added = name(hosts, source.cluster().machines(), prepared.list());
     List<ClusterPlan.Place> places =
@@ -62,7 +69,13 @@ public final class Addition {
     }
     Path parent = directory.toAbsolutePath().normalize();
     for (Machine machine : added) {
-      FileTrees.requireFree(parent.resolve(machine.name()));
+      Path target = parent.resolve(machine.name());
+      if (Files.exists(new MachineDirectory(target).config())) {
+        throw OperatorException.configuration(
+            "%s is already prepared in %s. Start it, or delete that directory to prepare it again"
+                .formatted(machine.name(), target));
+      }
+      FileTrees.requireFree(target);
     }
     DurableFiles.createFolders(parent);
     PinnedTls tls = PinnedTls.read(source.tlsFile());

@@ -2,6 +2,7 @@ package io.meshpay.committee.cluster;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.cluster.admin.MachineStatus;
 import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
@@ -43,6 +44,12 @@ final class ClusterStatusCommand extends ClusterSubcommand {
     } while (hasOtherMachines(config));
     ClusterStatusReport report = new ClusterStatusReport(view);
     output.result(report.json(), report.lines());
+    MachineStatus own = view.status(config.index());
+    if (own != null && own.state().matches("STANDBY|RETIRED")) {
+      output.note(
+          "meshpay: %s is %s, so it cannot see a running cluster. Repeat this on a machine that votes"
+              .formatted(config.self().name(), own.state()));
+    }
     return view.health().exitCode;
   }
 

@@ -1,5 +1,7 @@
 package io.meshpay.committee.command;
 
+import io.meshpay.cluster.change.PreparedMachines;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineConfig;
@@ -35,7 +37,7 @@ record ShapePreview(ClusterFile cluster, int shards, List<String> problems, List
    * @param approved the shape with which the plan is already approved, or null
    */
   static ShapePreview of(MachineConfig own, Shape current, Shape next, @Nullable Shape approved)
-      throws IOException {
+      throws OperatorException, IOException {
     ClusterFile before = own.cluster();
     ClusterFile after = next.clusterAfter(before);
     List<String> problems = new ArrayList<>();
@@ -84,6 +86,13 @@ record ShapePreview(ClusterFile cluster, int shards, List<String> problems, List
           ("only removed machines have the journals of the shards %s of this epoch. Audits need"
                   + " them, so keep those machines' data. Clients get that history from other members")
               .formatted(orphans));
+    }
+    for (Machine prepared : new PreparedMachines(own.authority()).list()) {
+      if (!after.lists(prepared.id())) {
+        warnings.add(
+            "%s is prepared, and retires unless you name it in --add-machines"
+                .formatted(prepared.name()));
+      }
     }
     if (after.replicas() < before.replicas()) {
       warnings.add("without replicas, losing any machine loses the member");

@@ -137,11 +137,16 @@ final class ReleasedClusterIT {
 
     finalizeUpgrade();
     first.expect(ExitCode.DONE, "cluster add", add);
+    assertTrue(first.run("cluster add", add).err().contains("machine-4 is already prepared"));
     Server added = cluster.add(folder.resolve("machine-4/authority.toml"));
     added.launch().awaitStatus("state", AuthorityState.STANDBY);
     Path change = folder.resolve("change");
     Commands.json(
         0, "committee change plan", "--committee", first.file("committee.json"), "--dir", change);
+    assertTrue(added.run("cluster status").err().contains("machine-4 is STANDBY"));
+    CommandRun without =
+        first.run("committee change approve", "--plan", change.resolve("plan.json"), "--dry-run");
+    assertTrue(without.out().contains("machine-4 is prepared, and retires"), without::toString);
     first.approve(change, "--add-machines=machine-4");
     Commands.json(0, "committee change apply", "--dir", change, "--yes");
 
