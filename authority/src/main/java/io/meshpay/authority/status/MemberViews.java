@@ -4,6 +4,7 @@ import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.mesh.link.CommitteeReadiness;
 import io.meshpay.mesh.link.Readiness;
 import io.meshpay.node.http.JsonTrees;
+import io.meshpay.protocol.committee.Committee;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,6 +48,16 @@ record MemberViews(CommitteeReadiness answers, int self, @Nullable CommitteeView
 
   boolean canPay() {
     return power(View.READY) >= answers.committee().quorum();
+  }
+
+  /**
+   * Returns whether stopping this member costs the quorum nothing that waiting could save. A small
+   * committee never has a member to spare, so it is enough that all are ready.
+   */
+  boolean canStop() {
+    Committee committee = answers.committee();
+    long others = committee.power(member -> member != self && of(member) == View.READY);
+    return others >= committee.quorum() || power(View.READY) == committee.totalPower();
   }
 
   ArrayNode toJson() {

@@ -11,6 +11,7 @@ import io.meshpay.authority.maintenance.SegmentStats;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.peer.equivocation.EquivocationView;
 import io.meshpay.authority.peer.sync.CommitteeView;
+import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.probe.EndpointMonitor;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
@@ -258,8 +259,16 @@ public final class Telemetry implements AutoCloseable {
     CommitteeView others = committee();
     ObjectNode surroundings = others == null ? JsonTrees.object() : StatusReport.contact(others);
     ReadinessPoller members = poller;
-    return own.withSurroundings(
-        members == null ? surroundings : surroundings.put("canPay", views(members).canPay()));
+    if (members != null) {
+      MemberViews views = views(members);
+      surroundings.put("canPay", views.canPay()).put("canStop", views.canStop());
+    }
+    if (others != null) {
+      ContactState contact = others.contact();
+      surroundings.put(
+          "inSync", contact == ContactState.CONNECTED || contact == ContactState.DEGRADED);
+    }
+    return own.withSurroundings(surroundings);
   }
 
   /**

@@ -67,6 +67,13 @@ final class AuthorityHealthTest {
         JsonTrees.parse(ready.body()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"'',200", "?require=ready,200", "?require=inSync,503", "?other=1,200"})
+  void aRequiredFieldMustBePresentAndTrue(String query, int expected) throws Exception {
+    condition.set(AuthorityState.VOTING, "");
+    assertEquals(expected, http.get("/ready" + query).statusCode());
+  }
+
   @Test
   void startupDoesNotHideEarlierFailure() {
     condition.set(AuthorityState.FAILED, "a bug");

@@ -9,6 +9,7 @@ import io.meshpay.mesh.link.Readiness;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.testing.TestCommittee;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,5 +40,22 @@ final class MemberViewsTest {
 
     assertEquals(expected, views.of(2));
     assertEquals(expected == MemberViews.View.READY, views.canPay());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VOTING VOTING VOTING VOTING, true",
+    "VOTING VOTING VOTING STALLED, false",
+    "STALLED VOTING VOTING VOTING, true",
+    "VOTING VOTING, true",
+    "VOTING STALLED, false"
+  })
+  void aMemberCanStopIfTheOthersAreAQuorumOrAllAreReady(String states, boolean expected) {
+    List<Readiness> answers = Stream.of(states.split(" ")).map(Readiness::new).toList();
+    Committee members = answers.size() == 4 ? committee : TestCommittee.atPorts(1, 2).committee();
+
+    MemberViews views = new MemberViews(new CommitteeReadiness(members, answers), 0, null);
+
+    assertEquals(expected, views.canStop());
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * </ul>
  */
 public final class StatusPages {
+  private static final String REQUIRE = "require=";
   private static final String JSON = "application/json";
   private static final Set<HttpMethod> SERVED = Set.of(HttpMethod.GET, HttpMethod.HEAD);
   private static final Set<String> PATHS = Set.of("/health", "/ready", "/status", "/metrics");
@@ -114,7 +116,11 @@ public final class StatusPages {
   private void ready(HttpServerRequest request) {
     NodeHealth now = health.get();
     ObjectNode body = state(now).put("ready", now.isReady()).setAll(now.surroundings());
-    answer(request, now.isReady() ? 200 : 503, body);
+    // A probe cannot read the body, so it names a field that must be true as well.
+    String query = Objects.requireNonNullElse(request.query(), "");
+    boolean isMet =
+        !query.startsWith(REQUIRE) || body.path(query.substring(REQUIRE.length())).asBoolean(false);
+    answer(request, now.isReady() && isMet ? 200 : 503, body);
   }
 
   private static ObjectNode state(NodeHealth now) {
