@@ -9,6 +9,7 @@ import io.meshpay.committee.local.WebNodeProcess;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.command.GatewayCommand;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.node.http.TrustedProxies;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.console.Progress;
@@ -130,7 +131,7 @@ final class WebDemo {
             /* url= */ null,
             /* isDemo= */ true,
             new WebConfig.Listener(host, created.http().port()),
-            /* trustsForwardedFor= */ false,
+            TrustedProxies.NONE,
             /* redirectPort= */ null,
             /* tls= */ null,
             created.status(),

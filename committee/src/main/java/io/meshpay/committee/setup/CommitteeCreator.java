@@ -8,6 +8,7 @@ import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.TransportChoice;
+import io.meshpay.node.http.TrustedProxies;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
@@ -258,7 +259,7 @@ public final class CommitteeCreator {
             null,
             false,
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.http()),
-            /* trustsForwardedFor= */ false,
+            TrustedProxies.NONE,
             /* redirectPort= */ null,
             null,
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.status()),

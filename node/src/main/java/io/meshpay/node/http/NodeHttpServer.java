@@ -71,6 +71,7 @@ public final class NodeHttpServer implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();
   private final Handler<HttpServerRequest> fallback;
   private boolean isBehindProxy;
+  private Predicate<InetSocketAddress> admission = _ -> true;
   private byte @Nullable [] authorization;
   private volatile long deadlineTimer;
   private volatile @Nullable HttpServer server;
@@ -152,12 +153,10 @@ public final class NodeHttpServer implements AutoCloseable {
     return this;
   }
 
-  /**
-   * Takes each client's address from X-Forwarded-For. Use it only on a listener that no client can
-   * reach directly, and call it before {@link #listen}.
-   */
-  public NodeHttpServer trustProxy() {
-    isBehindProxy = true;
+  /** Takes each client's address from the proxies, if any. Call it before {@link #listen}. */
+  public NodeHttpServer trust(TrustedProxies proxies) {
+    isBehindProxy = proxies.isPresent();
+    admission = proxies.admission();
     return this;
   }
 
@@ -293,8 +292,18 @@ public final class NodeHttpServer implements AutoCloseable {
   }
 
   private void serve(HttpServerRequest request) {
-    TrackedConnection tracked =
-        channel(request.connection()).pipeline().get(TrackedConnection.class);
+    Channel channel = channel(request.connection());
+    if (!(channel.remoteAddress() instanceof InetSocketAddress peer && admission.test(peer))) {
+      var _ =
+          request
+              .response()
+              .setStatusCode(403)
+              .putHeader("Connection", "close")
+              .putHeader("Content-Type", "text/plain")
+              .end(source(request) + " is not in http.trustedProxies\n");
+      return;
+    }
+    TrackedConnection tracked = channel.pipeline().get(TrackedConnection.class);
     if (tracked != null) {
       String forwarded =
           isBehindProxy

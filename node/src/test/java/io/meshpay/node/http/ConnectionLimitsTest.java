@@ -81,7 +81,8 @@ final class ConnectionLimitsTest {
     Limits limits = new Limits(600, perSourceMax, connectionsMax, BUDGET_BYTES);
     server = new NodeHttpServer(vertx, limits, this::serve, clockNanos::get);
     port =
-        (isBehindProxy ? server.trustProxy() : server)
+        server
+            .trust(TrustedProxies.of(isBehindProxy, ""))
             .configure(options -> options.setSendBufferSize(4_096))
             .listen("127.0.0.1", 0);
   }
@@ -254,6 +255,22 @@ final class ConnectionLimitsTest {
       if (source != null) {
         assertEquals(source, SourceAddress.forwarded(List.of(source)), header::toString);
       }
+    }
+  }
+
+  @Test
+  void onlyListedProxiesAreServed() throws Exception {
+    server = new NodeHttpServer(vertx, Limits.STATUS_ONLY, this::serve, clockNanos::get);
+    port =
+        server
+            .trust(TrustedProxies.of(false, "fd00::/8, 127.0.0.4/31 127.0.0.9"))
+            .listen("127.0.0.1", 0);
+
+    for (int source = 1; source <= 10; source++) {
+      String response = forward(connect(source), "192.0.2.1");
+      boolean isListed = source == 4 || source == 5 || source == 9;
+      assertEquals(isListed, response.contains("192.0.2.1"), response);
+      assertEquals(!isListed, response.startsWith("HTTP/1.1 403"), response);
     }
   }
 

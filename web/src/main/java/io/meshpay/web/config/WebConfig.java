@@ -7,6 +7,7 @@ import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.config.EnvironmentSettings;
 import io.meshpay.node.config.SettingsFile;
 import io.meshpay.node.http.StatusAccess;
+import io.meshpay.node.http.TrustedProxies;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.security.SecurityBaseline;
 import io.meshpay.node.tls.PemFiles;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param http the listener for phones
  * @param tls null for plain HTTP
  * @param status the listener for health probes and Prometheus
- * @param trustsForwardedFor whether a proxy appends each phone's address to X-Forwarded-For
+ * @param proxies the proxies that append each phone's address to X-Forwarded-For
  * @param redirectPort the plain HTTP port that redirects to {@code url}; null for none
  * @param reads who may read an account through the relay
  * @param desk null if this node serves no cash desk
@@ -45,7 +46,7 @@ public record WebConfig(
     @Nullable URI url,
     boolean isDemo,
     Listener http,
-    boolean trustsForwardedFor,
+    TrustedProxies proxies,
     @Nullable Integer redirectPort,
     @Nullable PemFiles tls,
     Listener status,

@@ -6,6 +6,7 @@ import io.meshpay.node.config.NetworkSettings;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.http.StatusAccess;
+import io.meshpay.node.http.TrustedProxies;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.PemFiles;
 import io.meshpay.web.config.WebConfig.Console;
@@ -57,7 +58,7 @@ final class WebToml {
             url,
             isDemo,
             http,
-            httpTable.flag("forwardedFor", false),
+            proxies(httpTable),
             redirectPort(httpTable),
             PemFiles.parse(table.section("tls"), directory),
             status,
@@ -81,9 +82,10 @@ final class WebToml {
 
   /** Over plain HTTP, anyone who poses as the Wi-Fi can send a page that reads the wallet's key. */
   private static @Nullable String transportProblem(WebConfig config) {
-    if (config.trustsForwardedFor() && !Loopback.includes(config.http().host())) {
+    boolean hasProxyList = !config.proxies().networks().isEmpty();
+    if (config.proxies().isLocal() && !hasProxyList && !Loopback.includes(config.http().host())) {
       return "http.forwardedFor requires a loopback http.host, because phones could otherwise"
-          + " choose their own addresses";
+          + " choose their own addresses. List a proxy on another address in http.trustedProxies";
     }
     if (config.redirectPort() != null && config.tls() == null) {
       return "http.redirectPort redirects to HTTPS, and so requires [tls]";
@@ -94,6 +96,9 @@ final class WebToml {
           ? null
           : "[tls] requires an https url with the certificate's name, such as url ="
               + " \"https://pay.example.org\"";
+    }
+    if (hasProxyList && url != null && url.getScheme().equals("https")) {
+      return null; // Only the proxies are served, and they terminate TLS.
     }
     String exposed;
     if (!Loopback.includes(config.http().host())) {
@@ -136,6 +141,16 @@ final class WebToml {
         NetworkSettings.host(table, WebConfig.HOST_DEFAULT),
         NetworkSettings.port(table, defaultPort),
         access);
+  }
+
+  private static TrustedProxies proxies(TomlTable table) throws OperatorException {
+    String form = "IP addresses or CIDR blocks other than /0, such as \"10.1.0.0/16, fd00::7\"";
+    String networks = table.text("trustedProxies", form, ".*", "");
+    try {
+      return TrustedProxies.of(table.flag("forwardedFor", false), networks);
+    } catch (IllegalArgumentException e) {
+      throw table.wrong("trustedProxies", TomlText.quoted(networks), form);
+    }
   }
 
   private static @Nullable Integer redirectPort(TomlTable table) throws OperatorException {
@@ -273,6 +288,7 @@ final class WebToml {
     host = %s
     port = %d
     forwardedFor = %b    # true only behind a local proxy that appends to X-Forwarded-For
+    %s    # proxies on other addresses; nobody else is then served
     %s    # redirects plain HTTP to url; needs [tls]
 
     [tls]    # PEM files, reloaded when they change
@@ -327,7 +343,11 @@ final class WebToml {
             config.isRefundsOnly(),
             TomlText.quoted(config.http().host()),
             config.http().port(),
-            config.trustsForwardedFor(),
+            config.proxies().isLocal(),
+            config.proxies().networks().isEmpty()
+                ? "#trustedProxies = \"10.1.0.0/16\""
+                : "trustedProxies = "
+                    + TomlText.quoted(String.join(", ", config.proxies().networks())),
             config.redirectPort() == null
                 ? "#redirectPort = 80"
                 : "redirectPort = " + config.redirectPort(),

@@ -235,9 +235,9 @@ public final class RunningWebNode implements AutoCloseable {
 
   private NodeHttpServer.Limits httpLimits() {
     WebConfig.Limits limits = config.limits();
-    // On loopback, a new connection comes from a proxy; only its requests name the phone.
+    // Behind a proxy, a new connection comes from it; only its requests name the phone.
     int perAddressMax =
-        Loopback.includes(config.http().host())
+        Loopback.includes(config.http().host()) || config.proxies().isPresent()
             ? limits.connectionsMax()
             : limits.connectionsPerAddressMax();
     return new NodeHttpServer.Limits(IDLE_SECONDS, perAddressMax, limits.connectionsMax());

@@ -57,10 +57,9 @@ final class SiteRoutes {
 
   /** Returns a server with the pages and the relay, which is not yet listening. */
   NodeHttpServer server(NodeHttpServer.Limits limits, Handler<HttpServerRequest> relay) {
-    NodeHttpServer server =
-        new NodeHttpServer(vertx, limits, this::serveFile)
-            .route("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay));
-    return config.trustsForwardedFor() ? server.trustProxy() : server;
+    return new NodeHttpServer(vertx, limits, this::serveFile)
+        .route("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay))
+        .trust(config.proxies());
   }
 
   /**

@@ -99,7 +99,7 @@ final class WebInitTest {
   void listensOnLoopbackBehindAProxy() throws Exception {
     assertEquals(0, init("public", "https://pay.example", "--behind-proxy --allow-no-mesh-key"));
     assertEquals(new WebConfig.Listener("127.0.0.1", 7600), config().http());
-    assertTrue(config().trustsForwardedFor());
+    assertTrue(config().proxies().isLocal());
     assertEquals(WebConfig.Reads.OWNER, config().reads());
     assertNull(config().readMeshKeys());
   }

@@ -63,6 +63,7 @@ final class WebConfigTest {
         EVERYTHING,
         "http.host = '::1'",
         "http.forwardedFor = true",
+        "url = 'https://pay.example.org'\nhttp = {host = '::', trustedProxies = '10.0.0.0/8 ::1'}",
         "refundsOnly = true",
         "url = 'https://pay.example.org'",
         "demo = true\nhttp.host = '0.0.0.0'\nurl = 'http://pay.lan'"
@@ -122,9 +123,24 @@ final class WebConfigTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ingress", "10.0.0.0/33", "10.0.0.0/", "0.0.0.0/0", "::1, ::/0"})
+  void refusesProxiesThatAreMalformedOrEverybody(String networks) {
+    String settings = REQUIRED + "http.trustedProxies = '%s'".formatted(networks);
+    String message = assertThrows(OperatorException.class, () -> parse(settings)).getMessage();
+    assertTrue(String.valueOf(message).contains("CIDR blocks"), message);
+  }
+
+  @Test
+  void remoteProxiesNeedAnHttpsUrl() {
+    String settings = REQUIRED + "http = {host = '0.0.0.0', trustedProxies = '10.0.0.0/8'}";
+    String message = assertThrows(OperatorException.class, () -> parse(settings)).getMessage();
+    assertTrue(String.valueOf(message).contains("would serve plain HTTP"), message);
+  }
+
   @Test
   void trustsForwardedAddressesOnlyOnRequestAndOnLoopback() throws Exception {
-    assertFalse(parse(REQUIRED).trustsForwardedFor());
+    assertFalse(parse(REQUIRED).proxies().isPresent());
     String exposed = REQUIRED + "demo = true\nhttp = {host = '0.0.0.0', forwardedFor = true}";
     String message = assertThrows(OperatorException.class, () -> parse(exposed)).getMessage();
     assertTrue(String.valueOf(message).contains("requires a loopback http.host"), message);

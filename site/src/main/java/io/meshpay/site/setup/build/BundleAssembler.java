@@ -11,6 +11,7 @@ import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.mesh.transport.TransportChoice;
+import io.meshpay.node.http.TrustedProxies;
 import io.meshpay.node.tls.PemFiles;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.key.CustodialKeys;
@@ -199,7 +200,7 @@ final class BundleAssembler {
             URI.create(layout.url(machine)),
             /* isDemo= */ tls == null,
             layout.pages(machine),
-            /* trustsForwardedFor= */ false,
+            TrustedProxies.NONE,
             tls == null ? null : layout.redirectPort(),
             tls == null
                 ? null

@@ -132,7 +132,7 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
             old.url(),
             old.isDemo(),
             pages,
-            old.trustsForwardedFor(),
+            old.proxies(),
             // Certbot needs port 80 to renew the certificate.
             /* redirectPort= */ null,
             old.tls(),
