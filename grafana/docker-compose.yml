@@ -31,6 +31,7 @@ services:
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
+      GF_PLUGINS_PREINSTALL_DISABLED: "true"
       GF_PATHS_PROVISIONING: /etc/meshpay/provisioning
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/meshpay/dashboards/committee.json
       PROMETHEUS_URL: ${PROMETHEUS_URL:-http://127.0.0.1:9090}

@@ -22,6 +22,8 @@ record Grafana(Path files, URI prometheus) {
   /** Where Grafana's deb and rpm packages install it. Their wrappers are on root's PATH only. */
   private static final String PACKAGE_DIRECTORY = "/usr/share/grafana/bin";
 
+  private static final Path PACKAGE_PLUGINS = Path.of("/var/lib/grafana/plugins-bundled");
+
   /** Anyone on this machine may look, and nobody can log in. */
   static final Map<String, String> ACCESS =
       Map.of(
@@ -31,7 +33,9 @@ record Grafana(Path files, URI prometheus) {
           "GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION", "true",
           "GF_AUTH_DISABLE_LOGIN_FORM", "true",
           "GF_AUTH_BASIC_ENABLED", "false",
-          "GF_ANALYTICS_REPORTING_ENABLED", "false");
+          "GF_ANALYTICS_REPORTING_ENABLED", "false",
+          // No downloads, and no update that unloads a data source (grafana/grafana#132528).
+          "GF_PLUGINS_PREINSTALL_DISABLED", "true");
 
   Grafana {
     files = files.toAbsolutePath().normalize();
@@ -56,7 +60,9 @@ record Grafana(Path files, URI prometheus) {
    */
   ChildServer start(Path program, Path folder, int port) throws IOException, InterruptedException {
     Path data = Files.createDirectories(folder).toAbsolutePath();
-    ProcessBuilder command = new ProcessBuilder(commandLine(program));
+    Path settings =
+        Files.writeString(data.resolve("grafana.ini"), settings(home(program), PACKAGE_PLUGINS));
+    ProcessBuilder command = new ProcessBuilder(commandLine(program, settings));
     // GF_<SECTION>_<KEY> overrides a setting; see "Configure Grafana" in its manual.
     Map<String, String> environment = command.environment();
     environment.keySet().removeIf(name -> name.startsWith("GF_"));
@@ -74,7 +80,19 @@ record Grafana(Path files, URI prometheus) {
     return ChildServer.start("Grafana", command, data.resolve("output.log"), port, "/api/health");
   }
 
-  static List<String> commandLine(Path program) throws IOException {
+  /**
+   * Since 13.2, the Prometheus data source is a bundled plugin, which the packages move out of the
+   * home directory (grafana/grafana#130921). Only a file can name the place in 13.2.0, which
+   * ignores other overrides of a key that its defaults.ini lacks (grafana/grafana#131490).
+   */
+  static String settings(Path home, Path movedPlugins) {
+    boolean isMoved =
+        !Files.isDirectory(home.resolve("data/plugins-bundled/prometheus"))
+            && Files.isDirectory(movedPlugins.resolve("prometheus"));
+    return isMoved ? "[paths]\nbundled_plugins = " + movedPlugins + "\n" : "";
+  }
+
+  static List<String> commandLine(Path program, Path settings) throws IOException {
     Path home = home(program);
     // The packages' wrapper in /usr/sbin would select the system's settings and database.
     Path unwrapped = home.resolve("bin/grafana");
@@ -84,7 +102,7 @@ record Grafana(Path files, URI prometheus) {
       words.add("server");
     }
     words.add("--homepath=" + home);
-    words.add("--config=/dev/null"); // Instead of conf/custom.ini.
+    words.add("--config=" + settings); // Instead of conf/custom.ini.
     return words;
   }
 

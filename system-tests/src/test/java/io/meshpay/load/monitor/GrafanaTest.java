@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how Grafana is found and called. {@link MonitorIT} starts a stand-in. */
 final class GrafanaTest {
+  private static final Path SETTINGS = Path.of("grafana.ini");
+
   @TempDir private Path folder;
 
   @BeforeEach
@@ -27,7 +29,7 @@ final class GrafanaTest {
   }
 
   private static List<String> server(Path program, Path home) {
-    return List.of(program.toString(), "server", "--homepath=" + home, "--config=/dev/null");
+    return List.of(program.toString(), "server", "--homepath=" + home, "--config=" + SETTINGS);
   }
 
   @Test
@@ -38,7 +40,7 @@ final class GrafanaTest {
     Files.createSymbolicLink(link, program);
 
     assertEquals(link, Grafana.find(folder + ":" + folder.resolve("bin")));
-    assertEquals(server(link, home), Grafana.commandLine(link));
+    assertEquals(server(link, home), Grafana.commandLine(link, SETTINGS));
   }
 
   @Test
@@ -47,7 +49,7 @@ final class GrafanaTest {
     Path home = home(folder.resolve("share/grafana"));
     Path program = program(home.resolve("bin"), "grafana", "");
 
-    assertEquals(server(program, home), Grafana.commandLine(wrapper));
+    assertEquals(server(program, home), Grafana.commandLine(wrapper, SETTINGS));
   }
 
   @Test
@@ -55,8 +57,8 @@ final class GrafanaTest {
     Path program = program(home(folder).resolve("bin"), "grafana-server", "");
 
     assertEquals(
-        List.of(program.toString(), "--homepath=" + folder, "--config=/dev/null"),
-        Grafana.commandLine(program));
+        List.of(program.toString(), "--homepath=" + folder, "--config=" + SETTINGS),
+        Grafana.commandLine(program, SETTINGS));
   }
 
   @Test
@@ -65,7 +67,19 @@ final class GrafanaTest {
 
     assertEquals(
         "conf/defaults.ini is neither in " + folder + " nor in its share/grafana",
-        assertThrows(IOException.class, () -> Grafana.commandLine(program)).getMessage());
+        assertThrows(IOException.class, () -> Grafana.commandLine(program, SETTINGS)).getMessage());
+  }
+
+  @Test
+  void namesTheBundledPluginsOnlyIfAPackageHasMovedThem() throws IOException {
+    Path moved = folder.resolve("lib");
+    assertEquals("", Grafana.settings(folder, moved));
+
+    Files.createDirectories(moved.resolve("prometheus"));
+    assertEquals("[paths]\nbundled_plugins = " + moved + "\n", Grafana.settings(folder, moved));
+
+    Files.createDirectories(folder.resolve("data/plugins-bundled/prometheus"));
+    assertEquals("", Grafana.settings(folder, moved));
   }
 
   @Test
