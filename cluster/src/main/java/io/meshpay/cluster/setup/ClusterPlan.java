@@ -59,11 +59,22 @@ public record ClusterPlan(List<Place> places, int shards, int replicas, int elec
     return member.http().port() == 0 ? endpoint.port() + 1 : member.http().port();
   }
 
-  /** Returns the place of a machine whose Raft and machine-network ports follow its HTTP port. */
+  /** Returns the place of a machine with one host. */
   public static Place place(
       int number, Endpoint client, String clientHost, String clusterHost, Endpoint http) {
-    Endpoint raft = new Endpoint(client.host(), client.port() + 2);
-    Endpoint internal = new Endpoint(client.host(), client.port() + 3);
+    return place(number, client, client.host(), clientHost, clusterHost, http);
+  }
+
+  /** Returns the place of a machine whose Raft and machine-network ports follow its HTTP port. */
+  public static Place place(
+      int number,
+      Endpoint client,
+      String internalHost,
+      String clientHost,
+      String clusterHost,
+      Endpoint http) {
+    Endpoint raft = new Endpoint(internalHost, client.port() + 2);
+    Endpoint internal = new Endpoint(internalHost, client.port() + 3);
     return new Place(
         new Machine(number - 1, machineName(number), client, raft, internal),
         clientHost,

@@ -101,14 +101,18 @@ final class ClusterAddCommand extends ClusterSubcommand {
         Endpoint client = each.endpoint();
         String internal = internalHosts == null ? client.host() : internalHosts.get(wanted.size());
         // The last of its four ports must be valid too.
-        Endpoint last =
-            new Endpoint(internal.strip().replaceAll("^\\[|\\]$", ""), client.port() + 3);
+        Endpoint last = new Endpoint(bareHost(internal), client.port() + 3);
         wanted.add(new Addition.Host(client, last.host()));
       }
       return wanted;
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage("cannot place the machines: " + e.getMessage());
     }
+  }
+
+  /** Removes the brackets of an IPv6 address. */
+  static String bareHost(String host) {
+    return host.strip().replaceAll("^\\[|\\]$", "");
   }
 
   private void report(List<Machine> added, Output output) {

@@ -62,6 +62,13 @@ final class ClusterCreateCommand extends ClusterSubcommand {
   @Nullable List<String> hosts;
 
   @Option(
+      names = "--internal-hosts",
+      split = ",",
+      paramLabel = "HOST",
+      description = "Their hosts for traffic between the machines, if that has its own network.")
+  @Nullable List<String> internalHosts;
+
+  @Option(
       names = "--machines",
       paramLabel = "N",
       description =
@@ -108,7 +115,7 @@ final class ClusterCreateCommand extends ClusterSubcommand {
    *
    * @param endpoint the member's endpoint in the committee file
    */
-  private static List<ClusterPlan.Place> onHosts(List<String> hosts, Endpoint endpoint) {
+  private List<ClusterPlan.Place> onHosts(List<String> hosts, Endpoint endpoint) {
     List<AuthorityAddresses> addresses = HostList.addresses(hosts, endpoint.port());
     // An endpoint that belongs to no machine is a floating address, which any machine may be given.
     boolean isFloating =
@@ -120,6 +127,9 @@ final class ClusterCreateCommand extends ClusterSubcommand {
           ClusterPlan.place(
               places.size() + 1,
               each.endpoint(),
+              internalHosts == null
+                  ? each.endpoint().host()
+                  : ClusterAddCommand.bareHost(internalHosts.get(places.size())),
               isFloating ? anyAddress(each.endpoint()) : each.host(),
               each.host(),
               new Endpoint(each.httpHost(), each.httpPort())));
@@ -139,6 +149,9 @@ final class ClusterCreateCommand extends ClusterSubcommand {
     }
     if (hosts != null && machines != null) {
       throw CommandFailure.usage("use either --hosts or --machines: each host is one machine");
+    }
+    if (internalHosts != null && (hosts == null || internalHosts.size() != hosts.size())) {
+      throw CommandFailure.usage("--internal-hosts needs one entry for each in --hosts");
     }
     int count = hosts != null ? hosts.size() : Objects.requireNonNullElse(machines, replicas);
     requireRange("the number of machines", count, replicas, ClusterFile.MACHINES_MAX);

@@ -1,7 +1,6 @@
 package io.meshpay.committee.command;
 
 import io.meshpay.cluster.change.PreparedMachines;
-import io.meshpay.node.run.OperatorException;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineConfig;
@@ -11,6 +10,7 @@ import io.meshpay.cluster.net.Handshake;
 import io.meshpay.cluster.net.MachineAddress;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineNetwork;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.text.SavedText;
 import io.vertx.core.Vertx;

@@ -86,7 +86,7 @@ final class ClusterWithoutReplicasIT {
 
       OperatorException refused =
           assertThrows(OperatorException.class, () -> machine.embed().launch());
-      assertTrue(refused.toString().contains("corrupt"), refused.toString());
+      assertTrue(refused.toString().contains("the journal is damaged"), refused.toString());
       assertArrayEquals(bytes, Files.readAllBytes(segment));
     }
   }
