@@ -1,9 +1,9 @@
 # An authority, a gateway and a web node. Start only those that you host: docker compose up --detach authority
 # docs/operate/containers.md explains the directories and secrets that go beside this file.
-name: meshpay
+# The project is named after this directory. A second one on the same host also needs other ports, from a file .env.
 
 x-service: &service
-  image: meshpay:1.2.0
+  image: localhost/meshpay:1.2.0
   pull_policy: never # Load it with "docker load".
   user: "10000:10000"
   read_only: true
@@ -11,7 +11,6 @@ x-service: &service
   security_opt: ["no-new-privileges:true"]
   tmpfs: ["/tmp:exec,size=128m,mode=1777"] # Native libraries are loaded from here.
   mem_limit: 1g
-  ulimits: {nofile: 65536}
   restart: unless-stopped
   stop_grace_period: 2m
 
@@ -51,7 +50,7 @@ services:
     volumes:
       - {<<: *volume, source: ./authority}
       - {<<: *secrets, source: ./secrets/authority}
-    ports: ["7400:7400/tcp", "7400:7400/udp", "127.0.0.1:7401:7401"]
+    ports: ["${AUTHORITY_PORT:-7400}:7400/tcp", "${AUTHORITY_PORT:-7400}:7400/udp", "127.0.0.1:${AUTHORITY_STATUS_PORT:-7401}:7401"]
     healthcheck:
       <<: *healthcheck
       test: [CMD, java, "@/opt/meshpay/image-probe.jvmargs", "http://127.0.0.1:7401/ready"]
@@ -72,7 +71,7 @@ services:
     volumes:
       - {<<: *volume, source: ./gateway}
       - {<<: *secrets, source: ./secrets/gateway}
-    ports: ["7440:7440", "127.0.0.1:7500:7500"]
+    ports: ["${GATEWAY_PORT:-7440}:7440", "127.0.0.1:${GATEWAY_STATUS_PORT:-7500}:7500"]
     healthcheck:
       <<: *healthcheck
       test: [CMD, java, "@/opt/meshpay/image-probe.jvmargs", "http://127.0.0.1:7500/ready"]
@@ -95,7 +94,7 @@ services:
     volumes:
       - {<<: *volume, source: ./web}
       - {<<: *secrets, source: ./secrets/web}
-    ports: ["443:7600", "127.0.0.1:7601:7601"]
+    ports: ["${WEB_PORT:-443}:7600", "127.0.0.1:${WEB_STATUS_PORT:-7601}:7601"]
     healthcheck:
       <<: *healthcheck
       test: [CMD, java, "@/opt/meshpay/image-probe.jvmargs", "http://127.0.0.1:7601/ready"]

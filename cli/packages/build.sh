@@ -54,7 +54,7 @@ collect_files() {
   cp -r gateway/systemd "$home/gateway"
   cp -r site/systemd "$home/tools" # Installed units name this path.
   cp -r web/systemd web/site "$home/web"
-  cp -r --parents cli/containers "$home"
+  cp -rL --parents cli/containers "$home"
   find grafana -mindepth 1 -maxdepth 1 ! -name test ! -name generator -exec cp -r {} "$home/grafana" \;
 }
 
@@ -145,7 +145,8 @@ make_image() {
 END
   config=$(sha256sum config.json | cut -d ' ' -f 1).json
   mv config.json "$config"
-  echo "[{\"Config\": \"$config\", \"RepoTags\": [\"meshpay:$version\"], \"Layers\": [\"layer.tar.gz\"]}]" >manifest.json
+  # Docker and Podman complete a short name differently, so compose.yaml uses the second.
+  echo "[{\"Config\": \"$config\", \"RepoTags\": [\"meshpay:$version\", \"localhost/meshpay:$version\"], \"Layers\": [\"layer.tar.gz\"]}]" >manifest.json
   tar --create --sort=name --format=gnu --numeric-owner --owner=0 --group=0 --mtime "@$SOURCE_DATE_EPOCH" \
     --file "$packages/meshpay-$version-image-$architecture.tar" manifest.json "$config" layer.tar.gz
   cd "$OLDPWD"

@@ -1,29 +1,176 @@
-# One authority. docs/operate/containers.md explains how to fill its volume and create its secrets.
-#
-# The volume holds the encrypted key with the data. Never put the key in a Secret: with an empty volume, it could vote twice.
-# The claim is not a template, so a second replica gets no volume, and a deleted claim is not created again.
+# Generated from the chart by render.sh; see docs/operate/kubernetes.md. "kubectl delete -f" also deletes the volume, with its key.
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: meshpay-authority
+  labels:
+    app.kubernetes.io/name: meshpay-authority
+    app.kubernetes.io/component: authority
+    app.kubernetes.io/part-of: meshpay
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: meshpay-authority}
+  ingress:
+    - ports:
+        - {port: 7400, protocol: TCP}
+        - {port: 7400, protocol: UDP}
+    - from:
+        - podSelector: {}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: authority
+  labels: {app.kubernetes.io/part-of: meshpay}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow # Otherwise a pod that is not ready blocks every drain of its node.
+  selector:
+    matchExpressions:
+      - {key: app.kubernetes.io/component, operator: In, values: [authority, authority-guard]}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: meshpay-authority-scripts
+  labels:
+    app.kubernetes.io/name: meshpay-authority
+    app.kubernetes.io/component: authority
+    app.kubernetes.io/part-of: meshpay
+data:
+  hold: |
+    #!/tools/sh
+    # Keeps the server from starting while its volume is empty or its pod is suspended.
+    trap 'exit 1' TERM
+    is_held() { [ ! -d "$SERVICE" ] || [ -e "/run/suspended/$(hostname)" ]; }
+    is_held || exit 0
+    echo "Waiting for \"kubectl meshpay move DIRECTORY $(hostname)\", or for \"resume\" if this pod is suspended."
+    while is_held; do sleep 1; done
+    sleep 3 # Lets the command that has filled the volume report its success.
+  meshpay: |
+    #!/tools/sh
+    # Runs a command in the service's directory, with its passphrase.
+    if [ -d "/var/lib/meshpay/$SERVICE" ]; then cd "/var/lib/meshpay/$SERVICE" || exit; fi
+    if [ -e /run/secrets/authority-passphrase ]; then
+      IFS= read -r MESHPAY_PASSPHRASE </run/secrets/authority-passphrase
+      export MESHPAY_PASSPHRASE
+    fi
+    exec java @/opt/meshpay/image-command.jvmargs "$@"
+---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: meshpay-authority
+  labels:
+    app.kubernetes.io/name: meshpay-authority
+    app.kubernetes.io/component: authority
+    app.kubernetes.io/part-of: meshpay
+  annotations: {helm.sh/resource-policy: keep}
 spec:
-  accessModes: [ReadWriteOncePod]
+  accessModes: [ReadWriteOncePod] # No second pod can start with the same key.
   resources:
     requests: {storage: 20Gi}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: meshpay-authority
+  labels:
+    app.kubernetes.io/name: meshpay-authority
+    app.kubernetes.io/component: authority
+    app.kubernetes.io/part-of: meshpay
+    meshpay/scrape: "true"
+spec:
+  publishNotReadyAddresses: true # Peers must reach a member that is not ready, or none would ever be.
+  selector: {"app.kubernetes.io/name":"meshpay-authority"}
+  ports:
+    - {"name":"status","port":7401}
+    - {"name":"tcp","port":7400,"protocol":"TCP","targetPort":7400}
+    - {"name":"udp","port":7400,"protocol":"UDP","targetPort":7400}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: meshpay-authority-public
+  labels:
+    app.kubernetes.io/name: meshpay-authority
+    app.kubernetes.io/component: authority
+    app.kubernetes.io/part-of: meshpay
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local # Keeps the clients' addresses, to which limits apply.
+  publishNotReadyAddresses: true
+  selector: {"app.kubernetes.io/name":"meshpay-authority"}
+  ports:
+    - {"name":"tcp","port":7400,"protocol":"TCP","targetPort":7400}
+    - {"name":"udp","port":7400,"protocol":"UDP","targetPort":7400}
+---
+# A budget sees only pods, and the other members may run anywhere. This pod is not ready, and so uses up the budget, while the
+# committee cannot spare the authority.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: meshpay-authority-guard
+  labels:
+    app.kubernetes.io/name: meshpay-authority-guard
+    app.kubernetes.io/component: authority-guard
+    app.kubernetes.io/part-of: meshpay
+spec:
+  strategy: {type: Recreate} # A second pod would enlarge the budget.
+  selector:
+    matchLabels: {app.kubernetes.io/name: meshpay-authority-guard}
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: meshpay-authority-guard
+        app.kubernetes.io/component: authority-guard
+        app.kubernetes.io/part-of: meshpay
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10000
+        runAsGroup: 10000
+        fsGroup: 10000
+        fsGroupChangePolicy: OnRootMismatch # Keeps the modes of private files.
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: guard
+          image: busybox:1.37-musl
+          securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 32Mi}}
+          command: [sh, -c, "trap exit TERM; while :; do sleep 3600 & wait; done"]
+          readinessProbe:
+            exec: {command: [wget, -q, -O, /dev/null, "http://meshpay-authority:7401/ready?require=canStop"]}
+            periodSeconds: 2
+            timeoutSeconds: 3
+            failureThreshold: 1
+            successThreshold: 3
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: meshpay-authority
+  labels:
+    app.kubernetes.io/name: meshpay-authority
+    app.kubernetes.io/component: authority
+    app.kubernetes.io/part-of: meshpay
 spec:
   replicas: 1
   serviceName: meshpay-authority
-  podManagementPolicy: Parallel # Replaces a pod even if it is not ready.
+  podManagementPolicy: Parallel # No member is ready without the others.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app.kubernetes.io/name: meshpay-authority}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: meshpay-authority, app.kubernetes.io/component: authority}
+      labels:
+        app.kubernetes.io/name: meshpay-authority
+        app.kubernetes.io/component: authority
+        app.kubernetes.io/part-of: meshpay
+      annotations: {kubectl.kubernetes.io/default-container: authority}
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -38,51 +185,70 @@ spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {app.kubernetes.io/component: authority}
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/component: authority}}}
+      initContainers:
+        - name: tools
+          image: busybox:1.37-musl
+          securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 32Mi}}
+          command: [sh, -c, "cp /bin/busybox /scripts/* /tools && /tools/busybox --install -s /tools"]
+          volumeMounts:
+            - {name: tools, mountPath: /tools}
+            - {name: scripts, mountPath: /scripts}
+        # Offline commands run here, with the server's environment and volumes.
+        - name: maintenance
+          image: meshpay:1.2.0
+          securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          command: [hold]
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m","memory":"1Gi"}}
+          env: &env
+            - {name: MALLOC_ARENA_MAX, value: "2"}
+            - {name: MESHPAY_AUTHORITY_HTTP_HOST, value: "0.0.0.0"}
+            - {name: MESHPAY_AUTHORITY_HTTP_PORT, value: "7401"}
+            - {name: MESHPAY_AUTHORITY_MESH_HOST, value: "0.0.0.0"}
+            - {name: MESHPAY_AUTHORITY_MESH_PORT, value: "7400"}
+            - {name: MESHPAY_LOG_FORMAT, value: "json"}
+            - {name: PATH, value: "/tools:/opt/meshpay/runtime/bin"}
+            - {name: SERVICE, value: "authority"}
+          volumeMounts: &mounts
+            - {name: data, mountPath: /var/lib/meshpay}
+            - {name: secrets, mountPath: /run/secrets, readOnly: true}
+            - {name: suspended, mountPath: /run/suspended, readOnly: true}
+            - {name: tools, mountPath: /tools, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       containers:
         - name: authority
           image: meshpay:1.2.0
+          securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [java, "@/opt/meshpay/image-small.jvmargs"]
           args: [authority, run, --config, authority/authority.toml, --passphrase-file, /run/secrets/authority-passphrase]
-          env:
-            - {name: MALLOC_ARENA_MAX, value: "2"}
-            - {name: MESHPAY_LOG_FORMAT, value: "json"}
-            - {name: MESHPAY_AUTHORITY_MESH_HOST, value: "0.0.0.0"}
-            - {name: MESHPAY_AUTHORITY_MESH_PORT, value: "7400"}
-            - {name: MESHPAY_AUTHORITY_HTTP_HOST, value: "0.0.0.0"}
-            - {name: MESHPAY_AUTHORITY_HTTP_PORT, value: "7401"}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m","memory":"1Gi"}}
+          env: *env
+          volumeMounts: *mounts
           ports:
             - {name: status, containerPort: 7401}
-          securityContext:
-            readOnlyRootFilesystem: true
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
-          resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
           startupProbe:
             httpGet: {path: /health, port: status}
-            periodSeconds: 5
+            periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 360
+            failureThreshold: 900
           livenessProbe:
             httpGet: {path: /health, port: status}
             timeoutSeconds: 5
             failureThreshold: 6
+          # Updates and drains go on when a pod is ready, so it must be in sync, and clients must have had time to reconnect.
           readinessProbe:
-            httpGet: {path: /ready, port: status}
+            httpGet: {path: "/ready?require=inSync", port: status}
+            periodSeconds: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/meshpay}
-            - {name: secrets, mountPath: /run/secrets, readOnly: true}
-            - {name: tmp, mountPath: /tmp}
+            successThreshold: 3
       volumes:
-        - name: data
-          persistentVolumeClaim: {claimName: meshpay-authority}
-        - name: tmp
-          emptyDir: {sizeLimit: 128Mi}
+        - {name: data, persistentVolumeClaim: {claimName: meshpay-authority}}
+        - {name: tmp, emptyDir: {sizeLimit: 128Mi}}
+        - {name: tools, emptyDir: {sizeLimit: 16Mi}}
+        - {name: scripts, configMap: {name: meshpay-authority-scripts, defaultMode: 365}} # 0555
+        - {name: suspended, configMap: {name: meshpay-suspended, optional: true}}
+        # Never the key: it would outlive a lost volume, and vote twice.
         - name: secrets
           projected:
             defaultMode: 288 # 0440
@@ -91,54 +257,3 @@ spec:
                   name: meshpay-authority
                   items:
                     - {key: authority-passphrase, path: authority-passphrase}
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: meshpay-authority-public
-spec:
-  type: LoadBalancer
-  # GKE accepts TCP and UDP together only from 1.34.1-gke.2190000, and with this class ("Create a mixed-protocol load balancer"):
-  # loadBalancerClass: networking.gke.io/l4-regional-external
-  externalTrafficPolicy: Local # Keeps the clients' addresses, to which limits apply.
-  publishNotReadyAddresses: true # Peers must reach a member that does not vote, as in a committee change.
-  selector: {app.kubernetes.io/name: meshpay-authority}
-  ports:
-    - {name: tcp, port: 7400, targetPort: 7400, protocol: TCP}
-    - {name: udp, port: 7400, targetPort: 7400, protocol: UDP}
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: meshpay-authority
-spec:
-  publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: meshpay-authority}
-  ports:
-    - {name: status, port: 7401}
----
-# Only this namespace reaches the other ports. Add your Prometheus.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: meshpay-authority
-spec:
-  podSelector:
-    matchLabels: {app.kubernetes.io/name: meshpay-authority}
-  ingress:
-    - ports:
-        - {port: 7400, protocol: TCP}
-        - {port: 7400, protocol: UDP}
-    - from:
-        - podSelector: {}
----
-# One budget covers every authority in this namespace.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: authority
-spec:
-  maxUnavailable: 1
-  unhealthyPodEvictionPolicy: AlwaysAllow # Otherwise a lone pod that is not ready blocks every drain of its node.
-  selector:
-    matchLabels: {app.kubernetes.io/component: authority}

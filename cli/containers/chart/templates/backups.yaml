@@ -1,0 +1,38 @@
+{{- range include "meshpay.services" . | fromYaml }}
+{{- if .hasBackup }}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: {{ .name }}-backup
+  labels: {{- include "meshpay.labels" . | nindent 4 }}
+spec:
+  schedule: {{ quote .backup.schedule }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 2
+      template:
+        spec:
+          {{- include "meshpay.pod" $ | nindent 10 }}
+          restartPolicy: Never
+          containers:
+            - name: backup
+              {{- include "meshpay.busybox" $ | nindent 14 }}
+              command:
+                - sh
+                - -c
+                - |
+                  status=0
+                  for host; do
+                    output=$(wget -q -O - "http://$host:7499/cgi-bin/backup.cgi" 2>&1)
+                    echo "$host: $output"
+                    case $output in *'The backup is complete.') ;; *) status=1 ;; esac
+                  done
+                  exit $status
+                - backup
+                {{- range .hosts }}
+                - {{ . }}
+                {{- end }}
+{{- end }}
+{{- end }}
