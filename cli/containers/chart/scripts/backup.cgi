@@ -8,7 +8,9 @@ trap 'kill $!' EXIT
 if [ "$SERVICE" = authority ]; then
   meshpay authority backup --config authority.toml --to /backup/authority
 else
+  # First, so that a full volume recovers. The newest complete copy stays.
+  newest=$(find /backup -maxdepth 1 -name 'ledger-*[0-9]' | sort | tail -n 1)
+  find /backup -maxdepth 1 -name 'ledger-*' ! -path "$newest" -mtime "+$((BACKUP_KEEP_DAYS - 1))" -exec rm {} +
   meshpay gateway backup --to "/backup/ledger-$(date +%F-%H%M%S)"
-  find /backup -maxdepth 1 -name 'ledger-*' -mtime "+$((BACKUP_KEEP_DAYS - 1))" -exec rm {} +
 fi
 echo 'The backup is complete.'

@@ -12,6 +12,7 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 2
+      activeDeadlineSeconds: 21600 # A backup that hangs must not block all later ones.
       template:
         spec:
           {{- include "meshpay.pod" $ | nindent 10 }}

@@ -16,7 +16,11 @@ spec:
   unhealthyPodEvictionPolicy: AlwaysAllow # Otherwise a pod that is not ready blocks every drain of its node.
   selector:
     matchExpressions:
+      {{- if eq (len .hosts) 1 }}
       - {key: app.kubernetes.io/component, operator: In, values: [{{ .kind }}, {{ .kind }}-guard]}
+      {{- else }}
+      - {key: app.kubernetes.io/name, operator: In, values: [{{ .name }}, {{ .name }}-guard]}
+      {{- end }}
 {{- end }}
 {{- if .guard }}
 {{- $guard := dict "name" (printf "%s-guard" .name) "kind" "authority-guard" }}
