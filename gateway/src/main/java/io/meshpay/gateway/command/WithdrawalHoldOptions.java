@@ -12,6 +12,7 @@ import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.ledger.WithdrawalRepository.Release;
 import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
@@ -90,17 +91,15 @@ final class WithdrawalHoldOptions {
               + resolve
               + " is not contradicted; run without --resolve to list those that are");
     }
-    BookedWithdrawal held = release == null ? null : withdrawals.find(release);
-    if (held != null
-        && held.state() == BookedWithdrawal.State.HELD
-        && withdrawals.isPaidAtDesk(held.withdrawal())) {
+    Release result = release == null ? null : release(ledger, release);
+    if (result == Release.PAID_AT_DESK) {
       throw CommandFailure.refused(
           "PAID_AT_DESK",
           "a cashier has paid withdrawal "
               + release
               + " or put it back on its account; run \"meshpay web cashier replay\", and record it as paid if it is still on hold");
     }
-    if (release != null && !release(ledger, release)) {
+    if (result == Release.NOT_HELD) {
       throw CommandFailure.refused(
           "NOT_HELD",
           "withdrawal "
@@ -109,13 +108,14 @@ final class WithdrawalHoldOptions {
     }
   }
 
-  private static boolean release(PrimaryLedger ledger, long id) throws LedgerException {
+  private static Release release(PrimaryLedger ledger, long id) throws LedgerException {
     return ledger
         .transactions()
         .atomically(
             () -> {
-              if (!ledger.withdrawals().release(id)) {
-                return false;
+              Release result = ledger.withdrawals().release(id);
+              if (result != Release.RELEASED) {
+                return result;
               }
               long units =
                   Objects.requireNonNull(ledger.withdrawals().find(id)).withdrawal().amount();
@@ -123,7 +123,7 @@ final class WithdrawalHoldOptions {
               String caller = ActionTable.commandLineUser();
               var action = new ActionTable.Action(key, caller, HOLD_RELEASE, "", units, id);
               new ActionTable(ledger.transactions()).append(action, System.currentTimeMillis());
-              return true;
+              return result;
             });
   }
 

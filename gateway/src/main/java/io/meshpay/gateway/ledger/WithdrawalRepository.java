@@ -267,26 +267,46 @@ public final class WithdrawalRepository {
         CreditOrderId.of(key).toString());
   }
 
+  /** The part of a row of {@code desk_entry} that names a withdrawal. Without it, reading fails. */
+  record DeskDocument(Entry entry) {
+    record Entry(long sequenceNumber) {}
+  }
+
+  /** The result of {@link #release}. */
+  public enum Release {
+    RELEASED,
+    NOT_HELD,
+    /** A cashier has paid the withdrawal, or put it back on its account. */
+    PAID_AT_DESK
+  }
+
   /** Returns whether a withdrawal is reversed, or a desk entry that awaits its replay names it. */
-  public boolean isPaidAtDesk(WithdrawalRecord withdrawal) throws LedgerException {
+  private boolean isPaidAtDesk(WithdrawalRecord withdrawal) throws LedgerException {
     return isReversed(withdrawal)
         || transactions
             .query(
                 "SELECT document FROM desk_entry WHERE address = ? AND is_missing = 1 AND (kind <> 'TOP_UP' OR top_up <> '')",
-                row -> JsonMapper.shared().readTree(row.getString(1)).at("/entry/sequenceNumber"),
+                row -> JsonMapper.shared().readValue(row.getString(1), DeskDocument.class),
                 withdrawal.account())
             .stream()
-            .anyMatch(each -> each.asLong() == withdrawal.number());
+            .anyMatch(each -> each.entry().sequenceNumber() == withdrawal.number());
   }
 
-  /**
-   * Ends a hold: the operator has verified that the withdrawal was not paid. The caller refuses one
-   * that {@link #isPaidAtDesk}.
-   *
-   * @return false if it is not {@link BookedWithdrawal.State#HELD}
-   */
-  public boolean release(long id) throws LedgerException {
-    return change("hold = 'NONE'", "id = ? AND " + HELD, id) > 0;
+  /** Ends a hold, once the operator has verified that the withdrawal was not paid. */
+  public Release release(long id) throws LedgerException {
+    return transactions.atomically(
+        () -> {
+          BookedWithdrawal held = find(id);
+          if (held == null || held.state() != BookedWithdrawal.State.HELD) {
+            return Release.NOT_HELD;
+          }
+          if (isPaidAtDesk(held.withdrawal())) {
+            return Release.PAID_AT_DESK;
+          }
+          return change("hold = 'NONE'", "id = ? AND " + HELD, id) > 0
+              ? Release.RELEASED
+              : Release.NOT_HELD;
+        });
   }
 
   /**

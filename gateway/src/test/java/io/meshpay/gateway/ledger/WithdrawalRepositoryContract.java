@@ -13,6 +13,7 @@ import io.meshpay.gateway.bank.ManualPayouts.Recording;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Payout.Payer;
+import io.meshpay.gateway.ledger.WithdrawalRepository.Release;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ interface WithdrawalRepositoryContract {
     assertEquals(List.of(), repository.payable(10));
     assertThrows(IllegalStateException.class, () -> order(pending.id(), "order 1"));
     assertFalse(ledger().payouts().record(pending.id(), cash("")));
-    assertFalse(repository.release(pending.id()));
+    assertEquals(Release.NOT_HELD, repository.release(pending.id()));
     assertFalse(new BankOrders.Due(pending, null, null).isOrderable());
     assertEquals(List.of(pending), repository.unpaid(10));
   }
@@ -230,7 +231,7 @@ interface WithdrawalRepositoryContract {
     assertEquals(BankEntryResult.OWED_AGAIN, ledger().payouts().book(restored, returned(77, "R1")));
     assertEquals(State.HELD, state(repository, restored), "a lost order may have paid it again");
 
-    assertTrue(repository.release(adopted));
+    assertEquals(Release.RELEASED, repository.release(adopted));
     assertEquals(State.PAYABLE, repository.adopt(withdrawal(1, false, "mp1other")).state());
     assertNotEquals(adopted, order(adopted, "order 1"), "a lost transfer may have had that number");
   }
@@ -244,7 +245,7 @@ interface WithdrawalRepositoryContract {
     assertFalse(repository.resolve(unpaid, withdrawal(0, true, "mp1other")));
     assertTrue(repository.contradicted(unpaid));
     assertTrue(repository.contradicted(paid));
-    assertFalse(repository.release(unpaid));
+    assertEquals(Release.NOT_HELD, repository.release(unpaid));
     assertFalse(ledger().payouts().record(unpaid, cash("")));
     assertEquals(List.of(), repository.payable(10));
     assertEquals(2, repository.unpaid(10).size());

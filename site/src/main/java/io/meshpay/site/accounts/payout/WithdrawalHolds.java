@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.ledger.WithdrawalRepository.Release;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -56,7 +57,7 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
           "NOT_HELD", "this withdrawal is not on hold: it is " + booked.state().text());
     }
     WithdrawalRepository withdrawals = orders.ledger().withdrawals();
-    if (finding == Finding.UNPAID && withdrawals.isPaidAtDesk(booked.withdrawal())) {
+    if (finding == Finding.UNPAID && withdrawals.release(booked.id()) == Release.PAID_AT_DESK) {
       throw new SiteRefusal(
           "PAID_AT_DESK",
           "a cashier has paid this withdrawal or put it back on its account; replay the desk's entries, and record it as paid if it is still on hold");
@@ -73,7 +74,7 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
         .record(actionKey, caller, kind, stall, booked.withdrawal().amount(), booked.id());
     var _ =
         switch (isReversed ? Finding.PAID_ON_TERMINAL : finding) {
-          case UNPAID -> withdrawals.release(booked.id());
+          case UNPAID -> true; // It was released above.
           case PAID -> recordPaid(held, key, caller);
           case PAID_ON_TERMINAL ->
               orders
