@@ -29,8 +29,13 @@ it.each([true, false])('keeps types, digits and rows (compressed: %s)', async (i
       .add({ ...columns, rows: [['', '=Zoë<_x0041_', '12345678901234.56']] })
       .finish(),
   );
+  const strings = files['xl/sharedStrings.xml']?.match(/<t>[^<]*/g) ?? [];
   const values = (sheet: number): string | undefined =>
-    files[`xl/worksheets/sheet${sheet}.xml`]?.match(/<[tv]>[^<]*/g)?.join('');
+    files[`xl/worksheets/sheet${sheet}.xml`]
+      ?.replace(/t="s"><v>(\d+)/g, (_, index: string) => strings[Number(index)] ?? '')
+      .match(/<[tv]>[^<]*/g)
+      ?.join('');
+  expect(Object.values(files).join()).not.toContain('inlineStr');
   expect(values(1)).toBe('<t>time<t>name<t>amount<v>46377.5<t>007<v>-3.05');
   expect(values(2)).toBe('<t>time<t>name<t>amount<t>=Zoë&#60;_x005F_x0041_<t>12345678901234.56');
   expect(files['xl/styles.xml']).toContain('formatCode="0.00"');

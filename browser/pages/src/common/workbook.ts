@@ -49,6 +49,9 @@ export class Workbook {
   private readonly sheets: ZipEntry[] = [];
   /** A cell's style is the index of its number format. */
   private readonly formats = ['General'];
+  /** Apple's viewers show inline strings as empty cells (box/spout#85). */
+  private readonly strings = new Map<string, number>();
+  private readonly stringsPart = new ZipEntry('xl/sharedStrings.xml').append(`<sst ${MAIN}>`);
   private readonly rowsMax: number;
   private rows = 0;
 
@@ -74,6 +77,7 @@ export class Workbook {
     const parts = [
       ...this.sheets.map(({ name }) => ['worksheet', name.slice('xl/'.length)] as const),
       ['styles', 'styles.xml'] as const,
+      ['sharedStrings', 'sharedStrings.xml'] as const,
     ];
     const files = {
       '[Content_Types].xml':
@@ -98,6 +102,7 @@ export class Workbook {
     return zip([
       ...Object.entries(files).map(([name, xml]) => new ZipEntry(name).append(xml)),
       ...this.sheets.map((sheet) => sheet.append(SHEET_END)),
+      this.stringsPart.append('</sst>'),
     ]);
   }
 
@@ -130,7 +135,11 @@ export class Workbook {
     if (type === 'number' && text.replace(/^[-0.]+|[0.]+$|\./g, '').length <= DIGITS_MAX) {
       return `<c s="${this.style(text.replace(/^-?\d+|\d/g, '0'))}"><v>${text}</v></c>`;
     }
-    return `<c s="${this.style('@')}" t="inlineStr"><is><t>${escape(text)}</t></is></c>`;
+    if (!this.strings.has(text)) {
+      this.strings.set(text, this.strings.size);
+      this.stringsPart.append(`<si><t>${escape(text)}</t></si>`);
+    }
+    return `<c s="${this.style('@')}" t="s"><v>${this.strings.get(text)}</v></c>`;
   }
 
   private style(format: string): number {

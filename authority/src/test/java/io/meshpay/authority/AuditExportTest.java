@@ -137,7 +137,9 @@ final class AuditExportTest {
         audit.run("export", "--format", "xlsx", "--output", file.toString()));
     try (FileSystem zip = FileSystems.newFileSystem(file)) {
       String sheet = Files.readString(zip.getPath("xl/worksheets/sheet1.xml"));
-      assertTrue(sheet.contains("<v>9.99</v>") && sheet.contains(first.orderId() + "</t>"), sheet);
+      assertTrue(sheet.contains("<v>9.99</v>"), sheet);
+      String strings = Files.readString(zip.getPath("xl/sharedStrings.xml"));
+      assertTrue(strings.contains(first.orderId() + "</t>"), strings);
     }
   }
 

@@ -35,6 +35,12 @@ public final class XlsxWriter {
   /** Text such as _x0041_ stands for a character unless it is escaped (ST_Xstring in ECMA-376). */
   private static final Pattern ESCAPE = Pattern.compile("_(?=x\\p{XDigit}{4}_)");
 
+  /**
+   * Apple's viewers show only shared strings (box/spout#85). Those stay in memory, so the rest of a
+   * very long table has inline ones.
+   */
+  private static final int SHARED_CELLS_MAX = 200_000;
+
   private static final int WIDTH_MAX = 70;
 
   private final OutputStream out;
@@ -46,6 +52,7 @@ public final class XlsxWriter {
   private Worksheet sheet;
   private int sheets = 1;
   private int row;
+  private long textCells;
 
   public XlsxWriter(OutputStream out, List<String> titles) {
     this(out, titles, Worksheet.MAX_ROWS);
@@ -133,7 +140,12 @@ public final class XlsxWriter {
         yield "yyyy-mm-dd hh:mm:ss";
       }
       default -> {
-        sheet.inlineString(row, column, ESCAPE.matcher(text).replaceAll("_x005F_"));
+        String escaped = ESCAPE.matcher(text).replaceAll("_x005F_");
+        if (textCells++ < SHARED_CELLS_MAX) {
+          sheet.value(row, column, escaped);
+        } else {
+          sheet.inlineString(row, column, escaped);
+        }
         yield "@";
       }
     };

@@ -61,10 +61,14 @@ final class ExportTableTest {
     assertEquals(20, Files.readAllBytes(file)[4], "the archive needs ZIP 2.0, not Zip64");
     try (FileSystem zip = FileSystems.newFileSystem(file)) {
       String first = Files.readString(zip.getPath("xl/worksheets/sheet1.xml"));
-      assertEquals(1_001, first.split(">007</t></is></c><c [^>]*><v>12.50</v>", -1).length - 1);
+      assertEquals(1_001, first.split("t=\"s\"><v>2</v></c><c [^>]*><v>12.50</v>", -1).length - 1);
       String second = Files.readString(zip.getPath("xl/worksheets/sheet2.xml"));
+      assertTrue(second.matches("(?s).*<v>1</v>.*<v>3</v>.*<v>4</v>.*"), second);
+      String strings = Files.readString(zip.getPath("xl/sharedStrings.xml"));
       assertTrue(
-          second.matches("(?s).*amount</t>.*_x005F_x0041_</t>.*9223372036854775807</t>.*"), second);
+          strings.matches(
+              "(?s).*>id</t>.*>amount</t>.*>007</t>.*>_x005F_x0041_</t>.*>9223372036854775807</t>.*"),
+          strings);
     }
   }
 }
