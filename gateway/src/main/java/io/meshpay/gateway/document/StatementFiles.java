@@ -1,6 +1,8 @@
 package io.meshpay.gateway.document;
 
+import io.meshpay.protocol.text.SavedText;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -18,6 +20,10 @@ public final class StatementFiles {
           "(?i)buchungs(tag|datum|text)|wertstellung|valutadatum|auftragskonto|tegenrekening"
               + "|(booking|value|posting|transaction|completed) date|date (de valeur|comptable)"
               + "|fecha (de )?valor|data (valuta|contabile)");
+
+  /** What the file managers of macOS and Windows add to a folder. */
+  private static final Pattern METADATA =
+      Pattern.compile("(?i)(^|[/\\\\])(__MACOSX/|\\._|(\\.DS_Store|Thumbs\\.db|desktop\\.ini)$)");
 
   private static final int HEAD_BYTES = 4_000;
 
@@ -41,18 +47,18 @@ public final class StatementFiles {
     if (XlsxWorkbook.isOfficeFile(files)) {
       throw refusal("a spreadsheet or another office document");
     }
-    // Banks zip the statements of several days. Skip directory entries and macOS metadata.
-    List<byte[]> statements =
-        files.entrySet().stream()
-            .filter(each -> !each.getKey().startsWith("__MACOSX/") && each.getValue().length > 0)
-            .map(Map.Entry::getValue)
-            .toList();
-    for (byte[] each : statements) {
-      if (FileKind.of(each) != FileKind.XML) {
-        throw new IllegalArgumentException(
-            "it is an archive with %s in it; import its files one at a time, or %s"
-                .formatted(describe(each), REMEDY));
+    List<byte[]> statements = new ArrayList<>();
+    for (Map.Entry<String, byte[]> each : files.entrySet()) {
+      if (each.getValue().length == 0 || METADATA.matcher(each.getKey()).find()) {
+        continue;
       }
+      // After a restore, the statements must be imported together.
+      if (FileKind.of(each.getValue()) != FileKind.XML) {
+        throw new IllegalArgumentException(
+            "it is an archive with %s in it, %s; take that out of the archive, or %s"
+                .formatted(describe(each.getValue()), SavedText.visible(each.getKey()), REMEDY));
+      }
+      statements.add(each.getValue());
     }
     return statements;
   }

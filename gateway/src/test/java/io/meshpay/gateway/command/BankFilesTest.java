@@ -257,6 +257,10 @@ final class BankFilesTest {
         out.putNextEntry(new ZipEntry(name));
         out.write(day);
       }
+      for (String name : List.of("week/.DS_Store", "week/._monday.xml", "Thumbs.db")) {
+        out.putNextEntry(new ZipEntry(name));
+        out.write(new byte[] {0, 0, 0, 1});
+      }
     }
     Path file = Files.write(directory.resolve("week.zip"), bytes.toByteArray());
     JsonNode trial = run(0, "credit", "--file", file, "--dry-run");

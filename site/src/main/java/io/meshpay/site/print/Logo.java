@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.regex.Pattern;
 
 /** An event's logo. Pages embed it as an image, in which an SVG file can run and load nothing. */
 public final class Logo {
@@ -12,6 +13,10 @@ public final class Logo {
   static final String ELEMENT = "<i class=\"logo\"></i>";
 
   private static final int BYTES_MAX = 2 << 20;
+
+  /** The root element may have a prefix, and comments may follow it. */
+  private static final Pattern SVG_END =
+      Pattern.compile("(?s)</(?:[\\w.-]+:)?svg\\s*>\\s*(?:<!--.*-->\\s*)?\\z");
 
   private final byte[] content;
   private final String mediaType;
@@ -38,16 +43,26 @@ public final class Logo {
   /** The first two signatures are those of the WHATWG MIME Sniffing Standard. */
   private static String mediaTypeOf(String bytes) {
     if (bytes.startsWith("\u0089PNG\r\n")) {
-      return "image/png";
+      return requireEnd(bytes.contains("IEND\u00aeB`\u0082"), "image/png");
     }
     if (bytes.startsWith("\u00ff\u00d8\u00ff")) {
-      return "image/jpeg";
+      // The last scan must end. An embedded thumbnail has its own scan and end.
+      return requireEnd(
+          bytes.lastIndexOf("\u00ff\u00d9") > bytes.lastIndexOf("\u00ff\u00da"), "image/jpeg");
     }
     // A browser draws no SVG file that lacks its namespace.
-    if (bytes.stripTrailing().endsWith("</svg>") && bytes.contains("http://www.w3.org/2000/svg")) {
+    String text = bytes.replace("\0", ""); // For UTF-16.
+    if (SVG_END.matcher(text).find() && text.contains("http://www.w3.org/2000/svg")) {
       return "image/svg+xml";
     }
     throw new IllegalArgumentException("save the logo as a PNG, JPEG or SVG file");
+  }
+
+  private static String requireEnd(boolean hasEnd, String mediaType) {
+    if (!hasEnd) {
+      throw new IllegalArgumentException("the logo's file is cut short; copy or save it again");
+    }
+    return mediaType;
   }
 
   public byte[] content() {

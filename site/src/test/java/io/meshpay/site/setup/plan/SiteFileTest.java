@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -256,6 +257,15 @@ final class SiteFileTest {
       Files.writeString(directory.resolve("logo.png"), content);
       assertOnly(site.lineOf("logo ="), "PNG, JPEG or SVG");
     }
+    for (String start : List.of("\u0089PNG\r\n", "\u00ff\u00d8\u00ff\u00d9\u00ff\u00da")) {
+      Files.writeString(directory.resolve("logo.png"), start, StandardCharsets.ISO_8859_1);
+      assertOnly(site.lineOf("logo ="), "cut short");
+    }
+    Files.writeString(
+        directory.resolve("logo.png"),
+        "<s:svg xmlns:s='http://www.w3.org/2000/svg'></s:svg>\n<!-- An editor's note. -->\n",
+        StandardCharsets.UTF_16);
+    var _ = read();
     Files.write(directory.resolve("logo.png"), new byte[3 << 20]);
     assertOnly(site.lineOf("logo ="), "larger than 2 MiB");
   }
