@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -78,7 +79,7 @@ public record BankBalance(
     Totals sum = new Totals(LocalDate.MIN, 0, 0, outsideUnits);
     boolean hasGap = false;
     for (List<Balances> reports :
-        list.repository.balances(token.symbol()).stream()
+        withoutSuperseded(list.repository.balances(token.symbol()), list.entries()).stream()
             .collect(Collectors.groupingBy(Balances::account))
             .values()) {
       String account = reports.getFirst().account();
@@ -106,6 +107,32 @@ public record BankBalance(
     int waiting = list.waiting().size();
     return new BankBalance(
         waiting > 0 ? Status.WAITING : status, waiting, ledgerUnits, isKnown ? sum : null);
+  }
+
+  /**
+   * Leaves out the intraday reports of days that a statement has closed, which may regroup them.
+   */
+  private static List<Balances> withoutSuperseded(
+      List<Balances> reports, List<StatementEntry> entries) {
+    Set<String> intraday =
+        entries.stream()
+            .flatMap(each -> each.lines.stream())
+            .filter(each -> each.format() != BankLine.Format.STATEMENT)
+            .map(BankLine::report)
+            .collect(Collectors.toSet());
+    Map<String, LocalDate> closed =
+        reports.stream()
+            .filter(each -> !intraday.contains(each.report()))
+            .collect(
+                Collectors.toMap(
+                    Balances::account, Balances::closingDay, (a, b) -> a.isAfter(b) ? a : b));
+    return reports.stream()
+        .filter(
+            each ->
+                !intraday.contains(each.report())
+                    || each.closingDay()
+                        .isAfter(closed.getOrDefault(each.account(), LocalDate.MIN)))
+        .toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.document.SafeXml;
+import io.meshpay.gateway.document.StatementFiles;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLineRepository;
@@ -12,9 +13,11 @@ import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -74,7 +77,11 @@ final class CamtParser {
           String name = in.getLocalName();
           Format format = REPORTS.get(name);
           isCamt |= MESSAGES.stream().anyMatch(name::startsWith);
-          if (name.equals("GrpHdr")) {
+          if (name.equals("CstmrPmtStsRpt")) {
+            throw new IllegalArgumentException(
+                "it is the bank's status report on an order (pain.002), which is not read. Mark each transfer that it rejects as failed, and "
+                    + StatementFiles.REMEDY);
+          } else if (name.equals("GrpHdr")) {
             messageId = XmlElement.read(in).text("MsgId");
           } else if (isCamt && format != null) {
             readReport(format, messageId, XmlElement.read(in));
@@ -99,9 +106,8 @@ final class CamtParser {
         SavedText.withoutGaps(
             report.text("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id"));
     accounts.add(account.toUpperCase(Locale.ROOT));
-    if (format == Format.STATEMENT) {
-      readBalances(id, account.toUpperCase(Locale.ROOT), report);
-    }
+    int firstMovement = movements.size();
+    int problemsBefore = problems.size();
     BankEntryParser reader = new BankEntryParser(committee, id, format, account);
     for (XmlElement entry : report.all("Ntry")) {
       String location = "entry " + ++entries;
@@ -129,14 +135,28 @@ final class CamtParser {
             "it has more than " + CreditList.LINES_MAX + " payments");
       }
     }
+    List<BankLine> lines =
+        movements.subList(firstMovement, movements.size()).stream()
+            .map(ImportedBankLine::line)
+            .toList();
+    readBalances(
+        id,
+        account.toUpperCase(Locale.ROOT),
+        format,
+        report,
+        problems.size() == problemsBefore ? lines : null);
   }
 
   /**
    * The closing booked balance (CLBD) is the opening one (OPBD, or PRCD for the previous day's
    * close) plus all booked entries; see ExternalBalanceType1Code of ISO 20022. The pages of a long
-   * statement have interim ones (ITBD) between them.
+   * statement have interim ones (ITBD) between them. The entries give a balance that is missing,
+   * and the opening one of an intraday report, which may list only the entries since the last.
+   *
+   * @param lines null if some entries are unreadable
    */
-  private void readBalances(String id, String account, XmlElement report) {
+  private void readBalances(
+      String id, String account, Format format, XmlElement report, @Nullable List<BankLine> lines) {
     List<XmlElement> booked =
         Stream.of("OPBD", "PRCD", "ITBD", "CLBD")
             .flatMap(
@@ -144,7 +164,8 @@ final class CamtParser {
                     report.all("Bal").stream()
                         .filter(each -> each.text("Tp/CdOrPrtry/Cd", "Tp/Cd").equals(code)))
             .toList();
-    if (booked.size() < 2) {
+    boolean hasBoth = booked.size() > 1 && format == Format.STATEMENT;
+    if (booked.isEmpty() || (!hasBoth && lines == null)) {
       return;
     }
     try {
@@ -153,10 +174,28 @@ final class CamtParser {
       LocalDate from = BankEntryParser.day(booked.getFirst().text("Dt/Dt", "Dt/DtTm"));
       LocalDate to = BankEntryParser.day(booked.getLast().text("Dt/Dt", "Dt/DtTm"));
       String currency = EntryAmounts.currency(booked.getLast());
-      if (from != null && to != null) {
-        balances.add(
-            new BankLineRepository.Balances(id, account, currency, from, opening, to, closing));
+      if (from == null || to == null) {
+        return;
       }
+      if (!hasBoth) {
+        List<BankLine> own =
+            Objects.requireNonNull(lines).stream()
+                .filter(each -> each.currency().equals(currency))
+                .toList();
+        BigDecimal sum =
+            own.stream().map(BankLine::signedAmount).reduce(BigDecimal.ZERO, BigDecimal::add);
+        Stream<LocalDate> days =
+            Stream.concat(Stream.of(to), own.stream().map(BankLine::day).filter(Objects::nonNull));
+        if (booked.getLast().text("Tp/CdOrPrtry/Cd", "Tp/Cd").matches("OPBD|PRCD")) {
+          closing = opening.add(sum);
+          to = Collections.max(days.toList());
+        } else {
+          opening = closing.subtract(sum);
+          from = Collections.min(days.toList());
+        }
+      }
+      balances.add(
+          new BankLineRepository.Balances(id, account, currency, from, opening, to, closing));
     } catch (IllegalArgumentException _) {
       // The entries count all the same, and the balance is reported as unknown.
     }

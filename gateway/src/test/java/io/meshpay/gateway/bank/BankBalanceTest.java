@@ -48,6 +48,32 @@ final class BankBalanceTest extends BankFixture {
     assertTrue(balance().isProblem());
   }
 
+  private static String without(String code, String statement) {
+    return statement.replaceFirst("<Bal><Tp><CdOrPrtry><Cd>" + code + ".*?</Bal>", "");
+  }
+
+  @Test
+  void oneBookedBalanceInEachStatementShowsAGap() throws Exception {
+    read(without("OPBD", statement(10, 1, 10, 3, topUp(10, 2))));
+    read(without("CLBD", statement(11, 3, 11, 7, topUp(11, 4))));
+    assertEquals(
+        new BankBalance.Totals(LocalDate.of(2026, 8, 11), 1_00, 7_00, 0), balance().statements());
+
+    read(without("OPBD", statement(13, 5, 13, 5)));
+    assertBank(Status.INCOMPLETE, 6);
+  }
+
+  @Test
+  void anIntradayBalanceCountsUntilAStatementClosesItsDay() throws Exception {
+    String intraday = statement(11, 0, 11, 9, topUp(11, 4)).replace("CLBD", "ITBD");
+    read(statement(10, 1, 10, 3, topUp(10, 2)));
+    read(intraday.replace("BkToCstmrStmt", "BkToCstmrAcctRpt").replace("Stmt>", "Rpt>"));
+    assertBank(Status.INCOMPLETE, 6);
+
+    read(statement(11, 3, 11, 7, topUp(11, 4)));
+    assertBank(Status.AGREES, 6);
+  }
+
   @Test
   void aGapBeforeTheFirstEntryCountsToo() throws Exception {
     read(statement(8, 0, 8, 0), statement(10, 1, 10, 3, topUp(10, 2)));
