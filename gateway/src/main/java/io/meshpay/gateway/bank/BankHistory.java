@@ -2,7 +2,10 @@ package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLine.Kind;
+import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,6 +19,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory index of all bank statement lines ever imported. Groups equal payments, and tracks
@@ -31,14 +35,37 @@ final class BankHistory {
           (a, b) ->
               a.kind() == b.kind() && !BankLineComparison.differ(a.partyName(), b.partyName()));
 
+  /** What the lines of one format have in common if they may describe one entry. */
+  private record EntryKey(
+      Kind kind,
+      Format format,
+      boolean isInBatch,
+      @Nullable LocalDate day,
+      boolean isCredit,
+      String currency,
+      BigDecimal entryAmount) {
+    EntryKey(BankLine line, Kind kind, Format format, boolean isInBatch) {
+      this(
+          kind,
+          format,
+          isInBatch,
+          line.day(),
+          line.isCredit(),
+          line.currency(),
+          line.entryAmount());
+    }
+  }
+
   private final Map<String, StatementEntry> byLine = new LinkedHashMap<>();
-  private final Map<String, List<StatementEntry>> byAmount = new HashMap<>();
+  private final Map<String, List<StatementEntry>> byAmountAndDay = new HashMap<>();
+  private final RepeatIndex repeats;
   private final Set<String> accounts = new HashSet<>();
   private final boolean hasBookings;
+  private final boolean hasBatches;
   private final List<PaymentGroup> groups;
   private final Map<String, List<ImportedBankLine>> current;
   private final Map<String, List<PaymentGroup>> series;
-  private final Map<String, List<BankLine>> entries;
+  private final Map<EntryKey, List<BankLine>> entries;
 
   /**
    * @param lines all lines, the current ones included, in the order in which they were first read
@@ -55,7 +82,11 @@ final class BankHistory {
             .toList();
     current = movements.stream().collect(Collectors.groupingBy(each -> each.line().key()));
     series = groups.stream().collect(Collectors.groupingBy(each -> seriesOf(each.first())));
-    entries = lines.stream().collect(Collectors.groupingBy(each -> entryOf(each, each.kind())));
+    entries =
+        lines.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> new EntryKey(each, each.kind(), each.format(), each.isInBatch())));
     Set<BankLine> undecided = new HashSet<>();
     groups(Kind.TOP_UP)
         .forEach(
@@ -68,8 +99,10 @@ final class BankHistory {
       equalInReport.computeIfAbsent(key, _ -> new ArrayList<>()).add(each);
     }
     equalInReport.values().forEach(each -> join(each, undecided));
+    repeats = new RepeatIndex(entries());
     assignCreditKeys(lines);
     bookings.forEach(each -> Objects.requireNonNull(byLine.get(each.line())).bookings.add(each));
+    hasBatches = lines.stream().anyMatch(BankLine::isInBatch);
     hasBookings = !bookings.isEmpty();
   }
 
@@ -78,10 +111,10 @@ final class BankHistory {
    */
   private void join(List<BankLine> lines, Set<BankLine> undecided) {
     BankLine first = lines.getFirst();
-    List<StatementEntry> equal = byAmount.computeIfAbsent(amountOf(first), _ -> new ArrayList<>());
+    List<StatementEntry> equal =
+        byAmountAndDay.computeIfAbsent(amountOf(first) + first.day(), _ -> new ArrayList<>());
     Set<StatementEntry> free =
         equal.stream()
-            .filter(each -> Objects.equals(each.line().day(), first.day()))
             .filter(
                 each ->
                     each.line().account().equals(first.account())
@@ -126,7 +159,7 @@ final class BankHistory {
     }
   }
 
-  private static String amountOf(BankLine line) {
+  static String amountOf(BankLine line) {
     return line.signedAmount() + " " + line.currency();
   }
 
@@ -141,12 +174,7 @@ final class BankHistory {
 
   /** Returns the entries that may be the same money: copies of it, its batch, or its parts. */
   Stream<StatementEntry> twins(StatementEntry entry) {
-    BankLine line = entry.line();
-    return Stream.concat(
-        byAmount.getOrDefault(amountOf(line), List.of()).stream().filter(entry::mayRepeat),
-        sameEntry(line, Kind.values())
-            .filter(each -> each.isInBatch() != line.isInBatch())
-            .map(this::entry));
+    return Stream.concat(repeats.of(entry), batchOrParts(entry.line()).map(this::entry));
   }
 
   /** Returns the bookings of a line's {@link #twins}. */
@@ -172,11 +200,6 @@ final class BankHistory {
     String subject = line.kind() == Kind.REVERSAL ? "" : line.subject();
     return "%s %s %s %s %s"
         .formatted(line.kind(), line.isCredit(), line.currency(), line.amount(), subject);
-  }
-
-  private static String entryOf(BankLine line, Kind kind) {
-    return "%s %s %s %s %s"
-        .formatted(kind, line.day(), line.isCredit(), line.currency(), line.entryAmount());
   }
 
   /** Returns the groups of one kind, in the order in which they were first read. */
@@ -227,10 +250,25 @@ final class BankHistory {
    * Returns the lines of other formats that may describe the same entry, with more or fewer
    * details.
    */
-  Stream<BankLine> sameEntry(BankLine line, Kind... kinds) {
-    return Stream.of(kinds)
-        .flatMap(kind -> entries.getOrDefault(entryOf(line, kind), List.of()).stream())
-        .filter(each -> each.format() != line.format())
+  Stream<BankLine> sameEntry(BankLine line, Kind kind) {
+    return Stream.concat(sameEntry(line, kind, false), sameEntry(line, kind, true));
+  }
+
+  /** Returns the lines of other formats that may be a line's whole batch, or its parts. */
+  Stream<BankLine> batchOrParts(BankLine line) {
+    return hasBatches
+        ? Stream.of(Kind.values()).flatMap(kind -> sameEntry(line, kind, !line.isInBatch()))
+        : Stream.empty();
+  }
+
+  private Stream<BankLine> sameEntry(BankLine line, Kind kind, boolean isInBatch) {
+    return Stream.of(Format.values())
+        .filter(format -> format != line.format())
+        .flatMap(
+            format ->
+                entries
+                    .getOrDefault(new EntryKey(line, kind, format, isInBatch), List.of())
+                    .stream())
         .filter(each -> BankLineComparison.mayShareAccount(each, line))
         .filter(each -> !BankLineComparison.areDistinct(each, line));
   }

@@ -8,10 +8,8 @@ import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
 import java.math.BigDecimal;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +85,17 @@ public final class StatementEntry {
     return isValid && token.symbol().equals(line().currency()) ? units.longValue() : null;
   }
 
+  /** Whether it names one of our transfers, or is a return, and so may decide who is still owed. */
+  public boolean concernsPayout() {
+    return has(Kind.PAYOUT)
+        || (line().isCredit() && lines.stream().anyMatch(BankLine::isReversal))
+        || namesPayout();
+  }
+
+  boolean namesPayout() {
+    return !PayoutEndToEndId.find(any(each -> each.references().endToEndId()) + text()).isEmpty();
+  }
+
   boolean isBookedAs(Choice choice) {
     return bookings.stream()
         .anyMatch(each -> !each.isUndone() && each.decision().choice() == choice);
@@ -110,18 +119,13 @@ public final class StatementEntry {
     this.remark = remark;
   }
 
-  /** Whether the files leave open that another entry of its amount is the same payment. */
+  /** Whether the lines leave open that an entry from {@link RepeatIndex} is the same payment. */
   boolean mayRepeat(StatementEntry other) {
-    LocalDate day = line().day();
-    LocalDate otherDay = other.line().day();
-    long days =
-        day == null || otherDay == null ? 0 : Math.abs(day.toEpochDay() - otherDay.toEpochDay());
-    BiPredicate<BankLine, BankLine> differ =
-        (a, b) ->
-            BankLineComparison.areCertainlyDistinct(a, b) || (days > 0 && a.format() == b.format());
-    return !equals(other)
-        && days <= PaymentGroup.SHIFT_DAYS_MAX
-        && BankLineComparison.mayShareAccount(line(), other.line())
-        && lines.stream().noneMatch(a -> other.lines.stream().anyMatch(b -> differ.test(a, b)));
+    return BankLineComparison.mayShareAccount(line(), other.line())
+        && lines.stream()
+            .noneMatch(
+                a ->
+                    other.lines.stream()
+                        .anyMatch(b -> BankLineComparison.areCertainlyDistinct(a, b)));
   }
 }

@@ -171,9 +171,7 @@ public final class WaitingList {
     if (entry.lines.stream().anyMatch(BankLine::isReversal)) {
       return WaitReason.UNKNOWN_RETURN;
     }
-    String named =
-        PayoutEndToEndId.find(entry.any(each -> each.references().endToEndId()) + entry.text());
-    return named.isEmpty() ? WaitReason.UNKNOWN_CREDIT : WaitReason.UNPROVEN_RETURN;
+    return entry.namesPayout() ? WaitReason.UNPROVEN_RETURN : WaitReason.UNKNOWN_CREDIT;
   }
 
   /** Whether the entry is a total whose payments another format lists. */
@@ -181,8 +179,8 @@ public final class WaitingList {
     BankLine line = entry.line();
     return !line.isInBatch()
         && history
-            .sameEntry(line, Kind.values())
-            .anyMatch(each -> each.isInBatch() && BankLineComparison.shareReference(each, line));
+            .batchOrParts(line)
+            .anyMatch(each -> BankLineComparison.shareReference(each, line));
   }
 
   private void addRisk(StatementEntry entry) {

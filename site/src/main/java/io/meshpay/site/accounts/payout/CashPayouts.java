@@ -13,6 +13,8 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -56,6 +58,25 @@ record CashPayouts(Custody site, PrimaryLedger ledger) {
 
   private static SiteRefusal notPayable(String state) {
     return new SiteRefusal("NOT_PAYABLE", "do not hand out cash: this payout is " + state);
+  }
+
+  /**
+   * Returns the payouts that {@link #recover} cannot record, because a transfer stands for them.
+   */
+  List<SiteAction> lost() throws LedgerException {
+    List<SiteAction> lost = new ArrayList<>();
+    for (CustodialStall stall : site.stalls()) {
+      for (BookedWithdrawal each :
+          ledger.withdrawals().ofAccount(stall.address(), 0, PERIODS_MAX)) {
+        SiteAction paid = site.actions().find(ManualPayouts.cashActionKey(stall.id(), each));
+        if (paid != null
+            && ledger.payouts().of(each.id()).stream()
+                .allMatch(attempt -> attempt.payer().channel() == Channel.BANK)) {
+          lost.add(paid);
+        }
+      }
+    }
+    return lost;
   }
 
   /** Records the payouts that the action log shows and a restored ledger has forgotten. */

@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.sales.MoneySummary;
 import io.meshpay.site.contract.PayoutRequest;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param balances those of the journal's accounts
  * @param stallDepositsUnits the cup deposits that settling will move from the stalls to the fees
  * @param unreadable why some stalls have no statement
+ * @param lostPayouts the payouts that the action log has and a restored ledger lacks
  */
 record FinalReport(
     Token token,
@@ -36,7 +38,8 @@ record FinalReport(
     BankBalance bank,
     List<StallFigures> stalls,
     long stallDepositsUnits,
-    List<String> unreadable) {
+    List<String> unreadable,
+    List<SiteAction> lostPayouts) {
 
   List<ReportSection> sections() {
     CashFlow flow = money.flow();
@@ -143,6 +146,13 @@ record FinalReport(
     if (bank.status() == BankBalance.Status.UNKNOWN && bank.ledgerUnits() != 0) {
       notes.add(bank.text(token));
     }
+    // The float and the bank account may hold the organiser's own money, of which there is no
+    // record.
+    if (balance("assets:cash") < 0) {
+      notes.add(
+          "%s more in cash has gone out than came in; unless you have added cash of your own, check the deposits that you have recorded or booked"
+              .formatted(amount(-balance("assets:cash"))));
+    }
     long lateUnits = balance(Posting.WRITTEN_OFF) - Math.max(0, money.visitorsUnits());
     if (lateUnits > 0) {
       notes.add(
@@ -189,10 +199,39 @@ record FinalReport(
     if (bank.isProblem()) {
       problems.add(bank.text(token));
     }
+    problems.addAll(contradictions());
     return problems;
   }
 
+  /** Returns what proves figures wrong although they add up. */
+  private List<String> contradictions() {
+    List<String> found = new ArrayList<>();
+    for (SiteAction each : lostPayouts) {
+      found.add(
+          "a restore has lost a payout of %s that %s made by hand after a transfer had failed; import the bank statements since the backup, or mark that transfer as failed again"
+              .formatted(amount(each.units()), each.caller()));
+    }
+    if (balance(Channel.TERMINAL.account()) < 0) {
+      found.add(
+          "the card terminal's provider has paid %s more than the terminal took; check the deposits that you have recorded or booked"
+              .formatted(amount(-balance(Channel.TERMINAL.account()))));
+    }
+    if (balance(Posting.OVERPAYMENTS) < 0) {
+      found.add(
+          "%s more has come back than was overpaid; check the entries that you have booked as overpayments"
+              .formatted(amount(-balance(Posting.OVERPAYMENTS))));
+    }
+    return found;
+  }
+
+  private String amount(long units) {
+    return token.format(units) + " " + token.symbol();
+  }
+
   private SalesRequest.MoneyStatus status() {
+    if (money.status() == MoneySummary.Status.BALANCED && !contradictions().isEmpty()) {
+      return SalesRequest.MoneyStatus.UNBALANCED;
+    }
     if (money.status() != MoneySummary.Status.BALANCED || !bank.isProblem()) {
       return SalesRequest.MoneyStatus.valueOf(money.status().name());
     }

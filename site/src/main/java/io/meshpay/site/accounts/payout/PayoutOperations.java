@@ -38,6 +38,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The console's operations for payouts, as described in {@code docs/reference/site-api.md}. */
 public final class PayoutOperations {
@@ -235,11 +236,11 @@ public final class PayoutOperations {
     StatementImport importer = new StatementImport(site);
     BankStatement statement = importer.parse(request);
     guard.check();
-    PayoutRequest.ImportedStatement result =
+    StatementImport.Booked booked =
         site.actions().atomically(() -> importer.book(caller, statement));
     onCreditBooked.run();
     markChanged();
-    return result;
+    return importer.describe(statement, booked);
   }
 
   private Request.Done moveToBank(String caller, PayoutRequest.MoveToBank request)
@@ -287,6 +288,8 @@ public final class PayoutOperations {
   }
 
   private PayoutRequest.EventReport finalReport() throws SiteRefusal, LedgerException, IOException {
+    cash.recover();
+    visitors.recover();
     List<StallFigures> stalls = new ArrayList<>();
     List<String> unreadable =
         readAll(stalls).stream().map(each -> each.name() + ": " + each.problem()).toList();
@@ -297,7 +300,8 @@ public final class PayoutOperations {
             BankBalance.of(BankOperations.bookings(site).list(), ledger.journal(), site.token()),
             stalls,
             settler.deposits().dueFromAllUnits(),
-            unreadable)
+            unreadable,
+            Stream.concat(cash.lost().stream(), visitors.lost().stream()).toList())
         .describe(heading());
   }
 

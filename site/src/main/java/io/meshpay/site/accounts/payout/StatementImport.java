@@ -43,9 +43,11 @@ record StatementImport(Custody site) {
     }
   }
 
+  /** What an import has booked. */
+  record Booked(Reconciliation found, int topUps, long units, List<String> warnings) {}
+
   /** Books its payouts, returns and top-ups. Call it in a transaction. */
-  PayoutRequest.ImportedStatement book(String caller, BankStatement statement)
-      throws LedgerException {
+  Booked book(String caller, BankStatement statement) throws LedgerException {
     PrimaryLedger ledger = site.ledger().ledger();
     Reconciliation found = statement.reconcile(ledger, /* isDryRun= */ false);
     List<String> problems = new ArrayList<>(found.warnings());
@@ -67,8 +69,15 @@ record StatementImport(Custody site) {
     if (topUps + found.paid().size() + found.returned().size() > 0) {
       site.actions().record(IMPORT_STATEMENT.key(), caller, IMPORT_STATEMENT, "", units);
     }
+    return new Booked(found, topUps, units, problems);
+  }
+
+  /** Call it after the transaction, which holds up every sale. */
+  PayoutRequest.ImportedStatement describe(BankStatement statement, Booked booked)
+      throws LedgerException {
+    Reconciliation found = booked.found();
     WaitingList list = BankOperations.bookings(site).list();
-    List<String> warnings = List.copyOf(problems);
+    List<String> problems = new ArrayList<>(booked.warnings());
     List<String> others = statement.accounts().stream().filter(list::isOtherAccount).toList();
     int waiting = list.waiting().size();
     if (waiting > 0) {
@@ -76,8 +85,8 @@ record StatementImport(Custody site) {
     }
     others.forEach(each -> problems.addFirst(each + " is not the event's bank account"));
     return new PayoutRequest.ImportedStatement(
-        topUps,
-        units,
+        booked.topUps(),
+        booked.units(),
         found.paid().size(),
         found.returned().stream()
             .map(
@@ -91,7 +100,7 @@ record StatementImport(Custody site) {
         listed(found.entryNotes()),
         waiting,
         others,
-        listed(warnings));
+        listed(booked.warnings()));
   }
 
   private static List<String> listed(List<String> messages) {

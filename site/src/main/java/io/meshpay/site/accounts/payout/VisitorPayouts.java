@@ -18,6 +18,8 @@ import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.PayoutRequest.PayoutMethod;
 import io.meshpay.site.contract.PayoutRequest.Proof;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +92,21 @@ record VisitorPayouts(Custody site, BankOrders orders) {
         var _ = orders.ledger().payouts().record(booked.id(), payer);
       }
     }
+  }
+
+  /**
+   * Returns the payouts that {@link #recover} cannot record, because a transfer stands for them.
+   */
+  List<SiteAction> lost() throws LedgerException {
+    List<SiteAction> lost = new ArrayList<>();
+    for (SiteAction each : site.actions().table().all("", PAY_WITHDRAWAL)) {
+      PayoutKey key = PayoutKey.of(each);
+      BookedWithdrawal booked = orders.ledger().withdrawals().find(key.account(), key.number());
+      if (booked != null && manualTransfers(booked) <= key.earlier()) {
+        lost.add(each);
+      }
+    }
+    return lost;
   }
 
   /** A transfer by hand can fail, so each entry of the log says how many came before it. */

@@ -11,6 +11,7 @@ import io.meshpay.gateway.ledger.BankEntry;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.ledger.WithdrawalRepository.Release;
 import io.meshpay.gateway.site.Operation;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteJson;
@@ -118,8 +119,31 @@ final class VisitorWithdrawalsTest extends SiteFixture {
     book(true, transfer);
     book(true, 1);
     assertEquals(Stage.UNKNOWN, progress().stage());
-    assertTrue(ledger().withdrawals().release(id));
+    assertEquals(Release.RELEASED, ledger().withdrawals().release(id));
     assertTrue(bankFile().contains(THIRD));
+  }
+
+  @Test
+  void theReportNamesAPayoutByHandUntilItsReturnIsImportedAgain() throws Exception {
+    withdraw(WALLET);
+    assertTrue(bankFile().contains(CLOSED));
+    book(false, 1);
+    book(true, 1);
+    payByHand();
+    assertFalse(problems().contains("a restore has lost"));
+
+    loseLedger();
+    withdraw(WALLET);
+    book(false, 1);
+    assertTrue(problems().contains("a restore has lost"));
+
+    book(true, 1);
+    assertFalse(problems().contains("a restore has lost"));
+    assertEquals(Stage.PAID, progress().stage());
+  }
+
+  private String problems() throws Exception {
+    return post(ORGANISER, "/console/final-report", "{}").required("problems").toString();
   }
 
   @Test
@@ -134,7 +158,7 @@ final class VisitorWithdrawalsTest extends SiteFixture {
     assertEquals(1, ledger().withdrawals().holdUnpaid());
     WalletRedirect whileHeld = signed(OWNER, account(transfer, SECOND));
     assertRefused("NOT_RETURNED", whileHeld);
-    assertTrue(ledger().withdrawals().release(id));
+    assertEquals(Release.RELEASED, ledger().withdrawals().release(id));
     assertRefused("NOT_RETURNED", whileHeld);
     assertEquals(Stage.RETURNED, progress().stage());
 
