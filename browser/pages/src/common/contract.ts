@@ -142,6 +142,7 @@ export declare namespace BankRequest {
     address: string;
     reason?: string;
     risky: boolean;
+    concernsPayout: boolean;
     booking?: BankRequest.Booking;
   }
   interface EntryList {

@@ -123,9 +123,12 @@ export function BookEntry(props: {
   const chargeUnits = isDeposit ? typedCharge : transfer && chargeOf(transfer, units);
   const recorded = props.deposits.filter(({ source }) => kind === `${source}-deposit`);
   const isLinked = recorded.some((each) => each.units === units + (chargeUnits ?? 0n));
-  const isRisky = isDeposit
-    ? recorded.length > 0 && !isLinked
-    : entry.risky && (isTopUp || kind === 'failed-payout');
+  const ignoresPayout = entry.concernsPayout && kind !== undefined && !isTransfer;
+  const isRisky =
+    ignoresPayout ||
+    (isDeposit
+      ? recorded.length > 0 && !isLinked
+      : entry.risky && (isTopUp || kind === 'failed-payout'));
   const confirmed = kind === confirmedKind;
   const isComplete = isTopUp
     ? address !== undefined
@@ -197,6 +200,7 @@ export function BookEntry(props: {
           </Notice>
         ))
       )}
+      {ignoresPayout && <Notice kind="warning">{t.ignoresPayout}</Notice>}
       {isRisky && confirmation}
       {(isTopUp || isTransfer) && !isRisky && (
         <details>
@@ -209,7 +213,8 @@ export function BookEntry(props: {
 }
 
 /** Clears the entries of an account that the event shares with other business. */
-export function BookSeveral({ entries }: { entries: readonly BankEntry[] }): VNode {
+export function BookSeveral(props: { entries: readonly BankEntry[] }): VNode {
+  const entries = props.entries.filter((each) => !each.concernsPayout);
   const t = useText();
   const names = useBookingName();
   const amountOf = useEntryAmount();
@@ -229,6 +234,7 @@ export function BookSeveral({ entries }: { entries: readonly BankEntry[] }): VNo
       }
     >
       <KindChoice kinds={['charge', ...UNPOSTED]} value={kind} onChange={setKind} />
+      {entries.length < props.entries.length && <Notice>{t.payoutsLeftOut}</Notice>}
       <div class="card choices">
         <label>
           <input

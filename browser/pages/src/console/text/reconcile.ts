@@ -52,6 +52,10 @@ export const useText = defineText(
     recordedDeposit: (amount: string) => `A deposit of ${amount} is already recorded.`,
     chargeIfSame: (amount: string) => `If this is that deposit, enter a charge of ${amount}.`,
     afterWarning: 'Book despite a warning',
+    ignoresPayout:
+      'This entry names a payout, or is a return. If you book it in this way, that payout stays as it is, and someone may stay unpaid or be paid twice.',
+    payoutsLeftOut:
+      'Entries that name a payout or are a return are not listed. Book each by itself.',
     confirmRisk: 'I have checked that this money has not been booked or paid in another way.',
     undo: 'Undo',
     undoBooking: 'Undo a booking',
@@ -125,6 +129,10 @@ export const useText = defineText(
     recordedDeposit: (amount) => `Eine Einzahlung von ${amount} ist schon gebucht.`,
     chargeIfSame: (amount) => `Wenn es diese ist, geben Sie ${amount} als Gebühr ein.`,
     afterWarning: 'Trotz Warnung buchen',
+    ignoresPayout:
+      'Dieser Umsatz nennt eine Auszahlung oder ist eine Rückgabe. So gebucht bleibt die Auszahlung, wie sie ist, und jemand erhält sein Geld vielleicht gar nicht oder doppelt.',
+    payoutsLeftOut:
+      'Umsätze, die eine Auszahlung nennen oder Rückgaben sind, fehlen hier. Buchen Sie sie einzeln.',
     confirmRisk:
       'Ich habe geprüft, dass dieses Geld nicht schon anders gebucht oder gezahlt wurde.',
     undo: 'Stornieren',

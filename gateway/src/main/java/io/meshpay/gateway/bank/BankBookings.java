@@ -145,6 +145,13 @@ public record BankBookings(
       throw changed();
     }
     for (StatementEntry entry : entries) {
+      if (entry.concernsPayout() && !choice.namesTransfer()) {
+        String risk = "entry %s names a payout or is a return".formatted(entry.id());
+        require(ids.size() == 1, risk + ", so book it by itself");
+        confirm(isConfirmed, risk + ", and this booking leaves that payout as it is");
+      }
+    }
+    for (StatementEntry entry : entries) {
       WaitReason reason = Objects.requireNonNull(entry.reason());
       if (choice == Choice.TOP_UP || choice == Choice.FAILED_PAYOUT) {
         require(entry.line().isCredit(), "it is a debit");
@@ -408,7 +415,9 @@ public record BankBookings(
     if (!condition) {
       throw new SiteRefusal(
           "NEEDS_CONFIRMATION",
-          "this may count money twice: " + risk + ". Check that, and confirm the booking");
+          "this may count money twice, or leave someone unpaid: "
+              + risk
+              + ". Check that, and confirm the booking");
     }
   }
 

@@ -71,7 +71,7 @@ final class BankBookingsTest extends BankFixture {
         WaitReason.OTHER_ACCOUNT);
     assertRefused("NEEDS_CONFIRMATION", () -> book("A", Choice.FAILED_PAYOUT, transfer, 0, false));
     for (String each : List.of("Q", "A", "B", "C")) {
-      book(each, Choice.NOT_OURS);
+      book(each, Choice.NOT_OURS, "", 0, true);
     }
     assertBank(Status.AGREES, -25);
   }
@@ -323,7 +323,7 @@ final class BankBookingsTest extends BankFixture {
     assertFalse(isOwed());
     assertWaiting(WaitReason.EARLIER_VERSION, WaitReason.UNKNOWN_DEBIT);
     assertRefused("NEEDS_CONFIRMATION", () -> book("R", Choice.FAILED_PAYOUT, transfer, 0, false));
-    book("R", Choice.NOT_OURS);
+    book("R", Choice.NOT_OURS, "", 0, true);
     book("F", Choice.CHARGE);
     assertBank(Status.AGREES, -27);
   }
@@ -337,6 +337,20 @@ final class BankBookingsTest extends BankFixture {
   private void bookBoth(Choice choice, String subject) throws Exception {
     bookings()
         .book(Set.of(id("A"), id("B")), new BankBooking.Decision(choice, subject, 0, "olga"), true);
+  }
+
+  @Test
+  void anEntryThatNamesAPayoutIsBookedAwayOnlyByItselfAndWithAConfirmation() throws Exception {
+    String transfer = order();
+    read(file(53, debit(10, 24, "A", naming(transfer)), debit(10, 9, "B")));
+
+    for (Choice choice : List.of(Choice.NOT_OURS, Choice.CHARGE, Choice.RECORDED)) {
+      assertRefused("NEEDS_CONFIRMATION", () -> book("A", choice));
+      assertMismatch("by itself", () -> bookBoth(choice, ""));
+    }
+    book("B", Choice.NOT_OURS);
+    book("A", Choice.NOT_OURS, "", 0, true);
+    assertWaiting();
   }
 
   @Test

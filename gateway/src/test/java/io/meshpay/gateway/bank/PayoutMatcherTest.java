@@ -127,8 +127,8 @@ final class PayoutMatcherTest extends BankFixture {
     assertWaiting(WaitReason.POSSIBLE_REPEAT, WaitReason.POSSIBLE_REPEAT);
     assertEquals(before, state());
 
-    book("X", Choice.RECORDED);
-    book("Y", Choice.RECORDED);
+    book("X", Choice.RECORDED, "", 0, true);
+    book("Y", Choice.RECORDED, "", 0, true);
     assertBank(Status.AGREES, 0);
   }
 
@@ -246,8 +246,8 @@ final class PayoutMatcherTest extends BankFixture {
   void aBookingStandsIfTheTreasurerSawTheReferenceOrTheAccountIsAnothers() throws Exception {
     String named = debit(10, 26, "D", naming(transfer));
     read(file(53, named), onOtherAccount(file(54, debit(20, 25, "D20"))));
-    book("D", Choice.CHARGE);
-    book("D20", Choice.NOT_OURS);
+    book("D", Choice.CHARGE, "", 0, true);
+    book("D20", Choice.NOT_OURS, "", 0, true);
 
     assertEquals(
         List.of(),

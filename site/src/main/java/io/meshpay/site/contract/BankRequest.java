@@ -87,6 +87,8 @@ public sealed interface BankRequest {
    *
    * @param units negative for a debit; absent in another currency
    * @param risky whether paying for it needs a confirmation
+   * @param concernsPayout whether it names a payout or is a return. It is then booked by itself,
+   *     and as anything but a payout only with a confirmation
    */
   record Entry(
       String entry,
@@ -104,6 +106,7 @@ public sealed interface BankRequest {
       String address,
       @Nullable String reason,
       boolean risky,
+      boolean concernsPayout,
       @Nullable Booking booking) {}
 
   record Booking(
