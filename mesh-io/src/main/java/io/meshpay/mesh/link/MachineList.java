@@ -36,6 +36,9 @@ public record MachineList(Digest committeeId, int authority, List<Endpoint> mach
   /** The epoch of the LINK_REQUEST that asks for the list. Older nodes have no such link. */
   public static final long REQUEST_EPOCH = Long.MAX_VALUE - 1;
 
+  /** Not in {@link Domain}, where a new constant would break released programs' switches. */
+  private static final String TAG = "MeshPay machines";
+
   private static final Logger LOG = LoggerFactory.getLogger(MachineList.class);
 
   /** Returns the signed list of an authority's machines, or no bytes if it has none. */
@@ -88,8 +91,12 @@ public record MachineList(Digest committeeId, int authority, List<Endpoint> mach
     }
   }
 
-  private static byte[] message(Committee committee, byte[] text) {
-    return committee.signingContext().message(Domain.MACHINE_LIST, Digest.newSha256().digest(text));
+  /** Returns the bytes to sign. Like a heartbeat's, they name the current committee. */
+  static byte[] message(Committee committee, byte[] text) {
+    byte[] message =
+        committee.signingContext().message(Domain.HEARTBEAT, Digest.newSha256().digest(text));
+    System.arraycopy(TAG.getBytes(StandardCharsets.US_ASCII), 0, message, 0, Domain.TAG_BYTES);
+    return message;
   }
 
   /**

@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.file.CommitteeReader;
-import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
@@ -70,10 +68,7 @@ final class MachineListTest {
   @ValueSource(strings = {"a:1 a:1", "0.0.0.0:1", "a:1 ", "a", "a:65536", "\u00e9:1"})
   void aFaultyMemberCannotSignAnUnusableList(String machines) {
     byte[] text = machines.getBytes(StandardCharsets.UTF_8);
-    Signature signature =
-        SECOND
-            .memberKey(0)
-            .sign(SECOND.context().message(Domain.MACHINE_LIST, Digest.newSha256().digest(text)));
+    Signature signature = SECOND.memberKey(0).sign(MachineList.message(SECOND.committee(), text));
     assertNull(
         verify(ByteBuffer.allocate(64 + text.length).put(signature.toBytes()).put(text).array()));
   }

@@ -30,8 +30,7 @@ public enum Domain {
   COMMITTEE_SEAL("MeshPay seal"),
   READ_GRANT("MeshPay read key"),
   READ_PROOF("MeshPay read"),
-  PRICE_LIST("MeshPay prices"),
-  MACHINE_LIST("MeshPay machines");
+  PRICE_LIST("MeshPay prices");
 
   /** Length of a tag in bytes. */
   public static final int TAG_BYTES = 16;
@@ -66,7 +65,6 @@ public enum Domain {
           ANNOUNCEMENT,
           HEARTBEAT,
           SESSION_KEY,
-          MACHINE_LIST,
           CHANGE_APPROVAL,
           CHANGE_KEY,
           CHANGE_COMMAND,
