@@ -127,6 +127,11 @@ final class AuditVerifyTest {
     Files.copy(folder.config.committee(), copy);
     Path data = Files.createDirectories(temporary.resolve("authority/data"));
     Files.copy(audit.data().resolve("identity.toml"), data.resolve("identity.toml"));
+    Outcome besideTheData =
+        AuditFixture.runPlain(
+            "verify", "--data", audit.data().toString(), "--committee", copy.toString());
+    assertEquals(0, besideTheData.exitCode());
+    Files.delete(folder.config.genesis());
     assertWrongUsage("specify it with --genesis FILE", audit.data(), copy);
     assertWrongUsage("authority/data?", data.resolve(".."), folder.config.committee());
   }

@@ -59,7 +59,9 @@ final class AuthorityHttpTest {
             .put("state", "VOTING")
             .put("ready", true)
             .put("contact", "CONNECTED")
-            .put("canPay", true),
+            .put("canPay", true)
+            .put("canStop", true)
+            .put("inSync", true),
         JsonTrees.parse(ready.body()));
     assertEquals("application/json", ready.headers().firstValue("Content-Type").orElseThrow());
   }

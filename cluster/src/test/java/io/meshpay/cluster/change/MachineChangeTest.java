@@ -271,7 +271,7 @@ final class MachineChangeTest {
     assertRefused("must be from 3", () -> first.approve(change(List.of(), last, null), plan));
     assertRefused(
         "prepared here are: none", () -> first.approve(change(last, List.of(), null), plan));
-    assertRefused("is used twice", () -> cluster.add(first, "b"));
+    assertRefused("is already in the cluster", () -> cluster.add(first, "b"));
     ChangePlan atLast =
         new ChangePlan(
             plan.committeeId(),

@@ -146,13 +146,6 @@ record FinalReport(
     if (bank.status() == BankBalance.Status.UNKNOWN && bank.ledgerUnits() != 0) {
       notes.add(bank.text(token));
     }
-    // The float and the bank account may hold the organiser's own money, of which there is no
-    // record.
-    if (balance("assets:cash") < 0) {
-      notes.add(
-          "%s more in cash has gone out than came in; unless you have added cash of your own, check the deposits that you have recorded or booked"
-              .formatted(amount(-balance("assets:cash"))));
-    }
     long lateUnits = balance(Posting.WRITTEN_OFF) - Math.max(0, money.visitorsUnits());
     if (lateUnits > 0) {
       notes.add(
@@ -209,23 +202,9 @@ record FinalReport(
     for (SiteAction each : lostPayouts) {
       found.add(
           "a restore has lost a payout of %s that %s made by hand after a transfer had failed; import the bank statements since the backup, or mark that transfer as failed again"
-              .formatted(amount(each.units()), each.caller()));
-    }
-    if (balance(Channel.TERMINAL.account()) < 0) {
-      found.add(
-          "the card terminal's provider has paid %s more than the terminal took; check the deposits that you have recorded or booked"
-              .formatted(amount(-balance(Channel.TERMINAL.account()))));
-    }
-    if (balance(Posting.OVERPAYMENTS) < 0) {
-      found.add(
-          "%s more has come back than was overpaid; check the entries that you have booked as overpayments"
-              .formatted(amount(-balance(Posting.OVERPAYMENTS))));
+              .formatted(token.format(each.units()) + " " + token.symbol(), each.caller()));
     }
     return found;
-  }
-
-  private String amount(long units) {
-    return token.format(units) + " " + token.symbol();
   }
 
   private SalesRequest.MoneyStatus status() {

@@ -36,19 +36,6 @@ final class FinalReportTest {
   }
 
   @Test
-  void aHoldingThatCannotBeNegativeIsAProblemAndNegativeCashANote() throws Exception {
-    for (String account :
-        List.of("assets:card-terminal", "assets:overpayments", "assets:cash:safe")) {
-      JsonNode report = report(Status.BALANCED, Code.RECOVERED_TOP_UPS, 0, Map.of(account, -7_00L));
-
-      boolean isCash = account.contains("cash");
-      assertEquals(isCash ? "balanced" : "unbalanced", report.path("moneyStatus").asString());
-      assertTrue(
-          report.at(isCash ? "/notes/1" : "/problems/0").asString().contains("7.00 EUR more"));
-    }
-  }
-
-  @Test
   void depositsThatAreNotSettledAreANoteAndChangeNoRow() throws Exception {
     JsonNode held = report(Status.BALANCED, Code.RECOVERED_TOP_UPS, 18_00);
     JsonNode owed = report(Status.BALANCED, Code.RECOVERED_TOP_UPS, -4_00);
@@ -59,12 +46,6 @@ final class FinalReportTest {
   }
 
   private JsonNode report(Status status, Code code, long stallDepositsUnits) throws Exception {
-    return report(status, code, stallDepositsUnits, Map.of());
-  }
-
-  private JsonNode report(
-      Status status, Code code, long stallDepositsUnits, Map<String, Long> balances)
-      throws Exception {
     try (PrimaryLedger ledger = LedgerTemplate.openFile(directory.resolve("books"), () -> 0)) {
       List<Reason> reasons = List.of(new Reason(code, 500, null));
       MoneySummary money =
@@ -73,7 +54,7 @@ final class FinalReportTest {
           new FinalReport(
                   new Token(1, "EUR", 2),
                   money,
-                  balances,
+                  Map.of(),
                   new BankBalance(BankBalance.Status.UNKNOWN, 0, 0, null),
                   List.of(),
                   stallDepositsUnits,
