@@ -161,7 +161,7 @@ final class DashboardsIT {
   private static boolean isAbsentWhenHealthy(String metric) {
     return metric.startsWith("ALERTS")
         || metric.startsWith("committee:meshpay_quorum:lost")
-        || (metric.startsWith("meshpay_cluster_") && !LongRun.IS_ON);
+        || (metric.matches("(instance:)?meshpay_cluster_.*") && !LongRun.IS_ON);
   }
 
   @Test
