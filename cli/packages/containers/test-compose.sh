@@ -95,7 +95,8 @@ podman exec "$(container authority)" java -XshowSettings:system -version 2>&1 | 
 pid=$(podman inspect --format '{{.State.Pid}}' "$(container authority)")
 grep -q '^CapEff:\s*0*$' "/proc/$pid/status" || fail 'the authority has capabilities'
 [[ $(findmnt --task "$pid" --noheadings --output VFS-OPTIONS /) = ro,* ]] || fail 'the root file system is writable'
-[ -z "$(find "/proc/$(podman inspect --format '{{.State.Pid}}' "$(container gateway)")/root/tmp/" -name '*sqlite*')" ] || fail 'a kill would leave a library behind'
+gateway_files=/proc/$(podman inspect --format '{{.State.Pid}}' "$(container gateway)")/root
+[ -z "$(find "$gateway_files/tmp/" -name '*sqlite*')" ] || fail 'a kill would leave a library behind'
 curl --silent --show-error --fail --header "Authorization: Bearer $(<secrets/gateway/gateway-token)" \
   --data "{\"id\": \"1\", \"address\": \"$(<../payee.address)\", \"amount\": \"20\"}" http://127.0.0.1:7500/credits
 pay

@@ -339,7 +339,7 @@ step_cold_start() {
 
 # The only block that the other steps leave out. Its services belong to no running committee, so they only have to start.
 step_add_services() {
-  echo '{"bob": null}' >>homes # His node has no room for them.
+  echo '{"bob": null}' >>homes # Bob's node lacks the CPU for two more pods.
   mkdir other
   (cd other && create_committee erin=erin.example >/dev/null && mv erin/{gateway,web} ../bob && cp -r erin/secrets/{gateway,web} ../bob/secrets)
   as bob block kubernetes 'move gateway'
