@@ -59,7 +59,8 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
     } catch (SiteRefusal refusal) {
       obstacle = refusal.code();
     }
-    return new UnclaimedTotals(money.visitorsUnits(), bookedUnits(), obstacle);
+    // The count is too low, and even negative, if a top-up that is still in flight has been spent.
+    return new UnclaimedTotals(Math.max(0, money.visitorsUnits()), bookedUnits(), obstacle);
   }
 
   private Request.Done book(String caller, BookUnclaimed request)
