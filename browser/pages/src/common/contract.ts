@@ -34,6 +34,7 @@ export interface ConsoleOperations {
   'confirm-payee': { request: StallRequest.ConfirmPayee; reply: StallRequest.Stall; isQuery: false };
   'confirm-restore': { request: StallRequest.ConfirmRestore; reply: StallRequest.RestoreState; isQuery: false };
   'count-drawer': { request: DrawerRequest.CountDrawer; reply: CashierRequest.ShiftTotals; isQuery: false };
+  'count-safe': { request: HoldingRequest.CountSafe; reply: Request.Done; isQuery: false };
   'crew': { request: LeftoverRequest.Crew; reply: LeftoverRequest.CrewTotals; isQuery: true };
   'drawers': { request: DrawerRequest.Drawers; reply: DrawerRequest.DrawerList; isQuery: true };
   'edit-product': { request: StallRequest.EditProduct; reply: StallRequest.Prices; isQuery: false };
@@ -73,6 +74,9 @@ export interface ConsoleOperations {
   'transfers': { request: BankRequest.Transfers; reply: BankRequest.TransferList; isQuery: true };
   'unclaimed': { request: LeftoverRequest.Unclaimed; reply: LeftoverRequest.UnclaimedTotals; isQuery: true };
   'undo-booking': { request: BankRequest.UndoBooking; reply: Request.Done; isQuery: false };
+  'undo-write-off': { request: HoldingRequest.UndoWriteOff; reply: Request.Done; isQuery: false };
+  'write-off': { request: HoldingRequest.WriteOff; reply: Request.Done; isQuery: false };
+  'write-offs': { request: HoldingRequest.WriteOffs; reply: HoldingRequest.WriteOffList; isQuery: true };
 }
 
 export interface TillOperations {
@@ -91,6 +95,7 @@ export interface TillOperations {
   'payee': { request: PayeeRequest.Payee; reply: PayeeRequest.StallPayee; isQuery: true };
   'refund': { request: TillRequest.Refund; reply: TillRequest.Refunded; isQuery: false };
   'refundable-items': { request: TillRequest.RefundableItems; reply: TillRequest.RefundableLines; isQuery: true };
+  'reported': { request: TillRequest.Reported; reply: Request.Done; isQuery: false };
   'return': { request: TillRequest.Return; reply: TillRequest.Returned; isQuery: false };
   'sold-out': { request: TillRequest.SoldOut; reply: Request.Done; isQuery: false };
   'stall-names': { request: TillRequest.StallNames; reply: TillRequest.StallDirectory; isQuery: true };
@@ -506,6 +511,43 @@ export declare namespace Holder {
   }
 }
 
+export declare namespace HoldingRequest {
+  interface CountSafe {
+    key: string;
+    units: Decimal;
+    ownUnits: Decimal;
+  }
+  type Holding = 'safe' | 'terminal' | 'overpaid';
+  interface MadeWriteOff {
+    writeOff: string;
+    holding: HoldingRequest.Holding;
+    units: Decimal;
+    reason: string;
+    caller: string;
+    atMillis: number;
+  }
+  interface OpenAmount {
+    holding: HoldingRequest.Holding;
+    units: Decimal;
+  }
+  interface UndoWriteOff {
+    key: string;
+    writeOff: string;
+  }
+  interface WriteOff {
+    key: string;
+    holding: HoldingRequest.Holding;
+    units: Decimal;
+    surplus?: boolean;
+    reason: string;
+  }
+  interface WriteOffList {
+    open: HoldingRequest.OpenAmount[];
+    made: HoldingRequest.MadeWriteOff[];
+  }
+  interface WriteOffs {}
+}
+
 export declare namespace LeftoverRequest {
   interface BookUnclaimed {
     key: string;
@@ -615,6 +657,7 @@ export declare namespace PayoutRequest {
   interface CashPayout extends PayoutRequest.Period {
     repeat: boolean;
   }
+  type CheckResult = 'agrees' | 'differs' | 'notChecked';
   interface Currency {
     symbol: string;
     decimals: number;
@@ -628,6 +671,7 @@ export declare namespace PayoutRequest {
     bank: BankRequest.Balance;
     problems: string[];
     notes: string[];
+    checks: PayoutRequest.ReportCheck[];
     file: PayoutRequest.TextFile;
   }
   interface FinalReport {}
@@ -748,6 +792,13 @@ export declare namespace PayoutRequest {
     items: SalesRequest.ItemTotals;
   }
   type Proof = 'pickup' | 'card' | 'recipient';
+  interface ReportCheck {
+    id: string;
+    label: string;
+    result: PayoutRequest.CheckResult;
+    text: string;
+    problem: boolean;
+  }
   interface ReportRow {
     id: string;
     label: string;
@@ -1235,6 +1286,9 @@ export declare namespace TillRequest {
     repeated: boolean;
     refundRemainingUnits: Decimal;
   }
+  interface Reported {
+    restore: string;
+  }
   interface Return {
     orderId: string;
     lines?: TillRequest.Line[];
@@ -1270,6 +1324,7 @@ export declare namespace TillRequest {
     deposits: TillRequest.Deposit[];
     returnRemainingUnits: Decimal;
     restores: number;
+    reportDue?: string;
     accounting: TillRequest.Accounting;
   }
   interface SignedName {

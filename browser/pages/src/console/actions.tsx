@@ -54,7 +54,10 @@ function useDetails(): (entry: Action) => string {
     switch (action) {
       case 'end-sales':
       case 'settle-shares':
+      case 'count-safe':
         return '';
+      case 'write-off':
+        return details.slice(details.lastIndexOf('\n') + 1);
       case 'move-cash':
         return lookUp({ float, toSafe, fromSafe }, details) ?? details;
       case 'move-to-bank':

@@ -3,14 +3,16 @@ import { formatAmount } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
 import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
 import { Workbook } from '../common/workbook.js';
+import { Checks, CountSafe, WriteOffsScreen } from './checks.js';
 import { Loaded, useLive } from './live.js';
 import { StatementExtras } from './product-sales.js';
 import { BankComparison } from './reconcile.js';
 import type { FinalReport, Period, Statement, Takings } from './responses.js';
 import { save } from './results.js';
 import { lookUp, sum, useFigures, useSession } from './session.js';
+import { useText as useCheckText } from './text/checks.js';
 import { useReportLabel, useText } from './text/payouts.js';
-import { Badge, PrintButton, Problems, Table } from './ui.js';
+import { Badge, Opens, OpensForm, PrintButton, Table } from './ui.js';
 import { LateClaims } from './unclaimed.js';
 
 const POLL_MILLIS = 60_000;
@@ -150,6 +152,7 @@ const unclaimed = ({ sections }: FinalReport, row: string): bigint =>
 
 export function FinalReportScreen(): VNode {
   const t = useText();
+  const { countSafe, writeOffs } = useCheckText();
   const labels = useReportLabel();
   const { amount } = useFigures();
   const takings = useTakingsColumns();
@@ -209,6 +212,8 @@ export function FinalReportScreen(): VNode {
                 {t.saveCsv}
               </Button>
               <PrintButton />
+              <OpensForm label={countSafe} screen={<CountSafe />} />
+              <Opens label={writeOffs} screen={<WriteOffsScreen />} />
             </div>
             <Document title={t.finalReport} issuer={report.event} atMillis={report.atMillis}>
               {!stalls.value?.salesEnded && <Notice>{t.provisional}</Notice>}
@@ -217,7 +222,7 @@ export function FinalReportScreen(): VNode {
               >
                 {report.problems.length === 0 ? t.addsUp : t.doesNotAddUp}
               </Notice>
-              <Problems messages={report.problems.filter((each) => each !== report.bank.text)} />
+              <Checks checks={report.checks} />
               <BankComparison balance={report.bank} />
               {report.sections.map(section)}
               <DepositsDue units={report.stallDepositsUnits} />

@@ -3,6 +3,7 @@ import type {
   BankRequest,
   ConsoleOperations,
   DrawerRequest,
+  HoldingRequest,
   LoginRequest,
   PayoutRequest,
   SalesRequest,
@@ -36,6 +37,7 @@ export type BankEntry = Read<BankRequest.Entry>;
 export type BankBalance = Read<BankRequest.Balance>;
 export type Transfer = Read<BankRequest.Transfer>;
 export type TextFile = Read<PayoutRequest.TextFile>;
+export type OpenAmount = Read<HoldingRequest.OpenAmount>;
 export type FinalReport = Read<PayoutRequest.EventReport>;
 
 export type DrawerShift = Drawer['open'];

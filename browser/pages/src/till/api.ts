@@ -12,6 +12,7 @@ export type LoginResponse = Omit<TillRequest.Session, 'priceList' | LaterFields>
 export type RefundResponse = TillRequest.Refunded;
 export type ReturnResponse = TillRequest.Returned;
 export type BasketReport = TillRequest.Basket;
+export type RefundReport = Omit<TillRequest.Refund, 'pin'>;
 export type CardDetails = TillRequest.CardDetails;
 export type CardPaid = Required<TillRequest.CardOutcome> & { status: 'paid' };
 

@@ -6,10 +6,14 @@ const stored = vi.hoisted(() => new Map<string, unknown>());
 const reportBasket = vi.hoisted(() =>
   vi.fn<(login: string, basket: BasketReport) => Promise<{ kind: string }>>(),
 );
-vi.mock('./api.js', () => ({ reportBasket }));
+const requestTill = vi.hoisted(() =>
+  vi.fn<(operation: string, login: string, body: object) => Promise<{ kind: string }>>(),
+);
+vi.mock('./api.js', () => ({ reportBasket, requestTill }));
 vi.mock('../common/index.js', () => ({
   keyValues: {
     put: (key: string, value: unknown) => Promise.resolve(void stored.set(key, value)),
+    get: (key: string) => Promise.resolve(stored.get(key)),
     delete: (key: string) => Promise.resolve(void stored.delete(key)),
     entries: (prefix: string) =>
       Promise.resolve([...stored].filter(([key]) => key.startsWith(prefix))),
@@ -18,6 +22,7 @@ vi.mock('../common/index.js', () => ({
 afterEach(() => {
   stored.clear();
   reportBasket.mockReset();
+  requestTill.mockReset();
 });
 
 const basket = (orderId: string) => ({ orderId }) as BasketReport;
@@ -45,4 +50,29 @@ it('keeps a basket that gets no answer, and sends it before later ones', async (
   await outbox.send('login');
   await outbox.send('login');
   expect(reported()).toEqual(['first', 'first', 'second']);
+});
+
+it('repeats baskets and refunded items once for a restore, and then says so', async () => {
+  const outbox = new BasketOutbox('stall');
+  const refund = { payer: 'p', sequenceNumber: '0', orderId: 'sale', number: 1, units: '5' };
+  reportBasket.mockResolvedValue({ kind: 'ok' });
+  requestTill.mockResolvedValue({ kind: 'ok' }).mockResolvedValueOnce({ kind: 'unknown' });
+  await outbox.add(basket('sale'));
+  await outbox.keepRefund(refund);
+  await outbox.keepRefund({ ...refund, number: 2 });
+  await outbox.forgetRefund({ ...refund, number: 2 });
+  await outbox.send('login');
+  expect(requestTill).not.toHaveBeenCalled();
+
+  for (let check = 0; check < 2; check++) {
+    await outbox.repeatAfter(0, 'restore');
+    await outbox.send('login');
+    await outbox.confirm('login', 'restore');
+  }
+  expect(reported()).toEqual(['sale', 'sale']);
+  expect(requestTill.mock.calls).toEqual([
+    ['refund', 'login', { ...refund, pin: '' }],
+    ['refund', 'login', { ...refund, pin: '' }],
+    ['reported', 'login', { restore: 'restore' }],
+  ]);
 });

@@ -136,7 +136,7 @@ export class TillSession {
     const reply = await requestLogin(this.login.code);
     this.isGatewayDown = reply.kind !== 'ok' && reply.kind !== 'unauthorized';
     if (reply.kind === 'ok') {
-      await this.outbox.repeatAfter(reply.value.restores ?? 0);
+      await this.outbox.repeatAfter(reply.value.restores ?? 0, reply.value.reportDue);
       await this.update(loginOf(this.login.code, reply.value));
       this.marks.forget(delivered);
       void this.marks.send(this.login.code);
@@ -144,7 +144,12 @@ export class TillSession {
     if (reply.kind === 'unauthorized') await this.update({ ...this.login, isRevoked: true });
     this.onChange();
     if (reply.kind === 'ok')
-      void Promise.all([this.outbox.send(this.login.code), this.settleReturns()]);
+      void Promise.all([this.sendReports(reply.value.reportDue), this.settleReturns()]);
+  }
+
+  private async sendReports(dueRestore: string | undefined): Promise<void> {
+    await this.outbox.send(this.login.code);
+    if (dueRestore !== undefined) await this.outbox.confirm(this.login.code, dueRestore);
   }
 
   isSoldOut(name: string): boolean {
@@ -213,19 +218,22 @@ export class TillSession {
     const record = this.prefix + payment.key;
     const earlier = (await keyValues.get(record)) as RefundIntent | undefined;
     await keyValues.put(record, intent);
-    const reply = await requestRefund(this.login.code, {
+    const refund = {
       payer: formatAddress(payment.order.sender),
       sequenceNumber: String(payment.order.sequenceNumber),
       orderId: payment.id,
       number: intent.number,
       units: String(intent.amount),
       lines: intent.lines,
-      pin,
-    });
+    };
+    const namesItems = Boolean(intent.lines?.length);
+    await (namesItems ? this.outbox.keepRefund(refund) : this.outbox.forgetRefund(refund));
+    const reply = await requestRefund(this.login.code, { ...refund, pin });
     const isSettled =
       reply.kind === 'ok' ||
       (reply.kind === 'refused' && FINAL_REFUSALS.includes(reply.code)) ||
       (reply.kind !== 'unknown' && earlier?.number !== intent.number);
+    if (isSettled && reply.kind !== 'ok') await this.outbox.forgetRefund(refund);
     if (isSettled) await keyValues.delete(record);
     if (reply.kind === 'ok') {
       await this.update({ ...this.login, refundRemainingUnits: reply.value.refundRemainingUnits });

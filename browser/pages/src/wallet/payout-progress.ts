@@ -34,7 +34,7 @@ export const useStageText = defineText(
     voided: 'Cancelled',
     unknown: 'Status unknown',
     returnedHint:
-      'The bank could not pay your account. Your money is safe. Enter another account, or ask the organiser.',
+      'Your account could not be paid. Your money is safe. Enter another account, or ask the organiser.',
     redirect: 'Enter another account',
   },
   {
@@ -44,7 +44,7 @@ export const useStageText = defineText(
     voided: 'Storniert',
     unknown: 'Stand unbekannt',
     returnedHint:
-      'Die Bank konnte nicht auf Ihr Konto zahlen. Ihr Geld ist sicher. Geben Sie ein anderes Konto an oder fragen Sie den Veranstalter.',
+      'Die Zahlung auf Ihr Konto war nicht möglich. Ihr Geld ist sicher. Geben Sie ein anderes Konto an oder fragen Sie den Veranstalter.',
     redirect: 'Anderes Konto angeben',
   },
 );

@@ -426,6 +426,10 @@ public final class BuggyReplacements {
     return entry.isReturn() || payouts.link(transfer, entry);
   }
 
+  public static int noRestores(Object state) {
+    return 0;
+  }
+
   public static @Nullable String noAttempt(Object redirects, Object withdrawal) {
     return null;
   }

@@ -321,6 +321,20 @@ enum InjectedBug {
   THE_FINAL_REPORT_IGNORES_THE_BANK(
       InjectedBugSearch.EVENT,
       new Patch("", "io.meshpay.gateway.bank.BankBalance", "isProblem", "no")),
+  A_RESTORE_NEEDS_NO_NEW_COUNT(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          "io.meshpay.site.accounts.payout.ReportChecks",
+          "io.meshpay.site.accounts.action.SiteState",
+          "restores",
+          "noRestores")),
+  A_REPEATED_REFUND_RESTORES_NO_ITEMS(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          "io.meshpay.site.accounts.till.TillRefunds",
+          "io.meshpay.site.accounts.action.SiteState",
+          "restores",
+          "noRestores")),
   A_VISITOR_IS_NOT_TOLD_OF_A_RETURN(
       InjectedBugSearch.EVENT,
       new Patch(

@@ -42,6 +42,7 @@ public enum ActionKind {
   REVOKE_TERMINAL("{key}", "{name}"),
   EDIT_PRICES("prices:{stall}:{revision}", "{json}"),
   SOLD_OUT("{uuid}", "{products}", "\n"),
+  TILL_REPORTED("till-reported:{restore}:{till}", "{name}"),
   WRONG_PIN("{secret}/{uuid}", ""),
   REFUND("{order}", "{deposits}"),
   REFUND_ITEMS("refund-items:{order}:{index}", "{json}"),
@@ -90,6 +91,9 @@ public enum ActionKind {
   UNDO_BOOKING("undo-booking:{uuid}", "{choice}"),
   MOVE_TO_BANK("move-to-bank:{key}", "{source}"),
   MOVE_FROM_BANK("move-to-bank:{key}", "{source}"),
+  COUNT_SAFE("count-safe:{key}", "{own} {expected}", " "),
+  WRITE_OFF("write-off:{key}", "{holding}\n{surplus}\n{reason}", "\n"),
+  UNDO_WRITE_OFF("undo-write-off:{key}", "{reason}"),
   /** An action that a web node of version 1.0 has recorded under any other name. */
   OTHER("{action}:{key}", "{text}");
 

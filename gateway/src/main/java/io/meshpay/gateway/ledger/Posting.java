@@ -50,6 +50,9 @@ public record Posting(
   public static final String BANK_CHARGES = "expenses:bank-charges";
   public static final String TERMINAL_CHARGES = "expenses:card-terminal-charges";
 
+  /** What the treasurer has given up, less any surplus. It needs format level 3. */
+  public static final String WRITE_OFFS = "expenses:write-offs";
+
   /** What has happened. The ledger stores these names. */
   public enum Kind {
     TOP_UP,
@@ -85,6 +88,7 @@ public record Posting(
       case DONATIONS -> "donation";
       case CREW -> "crew leftover";
       case UNCLAIMED -> "unclaimed";
+      case WRITE_OFFS -> "write-off";
       default -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }

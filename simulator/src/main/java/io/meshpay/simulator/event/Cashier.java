@@ -247,6 +247,13 @@ final class Cashier {
     pause.complete(null);
   }
 
+  /** Records the cash without which the open drawer could not have paid out. */
+  void recordBorrowedCash() {
+    if (recordedUnits() < 0) {
+      moveCash("fromSafe", -recordedUnits());
+    }
+  }
+
   /** Hands the drawer in. Cash may be missing, and the count may be wrong at first. */
   void closeShift() {
     if (drawerUnits < 0) {

@@ -93,7 +93,12 @@ final class DeskDisk implements LedgerDisk, AutoCloseable {
 
   /** Returns an image, which shows nothing of having been taken. */
   DeskDisk image() throws IOException {
-    DeskDisk image = new DeskDisk(world, random, wallet.copy(), ledger.copy());
+    return withLedgerOf(this);
+  }
+
+  /** Returns a copy whose ledger comes from another disk. */
+  DeskDisk withLedgerOf(DeskDisk backup) throws IOException {
+    DeskDisk image = new DeskDisk(world, random, wallet.copy(), backup.ledger.copy());
     for (LogCopy.Kind kind : LogCopy.Kind.values()) {
       List<String> lines = new ArrayList<>();
       logCopy.read(kind, lines::add);

@@ -13,6 +13,7 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.credit.CreditIssuer;
 import io.meshpay.gateway.credit.IssuerAccount;
 import io.meshpay.gateway.credit.LedgerGuard;
+import io.meshpay.gateway.credit.LedgerRestore;
 import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.InMemoryLedger.KilledError;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -32,14 +33,17 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.site.accounts.SiteAccounts;
+import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.plan.SitePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -151,21 +155,12 @@ final class DeskProcess {
   void serve(PrimaryLedger ledger, SitePlan plan)
       throws LedgerException, IOException, WalletException, OperatorException {
     SigningKey key = world.genesis.gatewayKey(0);
-    SimulatedWalletStorage wallet = disk.wallet;
     RollbackMarker marker = disk.marker;
     ClientCalls calls = client.calls(FlowSettings.DEFAULT);
     LongSupplier nanos = () -> TimeUnit.MICROSECONDS.toNanos(world.scheduler.nowMicros());
     LongSupplier wallMicros = () -> TimeUnit.MILLISECONDS.toMicros(world.wallMillis());
     Signer signer = world.signatures.signer(key);
-    wallet.startAgain();
-    MeshPay issuer =
-        SimulatedMeshPay.of(
-            Wallet.open(wallet),
-            signer,
-            client.flows(),
-            calls,
-            world.signatures.verifier(),
-            wallMicros);
+    MeshPay issuer = openIssuer(calls);
     CreditIssuer creditIssuer =
         new CreditIssuer(
             ledger,
@@ -193,8 +188,7 @@ final class DeskProcess {
     SettlementNotifier notifier = new SettlementNotifier(repository, reconciler, world::wallMillis);
     SiteAccounts.Assembly assembly =
         SiteAccounts.assemble(
-            new SiteFiles(
-                plan, world.keys, Path.of("site.secret"), Path.of("gateway.held"), disk.logCopy),
+            files(plan),
             new SiteAccounts.Environment(
                 SiteLedger.of(ledger, world::wallMillis, nanos, client),
                 client::calls,
@@ -214,6 +208,38 @@ final class DeskProcess {
         assembly.custody()::finishOrders,
         assembly.sales()::runRound,
         assembly.refunds()::runRound);
+  }
+
+  private MeshPay openIssuer(ClientCalls calls) throws IOException, WalletException {
+    disk.wallet.startAgain();
+    return SimulatedMeshPay.of(
+        Wallet.open(disk.wallet),
+        world.signatures.signer(world.genesis.gatewayKey(0)),
+        client.flows(),
+        calls,
+        world.signatures.verifier(),
+        () -> TimeUnit.MILLISECONDS.toMicros(world.wallMillis()));
+  }
+
+  private SiteFiles files(SitePlan plan) {
+    return new SiteFiles(
+        plan, world.keys, Path.of("site.secret"), Path.of("gateway.held"), disk.logCopy);
+  }
+
+  /** Takes the steps of {@code gateway restore} once the backup is in place. */
+  void restore(PrimaryLedger ledger, SitePlan plan)
+      throws LedgerException, IOException, WalletException, OperatorException, NotPaidException {
+    ClientCalls calls = client.calls(FlowSettings.DEFAULT);
+    PublicKey self = world.genesis.gatewayKey(0).publicKey();
+    LongSupplier nanos = () -> TimeUnit.MICROSECONDS.toNanos(world.scheduler.nowMicros());
+    SiteLedger siteLedger = SiteLedger.of(ledger, world::wallMillis, nanos, client);
+    try (Custody custody = Custody.open(files(plan), siteLedger, calls, self, () -> {})) {
+      custody.restore();
+    }
+    List<PublicKey> payers = world.stalls.stream().map(each -> each.account).toList();
+    var _ =
+        new LedgerRestore(openIssuer(calls), new MeshAccountReader(calls), disk.marker, null)
+            .run(ledger, self, List.of(), payers, /* isGapAccepted= */ false);
   }
 
   private void payCredits(CreditIssuer creditIssuer)

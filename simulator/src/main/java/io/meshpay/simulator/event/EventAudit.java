@@ -129,6 +129,13 @@ record EventAudit(EventWorld world) {
     requireSame(rows(report.required("sections")), counted);
     checkClosing(rows(report.required("closing")));
     checkBank(report.required("bank"));
+    checkTakings(report);
+    if (SeededRandom.oneIn(4, world.random("audit"))) {
+      checkConsole();
+    }
+  }
+
+  private void checkTakings(JsonNode report) {
     for (int i = 0; i < world.stalls.size(); i++) {
       JsonNode figures = report.required("stalls").required(i);
       Party stall = world.stalls.get(i).party;
@@ -139,9 +146,26 @@ record EventAudit(EventWorld world) {
               - units(figures, "depositsUnits"),
           stall.creditUnits);
     }
-    if (SeededRandom.oneIn(4, world.random("audit"))) {
-      checkConsole();
+  }
+
+  /** Checks that a restored ledger is called balanced only if it has the real figures again. */
+  void checkRestoredVerdict() {
+    JsonNode report = world.site.query(Call.console("organiser", "final-report")).required();
+    if (!report.required("problems").isEmpty()) {
+      return;
     }
+    Map<String, Long> reported = rows(report.required("closing"));
+    requireEqual(
+        "the safe of a balanced report",
+        reported.getOrDefault("holdings/safe", 0L),
+        world.count.held.getOrDefault(Channel.SAFE.account(), 0L));
+    if (report.requiredAt("/bank/status").asString().equals("AGREES")) {
+      requireEqual(
+          "the bank account of a balanced report",
+          reported.getOrDefault("holdings/bank", 0L),
+          world.count.held.getOrDefault(Channel.BANK.account(), 0L));
+    }
+    checkTakings(report);
   }
 
   private void checkBank(JsonNode reported) {
@@ -210,7 +234,9 @@ record EventAudit(EventWorld world) {
             "differences/bankCharges",
             Posting.BANK_CHARGES,
             "differences/terminalCharges",
-            Posting.TERMINAL_CHARGES)
+            Posting.TERMINAL_CHARGES,
+            "differences/writtenOff",
+            Posting.WRITE_OFFS)
         .forEach(
             (row, account) ->
                 requireEqual(

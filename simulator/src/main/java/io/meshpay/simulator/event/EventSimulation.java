@@ -33,6 +33,7 @@ public final class EventSimulation {
   private final SplittableRandom random;
   private final Treasurer treasurer;
   private final EventAudit audit;
+  private final BackupRestore restore;
 
   /**
    * Prepares a run. The scenario's wallets are the most visitors, and its payments bound their
@@ -44,6 +45,7 @@ public final class EventSimulation {
     random = world.random("event");
     treasurer = new Treasurer(world);
     audit = new EventAudit(world);
+    restore = new BackupRestore(world);
   }
 
   public EventScheduler scheduler() {
@@ -86,6 +88,7 @@ public final class EventSimulation {
         world.site.query(Call.console("organiser", "stalls")).required().required("stalls");
     world.stalls.forEach(each -> each.begin(stalls));
     world.cashiers.forEach(Cashier::begin);
+    restore.backUp();
     holdDay();
     if (SeededRandom.oneIn(5, random)) {
       world.threads.sleep(random.nextLong(48 * HOUR_MICROS));
@@ -136,7 +139,12 @@ public final class EventSimulation {
     }
     audit.checkParties();
     world.leftovers.bookLateClaims();
+    world.cashiers.forEach(Cashier::recordBorrowedCash);
+    Holdings holdings = new Holdings(world);
+    holdings.closeTerminal();
+    holdings.countSafe();
     audit.checkReports();
+    restore.run();
   }
 
   private void holdDay() {
@@ -147,6 +155,7 @@ public final class EventSimulation {
           for (int i = random.nextInt(scenario.payments() + 2); i > 0; i--) {
             world.threads.sleep(random.nextLong(200_000));
             treasurer.work();
+            restore.backUp();
           }
         });
     world.threads.runAll(people);
@@ -174,6 +183,7 @@ public final class EventSimulation {
       people.add(world.leftovers::bookUnclaimed);
     }
     world.threads.runAll(people);
+    restore.backUp();
     treasurer.payEverybody();
   }
 }

@@ -180,6 +180,40 @@ final class SiteGateway {
     machine.restart();
   }
 
+  boolean hasLog() {
+    return log != null;
+  }
+
+  DeskDisk backUp() {
+    try {
+      return keep(machines.getFirst().disk.image());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Restores the only machine of a site without a log, and waits until it serves again. */
+  void restore(DeskDisk backup, boolean isMachineLost) {
+    Machine old = machines.getFirst();
+    world.log(old.name, isMachineLost ? "is replaced from a backup" : "is restored from a backup");
+    old.switchOff();
+    try {
+      Machine restored =
+          new Machine(keep((isMachineLost ? backup : old.disk).withLedgerOf(backup)));
+      new DeskProcess(world, random, restored.disk, e -> onFailure(restored.name, e))
+          .restore(restored.disk.ledger().open(), plan);
+      machines.add(restored);
+      restored.start();
+    } catch (IOException
+        | LedgerException
+        | NotPaidException
+        | OperatorException
+        | WalletException e) {
+      throw Invariant.NO_EXCEPTION.violation("restore: " + e, e);
+    }
+    finishWork();
+  }
+
   /** Ends the run with all its threads. */
   void stop() {
     machines.forEach(Machine::end);

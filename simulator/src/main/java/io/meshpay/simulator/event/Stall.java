@@ -16,6 +16,7 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.accounts.sales.index.SaleId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -104,6 +105,7 @@ final class Stall {
   long cashDepositUnits;
 
   private final Map<UUID, Basket> baskets = new HashMap<>();
+  private final List<Call> sentReports = new ArrayList<>();
   private boolean isReturnLimitLow;
   private int mistypedCardPins;
   private final EventWorld world;
@@ -204,6 +206,15 @@ final class Stall {
             "otherUnits",
             basket.otherUnits());
     var _ = world.site.change(request).required();
+    sentReports.add(request);
+  }
+
+  /** Repeats what the till has kept, as it does after a restore. */
+  void reportAgain() {
+    JsonNode session = world.site.query(call("login")).required();
+    sentReports.forEach(each -> world.site.query(each).required());
+    String restore = session.required("reportDue").asString();
+    var _ = world.site.query(call("reported", "restore", restore)).required();
   }
 
   private static List<JsonNode> teaLines(int quantity) {
@@ -331,26 +342,26 @@ final class Stall {
     long typedUnits =
         random.nextBoolean() ? payment.amount() : 1 + random.nextLong(payment.amount());
     long units = namesTea ? TEA_UNITS + DEPOSIT_UNITS : typedUnits;
-    Reply reply =
-        world.site.change(
-            call(
-                "refund",
-                "payer",
-                payment.payer(),
-                "sequenceNumber",
-                payment.sequenceNumber(),
-                "orderId",
-                payment.orderId(),
-                "units",
-                units,
-                "pin",
-                pin(),
-                "attempt",
-                world.site.key(),
-                "number",
-                ++sale.refunds,
-                "lines",
-                namesTea ? teaLines(1) : null));
+    Call request =
+        call(
+            "refund",
+            "payer",
+            payment.payer(),
+            "sequenceNumber",
+            payment.sequenceNumber(),
+            "orderId",
+            payment.orderId(),
+            "units",
+            units,
+            "pin",
+            pin(),
+            "attempt",
+            world.site.key(),
+            "number",
+            ++sale.refunds,
+            "lines",
+            namesTea ? teaLines(1) : null);
+    Reply reply = world.site.change(request);
     if (reply.isDone()) {
       long depositUnits = sale.depositUnits();
       cashDepositUnits -= sale.cashDepositUnits();
@@ -360,6 +371,10 @@ final class Stall {
           throw Invariant.NO_OVERPAYMENT.violation(id + " has refunded a tea that it has not sold");
         }
         sale.removeTea();
+        Call report = call("refund");
+        report.body().setAll(request.body());
+        report.body().put("pin", "").remove("attempt");
+        sentReports.add(report);
       }
       take(visitor, -units, sale.depositUnits() - depositUnits);
       cashDepositUnits += sale.cashDepositUnits();

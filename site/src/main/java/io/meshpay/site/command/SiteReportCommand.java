@@ -81,8 +81,11 @@ final class SiteReportCommand extends JsonCommand {
     lines.addAll(stalls.lines());
     addSections(lines, report.closing(), token);
     lines.add("");
-    if (report.bank().status().equals("AGREES")) {
-      lines.add("Checked: " + report.bank().text());
+    for (PayoutRequest.ReportCheck each : report.checks()) {
+      if (!each.problem()) {
+        boolean agrees = each.result() == PayoutRequest.CheckResult.AGREES;
+        lines.add((agrees ? "Checked: " : "Not checked: ") + each.text());
+      }
     }
     report.notes().forEach(each -> lines.add("Note: " + each));
     report.problems().forEach(each -> lines.add("Problem: " + each));

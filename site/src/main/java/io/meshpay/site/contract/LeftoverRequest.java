@@ -67,7 +67,8 @@ public sealed interface LeftoverRequest {
   record CrewChange(int cards, @Decimal long units) {}
 
   /**
-   * What is in wallets and on cards, and how much is booked as income.
+   * What is in wallets and on cards, except on crew cards that cannot be emptied, and how much is
+   * booked as income.
    *
    * @param obstacle the code with which a booking would be refused, as far as that is known
    */

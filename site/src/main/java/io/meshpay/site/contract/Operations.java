@@ -22,6 +22,7 @@ public final class Operations {
           PayoutRequest.class,
           BankRequest.class,
           LeftoverRequest.class,
+          HoldingRequest.class,
 
           // Stalls, sales, aid, logins and clocks
           AidRequest.class,

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import tools.jackson.databind.EnumNamingStrategies.LowerCamelCaseStrategy;
 import tools.jackson.databind.annotation.EnumNaming;
 
 /** The console's operations that pay stalls and visitors. */
@@ -349,7 +350,23 @@ public sealed interface PayoutRequest {
       BankRequest.Balance bank,
       List<String> problems,
       List<String> notes,
+      List<ReportCheck> checks,
       TextFile file) {}
+
+  /**
+   * A comparison of the ledger with something outside it.
+   *
+   * @param text what was found, and the next step, in English
+   * @param problem whether the report cannot be balanced until this agrees
+   */
+  record ReportCheck(String id, String label, CheckResult result, String text, boolean problem) {}
+
+  @EnumNaming(LowerCamelCaseStrategy.class)
+  enum CheckResult {
+    AGREES,
+    DIFFERS,
+    NOT_CHECKED
+  }
 
   record ReportSection(String id, String label, @Decimal long units, List<ReportRow> rows) {
     public static ReportSection of(String id, String label, ReportRow... rows) {

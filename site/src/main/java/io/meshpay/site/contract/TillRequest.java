@@ -24,6 +24,9 @@ public sealed interface TillRequest {
   @Request.Query
   record Login() implements Request<Session>, TillRequest {}
 
+  /** Says that the till has repeated its baskets and its refunds by item since a restore. */
+  record Reported(String restore) implements Request<Request.Done>, TillRequest {}
+
   /** Needs no login. */
   @Request.Query
   @Request.Internal
@@ -38,6 +41,7 @@ public sealed interface TillRequest {
    * REFUND_LIMIT}, {@code INSUFFICIENT_BALANCE}, {@code RESTORE_UNCONFIRMED}.
    *
    * @param orderId of the payment, because an unfreeze pays several orders with one sequence number
+   * @param pin may be empty in a repeat, which then only reports the lines that a restore has lost
    * @param lines the products that come back with their deposits, which must add up to {@code
    *     units}
    */
@@ -174,6 +178,7 @@ public sealed interface TillRequest {
    * @param deposits those that the till may take back; none once returns have ended
    * @param restores how many restores of the ledger are confirmed. After another one, the till
    *     reports its baskets again
+   * @param reportDue names a restore for which the gateway awaits {@code till/reported}
    * @param soldOut the names of the products that a seller has marked
    */
   record Session(
@@ -188,6 +193,7 @@ public sealed interface TillRequest {
       List<Deposit> deposits,
       @Decimal long returnRemainingUnits,
       int restores,
+      @Nullable String reportDue,
       Accounting accounting) {}
 
   /**

@@ -70,6 +70,7 @@ public final class FakeMesh implements CommitteeFlows {
   private final Supplier<PrimaryLedger> ledger;
   private final Map<PublicKey, Long> balances = new HashMap<>();
   private final List<ExecutedPayment> history = new ArrayList<>();
+  private final List<PublicKey> withoutHistory = new ArrayList<>();
   private final Queue<Callable<?>> interruptions = new ArrayDeque<>();
 
   FakeMesh(Supplier<PrimaryLedger> ledger) {
@@ -90,6 +91,11 @@ public final class FakeMesh implements CommitteeFlows {
   public void payFromWallet(TransferOrder order) {
     add(order.payer(), order.amount());
     execute(COMMITTEE.certificate(order, 0));
+  }
+
+  /** Deletes the history of one account. */
+  public void deleteHistory(PublicKey account) {
+    withoutHistory.add(account);
   }
 
   public long balance(PublicKey account) {
@@ -214,6 +220,7 @@ public final class FakeMesh implements CommitteeFlows {
   public void history(HistoryQuestion request, FlowSettings settings, HistoryListener listener) {
     List<ExecutedPayment> payments =
         history.reversed().stream()
+            .filter(_ -> !withoutHistory.contains(request.account()))
             .filter(each -> hasHistory && request.includes(each.certificate().order()))
             .toList();
     listener.onOutcome(new HistoryOutcome.Answered(0, payments, 0, false));

@@ -33,6 +33,7 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.accounts.plan.CardLimits;
 import io.meshpay.site.accounts.plan.SitePlan;
 import io.meshpay.site.accounts.plan.StallSettings;
+import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
@@ -204,6 +205,19 @@ public abstract class SiteFixture {
     database.close();
     database = new InMemoryLedger(() -> nowMillis);
     start();
+  }
+
+  protected final byte[] backUp() {
+    return database.backup();
+  }
+
+  /** Restores a backup on another machine, which lacks the log's copy, and confirms that. */
+  protected final void restore(byte[] backup) throws Exception {
+    logCopy.lines().clear();
+    database.restore(backup);
+    start();
+    custody().actions().suspectRollback();
+    call(ORGANISER, new StallRequest.ConfirmRestore(null));
   }
 
   /** Drops the lines that contain a text from the copy of the log, as a failed checksum does. */

@@ -34,8 +34,10 @@ import io.meshpay.site.contract.LeftoverRequest.EmptyCrew;
 import io.meshpay.site.contract.LeftoverRequest.FundCrew;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -261,37 +263,31 @@ public record CrewCards(
   }
 
   /**
-   * Like {@link #haveMoney}, but quicker: it reads only the funded cards and their replacements.
+   * What a quorum shows on the crew cards.
+   *
+   * @param isAnyEmptiable whether the organiser can still take money back
+   * @param strandedUnits otherwise, the money on cards whose payments a restore has lost
    */
-  public boolean haveKnownMoney() throws LedgerException, IOException {
-    List<String> funded =
-        fundings().stream()
-            .flatMap(CrewCards::fundedRanges)
-            .flatMap(range -> range.cards(site.keys()))
-            .map(CardCode::serial)
-            .distinct()
-            .toList();
-    for (String serial : funded) {
-      if (heldUnits(serial) > 0) {
-        return true;
-      }
-    }
-    return false;
-  }
+  public record CrewMoney(boolean isAnyEmptiable, long strandedUnits) {}
 
-  /** Returns whether a quorum shows money on any crew card up to the last funded or used spare. */
-  public boolean haveMoney() throws SiteRefusal, LedgerException, IOException {
+  /** Reads every crew card up to the last funded one or used spare. */
+  public CrewMoney readMoney() throws SiteRefusal, LedgerException, IOException {
+    Map<String, Long> stranded = new HashMap<>();
     int last = Math.max(lastFunded(), lastRecovered());
     for (int number = 1; number <= last; number++) {
-      String serial = CardCode.crew(site.keys(), number).serial();
-      if (heldUnits(serial) > 0) {
-        return true;
+      String holder = CardCode.crew(site.keys(), number).serial();
+      for (String serial : lineage(holder)) {
+        long units = heldUnitsOn(serial);
+        if (units > 0 && canSign(serial)) {
+          return new CrewMoney(true, 0);
+        }
+        stranded.put(serial, units);
       }
       if (site.state().restores() > 0 && last < CrewRange.NUMBER_MAX) {
-        last = Math.max(last, lastSpare(serial));
+        last = Math.max(last, lastSpare(holder));
       }
     }
-    return false;
+    return new CrewMoney(false, stranded.values().stream().reduce(0L, Long::sum));
   }
 
   /**
@@ -347,10 +343,14 @@ public record CrewCards(
   private long heldUnits(String holder) throws LedgerException, IOException {
     long units = 0;
     for (String serial : lineage(holder)) {
-      // The ledger comes first, so that a credit that is paid between the two reads is not missed.
-      units += unpaidUnits(serial) + new CardFunds(site).query(serial).units();
+      units += heldUnitsOn(serial);
     }
     return units;
+  }
+
+  /** The ledger comes first, so that a credit that is paid between the two reads is not missed. */
+  private long heldUnitsOn(String serial) throws LedgerException, IOException {
+    return unpaidUnits(serial) + new CardFunds(site).query(serial).units();
   }
 
   private long unpaidUnits(String serial) throws LedgerException {

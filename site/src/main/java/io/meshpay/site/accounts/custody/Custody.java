@@ -16,6 +16,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.site.accounts.access.CardRegistry;
 import io.meshpay.site.accounts.access.TillLogins;
 import io.meshpay.site.accounts.action.ActionLog;
+import io.meshpay.site.accounts.action.LogCopy;
 import io.meshpay.site.accounts.action.PlanImport;
 import io.meshpay.site.accounts.action.SiteState;
 import io.meshpay.site.accounts.key.CustodialKeys;
@@ -153,10 +154,19 @@ public final class Custody implements AutoCloseable {
   }
 
   public void requireFinalized() throws SiteRefusal, LedgerException {
-    if (!allowsLevel2()) {
+    requireLevel(FormatLevel.V1_2);
+  }
+
+  public void requireLevel(FormatLevel level) throws SiteRefusal, LedgerException {
+    if (!LedgerSchema.levelOf(ledger().ledger()).allows(level)) {
       throw new SiteRefusal(
           "NOT_FINALIZED", "this needs a finalized upgrade; run \"meshpay site finalize\"");
     }
+  }
+
+  /** Returns whether the ledger may store what version 1.2.0 would misread. */
+  public boolean allowsLevel3() throws LedgerException {
+    return LedgerSchema.levelOf(ledger().ledger()).allows(FormatLevel.V1_3);
   }
 
   public SitePlan plan() {
@@ -243,6 +253,10 @@ public final class Custody implements AutoCloseable {
 
   public void checkPin(SiteState.Till till, String pin) throws SiteRefusal, LedgerException {
     new TillLogins(keys(), site.actions()).checkPin(till, pin);
+  }
+
+  public LogCopy logCopy() {
+    return files.logCopy();
   }
 
   public CustodialKeys keys() {

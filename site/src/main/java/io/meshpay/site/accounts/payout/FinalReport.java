@@ -5,11 +5,12 @@ import io.meshpay.gateway.ledger.CashFlow;
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
-import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.site.accounts.sales.MoneySummary;
 import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.PayoutRequest.CheckResult;
 import io.meshpay.site.contract.PayoutRequest.Heading;
+import io.meshpay.site.contract.PayoutRequest.ReportCheck;
 import io.meshpay.site.contract.PayoutRequest.ReportRow;
 import io.meshpay.site.contract.PayoutRequest.ReportSection;
 import io.meshpay.site.contract.PayoutRequest.StallFigures;
@@ -17,7 +18,6 @@ import io.meshpay.site.contract.PayoutRequest.TextFile;
 import io.meshpay.site.contract.SalesRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,24 +26,23 @@ import org.jspecify.annotations.Nullable;
  * What came in, what went out, the fees, and what nobody has claimed. The first less the second
  * equals the other two, unless there are {@link #problems}.
  *
- * @param balances those of the journal's accounts
  * @param stallDepositsUnits the cup deposits that settling will move from the stalls to the fees
  * @param unreadable why some stalls have no statement
- * @param lostPayouts the payouts that the action log has and a restored ledger lacks
+ * @param evidence the results of the {@link ReportChecks}
  */
 record FinalReport(
     Token token,
     MoneySummary money,
-    Map<String, Long> balances,
+    AccountBalances balances,
     BankBalance bank,
     List<StallFigures> stalls,
     long stallDepositsUnits,
     List<String> unreadable,
-    List<SiteAction> lostPayouts) {
+    List<ReportCheck> evidence) {
 
   List<ReportSection> sections() {
     CashFlow flow = money.flow();
-    long writtenOffUnits = balance(Posting.WRITTEN_OFF);
+    long writtenOffUnits = balances.of(Posting.WRITTEN_OFF);
     return List.of(
         section(
             "in",
@@ -99,22 +98,24 @@ record FinalReport(
 
   /** The second section's total is the fees, plus what is unclaimed, plus the first one's total. */
   private List<ReportSection> closing() {
-    long safeUnits = balance(Channel.SAFE.account());
-    long drawerUnits = balance("assets:cash") - safeUnits;
-    long bankUnits = balance(Channel.BANK.account());
-    long terminalUnits = balance(Channel.TERMINAL.account());
-    long overpaidUnits = balance(Posting.OVERPAYMENTS);
+    long safeUnits = balances.of(Channel.SAFE.account());
+    long drawerUnits = balances.of("assets:cash") - safeUnits;
+    long bankUnits = balances.of(Channel.BANK.account());
+    long terminalUnits = balances.of(Channel.TERMINAL.account());
+    long overpaidUnits = balances.of(Posting.OVERPAYMENTS);
     long otherUnits =
-        balance("assets") - safeUnits - drawerUnits - bankUnits - terminalUnits - overpaidUnits;
+        balances.of("assets") - safeUnits - drawerUnits - bankUnits - terminalUnits - overpaidUnits;
     Stream<ReportRow> counted =
         Stream.of(
-            new ReportRow("drawers", "Cash in the drawers", -balance(Posting.CASH_DIFFERENCES)),
-            new ReportRow("terminal", "The card terminal", -balance(Posting.TERMINAL_DIFFERENCES)));
+            new ReportRow("drawers", "Cash in the drawers", -balances.of(Posting.CASH_DIFFERENCES)),
+            new ReportRow(
+                "terminal", "The card terminal", -balances.of(Posting.TERMINAL_DIFFERENCES)));
     Stream<ReportRow> charges =
         Stream.of(
-            new ReportRow("bankCharges", "Bank charges", -balance(Posting.BANK_CHARGES)),
+            new ReportRow("bankCharges", "Bank charges", -balances.of(Posting.BANK_CHARGES)),
             new ReportRow(
-                "terminalCharges", "Card terminal charges", -balance(Posting.TERMINAL_CHARGES)));
+                "terminalCharges", "Card terminal charges", -balances.of(Posting.TERMINAL_CHARGES)),
+            new ReportRow("writtenOff", "Written off", -balances.of(Posting.WRITE_OFFS)));
     return List.of(
         ReportSection.of(
             "differences",
@@ -132,21 +133,13 @@ record FinalReport(
             new ReportRow("bank", "In the bank account", bankUnits)));
   }
 
-  /** Returns the balance of an account together with its subaccounts. */
-  private long balance(String account) {
-    return balances.entrySet().stream()
-        .filter(each -> (each.getKey() + ":").startsWith(account + ":"))
-        .mapToLong(Map.Entry::getValue)
-        .sum();
-  }
-
   /** Returns what deserves attention although the figures add up. */
   private List<String> notes() {
     List<String> notes = new ArrayList<>(reasons(/* areWarnings= */ true));
     if (bank.status() == BankBalance.Status.UNKNOWN && bank.ledgerUnits() != 0) {
       notes.add(bank.text(token));
     }
-    long lateUnits = balance(Posting.WRITTEN_OFF) - Math.max(0, money.visitorsUnits());
+    long lateUnits = balances.of(Posting.WRITTEN_OFF) - Math.max(0, money.visitorsUnits());
     if (lateUnits > 0) {
       notes.add(
           "%s %s was claimed after you booked it as income; book the unclaimed money again"
@@ -179,7 +172,7 @@ record FinalReport(
         .toList();
   }
 
-  private List<String> problems() {
+  private List<String> meshProblems() {
     List<String> problems = new ArrayList<>(unreadable);
     problems.addAll(reasons(/* areWarnings= */ false));
     boolean isMoving =
@@ -189,34 +182,38 @@ record FinalReport(
     if (problems.isEmpty() && isMoving) {
       problems.add("payments were in flight, so the figures may not add up; ask again in a minute");
     }
-    if (bank.isProblem()) {
-      problems.add(bank.text(token));
-    }
-    problems.addAll(contradictions());
     return problems;
   }
 
-  /** Returns what proves figures wrong although they add up. */
-  private List<String> contradictions() {
-    List<String> found = new ArrayList<>();
-    for (SiteAction each : lostPayouts) {
-      found.add(
-          "a restore has lost a payout of %s that %s made by hand after a transfer had failed; import the bank statements since the backup, or mark that transfer as failed again"
-              .formatted(token.format(each.units()) + " " + token.symbol(), each.caller()));
-    }
-    return found;
+  private List<ReportCheck> checks() {
+    List<String> problems = meshProblems();
+    CheckResult result =
+        money.status() == MoneySummary.Status.UNBALANCED
+            ? CheckResult.DIFFERS
+            : problems.isEmpty() ? CheckResult.AGREES : CheckResult.NOT_CHECKED;
+    String text =
+        problems.isEmpty()
+            ? "a quorum has signed the balances that the ledger expects"
+            : String.join("; ", problems);
+    ReportCheck mesh = new ReportCheck("mesh", "Authorities", result, text, !problems.isEmpty());
+    return Stream.concat(Stream.of(mesh), evidence.stream()).toList();
+  }
+
+  private List<String> problems() {
+    return Stream.concat(
+            meshProblems().stream(),
+            evidence.stream().filter(ReportCheck::problem).map(ReportCheck::text))
+        .toList();
   }
 
   private SalesRequest.MoneyStatus status() {
-    if (money.status() == MoneySummary.Status.BALANCED && !contradictions().isEmpty()) {
-      return SalesRequest.MoneyStatus.UNBALANCED;
-    }
-    if (money.status() != MoneySummary.Status.BALANCED || !bank.isProblem()) {
+    if (money.status() != MoneySummary.Status.BALANCED
+        || evidence.stream().noneMatch(ReportCheck::problem)) {
       return SalesRequest.MoneyStatus.valueOf(money.status().name());
     }
-    return bank.status() == BankBalance.Status.INCOMPLETE
-        ? SalesRequest.MoneyStatus.UNKNOWN
-        : SalesRequest.MoneyStatus.UNBALANCED;
+    return evidence.stream().anyMatch(each -> each.result() == CheckResult.DIFFERS)
+        ? SalesRequest.MoneyStatus.UNBALANCED
+        : SalesRequest.MoneyStatus.UNKNOWN;
   }
 
   PayoutRequest.EventReport describe(Heading heading) {
@@ -232,6 +229,7 @@ record FinalReport(
         BankOperations.describe(bank, token),
         problems(),
         notes(),
+        checks(),
         new TextFile("final-report.csv", "text/csv", csv));
   }
 }

@@ -18,9 +18,11 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.CustodialAccount;
 import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
 import io.meshpay.site.accounts.custody.Custody;
+import io.meshpay.site.accounts.desk.DeskOperations;
 import io.meshpay.site.accounts.payout.WithdrawalHolds.Finding;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.accounts.refund.AutomaticRefunds;
+import io.meshpay.site.accounts.sales.MoneySummary;
 import io.meshpay.site.accounts.sales.ProductSales;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
 import io.meshpay.site.accounts.sales.index.BasketIndex;
@@ -99,6 +101,7 @@ public final class PayoutOperations {
     visitors.recover();
     movements.recover();
     new BankOperations(site, this, onCreditBooked).register(operations);
+    new HoldingOperations(site, this).register(operations);
     operations
         .serve(PayoutRequest.Payouts.class, (_, _) -> payouts())
         .serve(PayoutRequest.Statement.class, (_, request) -> statement(request.stall()))
@@ -293,15 +296,28 @@ public final class PayoutOperations {
     List<StallFigures> stalls = new ArrayList<>();
     List<String> unreadable =
         readAll(stalls).stream().map(each -> each.name() + ": " + each.problem()).toList();
+    MoneySummary money = sales.countMoney();
+    AccountBalances balances =
+        new AccountBalances(ledger.journal().balances(site.token().symbol()));
+    BankBalance bankBalance =
+        BankBalance.of(BankOperations.bookings(site).list(), ledger.journal(), site.token());
+    ReportChecks checks =
+        new ReportChecks(
+            site,
+            balances,
+            bankBalance,
+            DeskOperations.shifts(site.ledger(), site.logCopy(), site.token().symbol()),
+            money.flow().terminalRefundUnits(),
+            Stream.concat(cash.lost().stream(), visitors.lost().stream()).toList());
     return new FinalReport(
             site.token(),
-            sales.countMoney(),
-            ledger.journal().balances(site.token().symbol()),
-            BankBalance.of(BankOperations.bookings(site).list(), ledger.journal(), site.token()),
+            money,
+            balances,
+            bankBalance,
             stalls,
             settler.deposits().dueFromAllUnits(),
             unreadable,
-            Stream.concat(cash.lost().stream(), visitors.lost().stream()).toList())
+            checks.run())
         .describe(heading());
   }
 

@@ -14,6 +14,7 @@ import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.site.accounts.card.CrewCards;
+import io.meshpay.site.accounts.card.CrewCards.CrewMoney;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.sales.MoneySummary;
 import io.meshpay.site.accounts.sales.SalesSubsystem;
@@ -53,14 +54,15 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
   private UnclaimedTotals totals() throws LedgerException, IOException {
     MoneySummary money = sales.countMoney();
     String obstacle = null;
+    long units = money.visitorsUnits();
     try {
       requireBookable(money);
-      requireNoCrewMoney(crew.haveKnownMoney());
+      units = unclaimedUnits(money, crew.readMoney());
     } catch (SiteRefusal refusal) {
       obstacle = refusal.code();
     }
     // The count is too low, and even negative, if a top-up that is still in flight has been spent.
-    return new UnclaimedTotals(Math.max(0, money.visitorsUnits()), bookedUnits(), obstacle);
+    return new UnclaimedTotals(Math.max(0, units), bookedUnits(), obstacle);
   }
 
   private Request.Done book(String caller, BookUnclaimed request)
@@ -88,22 +90,23 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
 
   private void requireUnclaimed(long units) throws SiteRefusal, LedgerException, IOException {
     // In this order, money that is taken back meanwhile is not counted.
-    boolean hasCrewMoney = crew.haveMoney();
+    CrewMoney crewMoney = crew.readMoney();
     MoneySummary money = sales.countMoney();
     requireBookable(money);
-    requireNoCrewMoney(hasCrewMoney);
-    if (units != money.visitorsUnits()) {
+    if (units != unclaimedUnits(money, crewMoney)) {
       throw new SiteRefusal(
           "AMOUNT_CHANGED", "wallets and cards now hold another amount; look at it again");
     }
   }
 
-  private static void requireNoCrewMoney(boolean hasCrewMoney) throws SiteRefusal {
-    if (hasCrewMoney) {
+  /** The organiser's own money is no income, even if it cannot be taken back. */
+  private static long unclaimedUnits(MoneySummary money, CrewMoney crewMoney) throws SiteRefusal {
+    if (crewMoney.isAnyEmptiable()) {
       throw new SiteRefusal(
           "CREW_NOT_EMPTY",
           "crew cards still hold money of your own; take that back first, from the spares too");
     }
+    return money.visitorsUnits() - crewMoney.strandedUnits();
   }
 
   private void requireBookable(MoneySummary money) throws SiteRefusal, LedgerException {

@@ -58,6 +58,7 @@ public final class TillOperations {
         .serve(TillRequest.SoldOut.class, till.soldOut::mark)
         .serve(TillRequest.Refund.class, refunds::refund)
         .serve(TillRequest.RefundableItems.class, refunds::refundableItems)
+        .serve(TillRequest.Reported.class, new RepeatedReports(site)::record)
         .serve(TillRequest.Basket.class, baskets::report)
         .serve(TillRequest.Return.class, baskets::returnDeposits);
   }
@@ -80,6 +81,7 @@ public final class TillOperations {
         state.returns().accepted().stream().map(TillRequest.Deposit::new).toList(),
         site.refundLimit().remainingReturnUnits(stall),
         state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0),
+        new RepeatedReports(site).due(till),
         accounting(stall));
   }
 

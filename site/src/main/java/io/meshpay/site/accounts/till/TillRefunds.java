@@ -1,10 +1,13 @@
 package io.meshpay.site.accounts.till;
 
+import static io.meshpay.gateway.ledger.ActionKind.REFUND;
 import static io.meshpay.gateway.ledger.ActionKind.REFUND_ITEMS;
 
 import io.meshpay.client.request.RefundId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.LedgerSchema;
+import io.meshpay.gateway.ledger.SiteAction;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.Requests;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -113,6 +116,10 @@ record TillRefunds(Custody site, CupDeposits deposits) {
     UUID orderId = RefundId.of(payment.order(), request.number());
     Order earlier = account.find(orderId);
     if (earlier == null) {
+      if (request.pin().isEmpty() && !named.lines().isEmpty()) {
+        // This is a till's report and not a guess, so it must not lock the PIN.
+        throw new SiteRefusal("WRONG_PIN", "a new refund needs the PIN; no money has moved");
+      }
       site.requests()
           .checkProof(
               attempt,
@@ -135,6 +142,8 @@ record TillRefunds(Custody site, CupDeposits deposits) {
           "OTHER_REFUND",
           "refund %d of this payment was for %s; use the next number for another refund"
               .formatted(request.number(), account.amount(earlier.amount())));
+    } else if (!named.lines().isEmpty()) {
+      site.ledger().transactions().run(() -> restoreItems(till, payment.order(), orderId, named));
     }
     return new Refunded(units, earlier != null, limit.remainingUnits(till.stall()));
   }
@@ -168,6 +177,33 @@ record TillRefunds(Custody site, CupDeposits deposits) {
       String key = REFUND_ITEMS.key(orderId, entries.size());
       site.actions()
           .record(key, till.caller(), REFUND_ITEMS, till.stall().id(), 0, SiteJson.write(named));
+    }
+  }
+
+  /**
+   * Records the items of a refund that only the mesh has remembered. Any other refund stays as it
+   * was made, because a repeat needs no PIN.
+   */
+  private void restoreItems(Till till, Order payment, UUID orderId, NamedItems named)
+      throws LedgerException {
+    TransactionRunner ledger = site.ledger().transactions();
+    SiteAction logged = site.actions().find(REFUND.key(orderId));
+    boolean isRecovered =
+        logged == null || (logged.kind() == REFUND && logged.caller().equals(SiteAction.GATEWAY));
+    if (isRecovered
+        && site.state().restores() > 0
+        && canNameItems()
+        && NamedItems.entries(ledger, orderId).isEmpty()) {
+      String stall = till.stall().id();
+      site.actions()
+          .record(
+              REFUND_ITEMS.key(orderId, 0),
+              till.caller(),
+              REFUND_ITEMS,
+              stall,
+              0,
+              SiteJson.write(named));
+      new BasketIndex(ledger).onItemsNamed(stall, payment.orderId(), orderId);
     }
   }
 

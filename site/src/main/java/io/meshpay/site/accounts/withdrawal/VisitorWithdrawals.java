@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 public record VisitorWithdrawals(Custody site, SigningKey gateway, LedgerCheck ledgerCheck) {
   private static final String HOLDER = "holder";
 
+  /** Stands for the failed transfer if a restore has lost the account itself. */
+  private static final String LOST_ACCOUNT = "lost";
+
   /** Serves the operations of wallets. */
   public void register(SiteOperations operations) {
     operations
@@ -87,6 +90,9 @@ public record VisitorWithdrawals(Custody site, SigningKey gateway, LedgerCheck l
     }
     PayoutRedirects redirects = new PayoutRedirects(site.ledger().ledger());
     String failed = booked.isPayable() ? redirects.failedAttempt(booked) : null;
+    if (failed == null && hasLostAccount(booked, redirects)) {
+      failed = LOST_ACCOUNT;
+    }
     Stage stage =
         switch (booked.state()) {
           case PENDING, PAYABLE -> failed == null ? Stage.WAITING : Stage.RETURNED;
@@ -95,6 +101,16 @@ public record VisitorWithdrawals(Custody site, SigningKey gateway, LedgerCheck l
           case HELD, CONTRADICTED -> Stage.UNKNOWN;
         };
     return new Progress(number, stage, redirects.recipient(booked) != null, failed);
+  }
+
+  /** The mesh has only a hash of the account, and a card has no device that could send it again. */
+  private boolean hasLostAccount(BookedWithdrawal booked, PayoutRedirects redirects)
+      throws LedgerException {
+    return booked.isPayable()
+        && booked.withdrawal().lacksDetails()
+        && site.state().restores() > 0
+        && site.ledger().ledger().payouts().live(booked.id()) == null
+        && redirects.recipient(booked) == null;
   }
 
   private boolean isLedgerTrusted() {

@@ -217,10 +217,10 @@ final class CrewCardsTest extends SiteFixture {
     CrewCards crew = new CrewCards(custody(), () -> {}, () -> {});
 
     assertEquals(new CrewChange(1, 10_00), call(ORGANISER, new EmptyCrew(key(), 1, 8)));
-    assertTrue(crew.haveMoney());
+    assertTrue(crew.readMoney().isAnyEmptiable());
 
     assertEquals(new CrewChange(1, 10_00), call(ORGANISER, new EmptyCrew(key(), 9, 9)));
-    assertFalse(crew.haveMoney());
+    assertFalse(crew.readMoney().isAnyEmptiable());
   }
 
   @Test

@@ -54,7 +54,7 @@ final class FinalReportTest {
           new FinalReport(
                   new Token(1, "EUR", 2),
                   money,
-                  Map.of(),
+                  new AccountBalances(Map.of()),
                   new BankBalance(BankBalance.Status.UNKNOWN, 0, 0, null),
                   List.of(),
                   stallDepositsUnits,

@@ -18,6 +18,7 @@ import io.meshpay.site.accounts.desk.CashRecipients;
 import io.meshpay.site.accounts.key.CardCode;
 import io.meshpay.site.accounts.key.CrewRange;
 import io.meshpay.site.accounts.key.CustodialKeys;
+import io.meshpay.site.accounts.sales.index.SaleId;
 import io.meshpay.site.contract.DeskCardRequest;
 import io.meshpay.site.contract.LeftoverRequest;
 import io.meshpay.site.contract.LeftoverRequest.BookUnclaimed;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -177,9 +179,9 @@ final class UnclaimedMoneyTest extends SiteFixture {
     CrewCards crew = restoreWithoutHistory();
 
     assertEquals(new CrewChange(2, 2_00), call(ORGANISER, new EmptyCrew(key(), 2, 3)));
-    assertTrue(crew.haveMoney());
+    assertTrue(crew.readMoney().isAnyEmptiable());
     assertEquals(new CrewChange(1, 1_00), call(ORGANISER, new EmptyCrew(key(), 1, LAST_CREW_CARD)));
-    assertFalse(crew.haveMoney());
+    assertFalse(crew.readMoney().isAnyEmptiable());
   }
 
   @Test
@@ -194,7 +196,31 @@ final class UnclaimedMoneyTest extends SiteFixture {
     String message = assertRefused("PAYMENTS_MISSING", ORGANISER, new EmptyCrew(key(), 1, 2));
     assertTrue(message.contains(": 80000001."), message);
     assertEquals(50, mesh.balance(first));
-    assertTrue(crew.haveMoney());
+    assertEquals(new CrewCards.CrewMoney(false, 50), crew.readMoney());
+  }
+
+  @Test
+  void aCrewCardThatCannotBeEmptiedIsLeftOutOfTheBooking() throws Exception {
+    fundCrew(1);
+    PublicKey card = CardCode.crew(KEYS, 1).account();
+    endSales(false);
+    byte[] backup = backUp();
+    call(
+        BAR,
+        new TillRequest.CardPay(CardCode.crew(KEYS, 1).digits(), sale(), 40, null, null, null));
+    call(BAR, new TillRequest.Refund(card, 0, null, 40, 1, PIN, null, null));
+    mesh.deleteHistory(card);
+    restore(backup);
+    endSales(true);
+
+    assertEquals(new UnclaimedTotals(7_00, 0, null), call(ORGANISER, new Unclaimed()));
+    assertRefused("AMOUNT_CHANGED", ORGANISER, booking(8_00));
+    call(ORGANISER, booking(7_00));
+    assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
+  }
+
+  private UUID sale() throws Exception {
+    return SaleId.of(terminalOf(BAR), 40, 0, (int) TimeUnit.MILLISECONDS.toSeconds(nowMillis));
   }
 
   private void fundCrew(int cards) throws Exception {

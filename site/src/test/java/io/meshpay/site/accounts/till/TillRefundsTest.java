@@ -174,6 +174,36 @@ final class TillRefundsTest extends SiteFixture {
   }
 
   @Test
+  void aRepeatWithoutThePinRestoresTheItemsThatWereLostWithTheMachine() throws Exception {
+    UUID sale = sellTeas(3, 0).orderId();
+    byte[] backup = backUp();
+    call(BAR, refund(1, 5_00, teas(1)));
+    restore(backup);
+    assertShares(4_00, 6_00);
+
+    Refund report = new Refund(CARD.account(), 0, null, 5_00, 1, "", null, teas(1));
+    assertTrue(call(BAR, report).repeated());
+    assertTrue(call(BAR, report).repeated());
+    assertShares(6_00, 4_00);
+    assertEquals(teas(2), call(BAR, new TillRequest.RefundableItems(sale, 15_00)).lines());
+    for (int i = 0; i < 6; i++) {
+      assertRefused(
+          "WRONG_PIN", BAR, new Refund(CARD.account(), 0, null, 5_00, 2, "", null, teas(1)));
+    }
+    assertEquals(1, call(BAR, refund(2, 1)).units());
+  }
+
+  @Test
+  void aRepeatCannotTurnARefundByAmountIntoOneByItem() throws Exception {
+    sellTeas(3, 0);
+    call(BAR, refund(1, 5_00));
+    restore(backUp());
+
+    assertTrue(call(BAR, refund(1, 5_00, teas(1))).repeated());
+    assertShares(4_00, 6_00);
+  }
+
+  @Test
   void refundsByAmountComeOffTheGoodsThatNoRefundHasNamed() throws Exception {
     sellTeas(3, 0);
 

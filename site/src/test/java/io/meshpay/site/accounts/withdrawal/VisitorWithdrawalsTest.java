@@ -124,6 +124,22 @@ final class VisitorWithdrawalsTest extends SiteFixture {
   }
 
   @Test
+  void theOwnerEntersAnAccountAgainThatARestoreHasLost() throws Exception {
+    id = bookWithdrawal(WALLET, NUMBER, "USD", 5_00, account("", CLOSED).commitment()).id();
+    assertEquals(Stage.WAITING, progress().stage());
+    restore(backUp());
+    assertEquals(1, ledger().withdrawals().holdUnpaid());
+    assertRefused("NOT_RETURNED", signed(OWNER, account("lost", SECOND)));
+    assertEquals(Release.RELEASED, ledger().withdrawals().release(id));
+    assertEquals(new Progress(NUMBER, Stage.RETURNED, false, "lost"), progress());
+
+    call(signed(OWNER, account("lost", SECOND)));
+    assertRefused("NOT_RETURNED", signed(OWNER, account("lost", THIRD)));
+    assertEquals(new Progress(NUMBER, Stage.WAITING, true, null), progress());
+    assertTrue(bankFile().contains(SECOND));
+  }
+
+  @Test
   void theReportNamesAPayoutByHandUntilItsReturnIsImportedAgain() throws Exception {
     withdraw(WALLET);
     assertTrue(bankFile().contains(CLOSED));

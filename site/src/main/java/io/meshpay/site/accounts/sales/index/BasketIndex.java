@@ -110,6 +110,18 @@ public record BasketIndex(TransactionRunner transactions) {
     }
   }
 
+  /** Counts the items that were named after their refund. Call it in the same transaction. */
+  public void onItemsNamed(String stall, UUID sale, UUID refundId) throws LedgerException {
+    for (String day :
+        transactions.query(
+            "SELECT business_day FROM stall_payment WHERE order_id = ? AND stall = ? LIMIT 1",
+            row -> row.getString(1),
+            refundId.toString(),
+            stall)) {
+      follow(stall, sale, day, refundId);
+    }
+  }
+
   /**
    * Counts the unpaid basket with this order id, and returns its payment if the index now has it.
    */
@@ -196,7 +208,7 @@ public record BasketIndex(TransactionRunner transactions) {
   /**
    * Brings the sums of a paid basket up to date with its refunds, on a business day.
    *
-   * @param newRefund the order id of the refund that the sums still lack, if any
+   * @param newRefund the order id of the refund that the sums still lack, or lack the items of
    */
   private void follow(String stall, UUID orderId, String day, @Nullable UUID newRefund)
       throws LedgerException {
