@@ -164,6 +164,9 @@ step_deploy() {
   cp committee.json bob/authority
   before=$(as bob kubectl exec $AUTHORITY -- sha256sum authority/authority.key)
   refused 'never replaced' as bob kubectl meshpay move authority $AUTHORITY
+  ln -s authority bob/link
+  refused 'is a link' as bob kubectl meshpay move link $AUTHORITY
+  refused 'suspend its pod first' as bob kubectl meshpay move $AUTHORITY:authority $AUTHORITY
   as bob kubectl meshpay suspend $AUTHORITY
   refused 'already has a directory' as bob kubectl meshpay move authority $AUTHORITY
   as bob kubectl meshpay resume $AUTHORITY
