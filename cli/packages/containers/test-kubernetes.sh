@@ -117,6 +117,23 @@ step_trial() {
   rm ./*.wallet* committee.json
 }
 
+# Erin is the only member of a committee, and adds a gateway and a web node to a new release.
+step_add_services() {
+  mkdir other
+  (cd other && GATEWAY_HOST=meshpay-gateway.erin.example WEB_HOST=meshpay-web.erin.example create_committee erin=meshpay-authority.erin.example >/dev/null)
+  mv other/erin .
+  add_operator erin
+  as erin block kubernetes 'move authority '
+  as erin block kubernetes 'move gateway'
+  settle
+  as erin helm test meshpay --logs
+  as erin kubectl meshpay run meshpay-gateway-0 gateway credit --to "$(<other/payee.address)" --amount 1 --id 1 </dev/null
+  curl --silent --fail --output /dev/null --cacert other/tls.crt https://meshpay-web.erin.example/ || fail 'the web node serves no page'
+  as erin helm uninstall meshpay
+  kubectl delete namespace erin --wait=false
+  rm -r erin other
+}
+
 # Follows the previous release's manual.
 deploy_released() {
   local manifests=$MESHPAY_RELEASED_HOME/cli/containers/kubernetes service
@@ -148,7 +165,6 @@ step_deploy() {
   add_operator bob node-2
   add_operator dave node-3
   add_operator carol
-  cp -r alice/secrets/{gateway,web} bob/secrets
   kubectl cordon node-1 # Alice's released manifests request most of its processors.
   HOSTS=$(echo meshpay-authority-{0,1,2}.carol.example | tr ' ' ,) as carol block kubernetes 'cluster create'
   for before in . {alice,bob,dave}/authority alice/{gateway,web}; do cp carol/authority/committee.json "$before"; done
@@ -340,16 +356,6 @@ step_cold_start() {
   gateway status
 }
 
-# The only block that the other steps leave out. Its services belong to no running committee, so they only have to start.
-step_add_services() {
-  echo '{"bob": null}' >>homes # Bob's node lacks the CPU for two more pods.
-  mkdir other
-  (cd other && create_committee erin=erin.example >/dev/null && mv erin/{gateway,web} ../bob && cp -r erin/secrets/{gateway,web} ../bob/secrets)
-  as bob block kubernetes 'move gateway'
-  wait_for 'the gateway runs' as bob kubectl exec meshpay-gateway-0 -- wget -q -O - http://127.0.0.1:7500/health
-  wait_for 'the web node runs' as bob kubectl exec meshpay-web-0 -- wget -q -O - http://127.0.0.1:7601/health
-}
-
 explain() {
   local space pod
   kubectl get pods --all-namespaces --output wide
@@ -363,7 +369,7 @@ explain() {
 run_confined collect_images "$@"
 trap '[ $? = 0 ] || explain' EXIT
 start_cluster 4
-[ $# -gt 0 ] || set -- trial deploy upgrade grow disrupt maintain monitor cold_start add_services
+[ $# -gt 0 ] || set -- add_services trial deploy upgrade grow disrupt maintain monitor cold_start
 for step; do
   log "$step"
   "step_$step"

@@ -76,14 +76,18 @@ record ReportChecks(
       return new Finding(hasGap ? NOT_CHECKED : DIFFERS, text, true);
     }
     SiteAction imported = actions().last("", ActionKind.IMPORT_STATEMENT);
-    if (imported != null && precedesRestore(imported.id())) {
+    BankBalance.Totals totals = bank.statements();
+    // An import on the command line leaves statements, but no action.
+    if ((imported != null || totals != null)
+        && precedesRestore(imported == null ? 0 : imported.id())) {
       return new Finding(
           NOT_CHECKED,
           "a restore may have lost bank statements; in the console, import the newest one and all others since the backup",
           true);
     }
-    boolean isKnown = bank.status() == BankBalance.Status.AGREES;
-    return new Finding(isKnown ? AGREES : NOT_CHECKED, text, false);
+    return totals == null
+        ? new Finding(NOT_CHECKED, text, false)
+        : Finding.agrees(text + ", up to " + totals.lastDay());
   }
 
   private Finding drawers() {
