@@ -1,5 +1,6 @@
 package io.meshpay.gateway.list;
 
+import java.util.List;
 import io.meshpay.gateway.document.XlsxWorkbook.Content;
 import java.text.Normalizer;
 import java.util.EnumSet;
@@ -55,10 +56,14 @@ enum ListColumn {
           PRODUCT, Set.of("produit", "producto", "prodotto"),
           PRICE, Set.of("prix", "precio", "prezzo"));
 
-  private final Set<String> titles;
+  private final List<String> titles;
 
   ListColumn(String titles) {
-    this.titles = Set.of(titles.split(","));
+    this.titles = List.of(titles.split(","));
+  }
+
+  List<String> titles() {
+    return titles;
   }
 
   Content content() {

@@ -1,5 +1,7 @@
 package io.meshpay.gateway.list;
 
+import java.util.EnumSet;
+import java.util.stream.Stream;
 import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.MacRoman;
 import io.meshpay.gateway.document.SheetChoice;
@@ -40,6 +42,8 @@ final class SpreadsheetTableReader {
 
   /** The maximum number of lines above the header, such as a title or a date. */
   private static final int TITLE_LINES_MAX = 20;
+
+  private static final int UNKNOWN_TITLES_MAX = 5;
 
   private static final String SEPARATORS = ",;\t|";
 
@@ -129,6 +133,7 @@ final class SpreadsheetTableReader {
   /** Finds the header and collects the rows below it. */
   private final class RowCollector implements XlsxWorkbook.RowConsumer {
     private final List<Row> rows = new ArrayList<>();
+    private final List<List<String>> titleLines = new ArrayList<>();
     private Header header;
 
     RowCollector(boolean isCommaSeparated) {
@@ -140,6 +145,9 @@ final class SpreadsheetTableReader {
       if (header.columns().isEmpty()) {
         header = new Header(cells, columns(cells), header.isCommaSeparated());
         requireUnambiguous(header);
+        if (titleLines.size() <= TITLE_LINES_MAX) {
+          titleLines.add(cells);
+        }
       } else if (cells.stream()
           .anyMatch(cell -> !cell.isBlank() && !UNUSED.matcher(cell.strip()).matches())) {
         Row row = new Row(number, cells, header, isHidden);
@@ -198,7 +206,7 @@ final class SpreadsheetTableReader {
 
     List<Row> finish(String where) {
       if (header.columns().isEmpty()) {
-        throw new MissingHeaderException(where, example);
+        throw missingHeader(titleLines.stream(), where);
       }
       return rows;
     }
@@ -302,7 +310,41 @@ final class SpreadsheetTableReader {
             line -> SEPARATORS.chars().filter(each -> !columns(split(line, each)).isEmpty()))
         .mapToObj(each -> (char) each)
         .findFirst()
-        .orElseThrow(() -> new MissingHeaderException("", example));
+        .orElseThrow(
+            () ->
+                missingHeader(
+                    text.lines()
+                        .limit(TITLE_LINES_MAX + 1L)
+                        .flatMap(line -> SEPARATORS.chars().mapToObj(each -> split(line, each))),
+                    ""));
+  }
+
+  /** Names the missing column if a line of several titles lacks only one. */
+  private MissingHeaderException missingHeader(Stream<List<String>> lines, String where) {
+    for (List<String> titles : lines.filter(each -> each.size() > 1).toList()) {
+      List<String> unknown = new ArrayList<>();
+      Set<ListColumn> found = EnumSet.noneOf(ListColumn.class);
+      for (String title : titles) {
+        ListColumn column = titled.apply(title);
+        if (column != null) {
+          found.add(column);
+        } else if (!title.isBlank() && unknown.size() < UNKNOWN_TITLES_MAX) {
+          unknown.add('"' + SavedText.visible(title.strip()) + '"');
+        }
+      }
+      List<ListColumn> alternatives = new ArrayList<>();
+      for (ListColumn each : ListColumn.values()) {
+        Set<ListColumn> more = EnumSet.of(each);
+        more.addAll(found);
+        if (!found.isEmpty() && hasRequiredColumns.test(more)) {
+          alternatives.add(each);
+        }
+      }
+      if (!alternatives.isEmpty()) {
+        return new MissingHeaderException(unknown, alternatives);
+      }
+    }
+    return new MissingHeaderException(where, example);
   }
 
   private static List<String> split(String line, int separator) {
