@@ -26,7 +26,7 @@ final class BackupRestore {
   BackupRestore(EventWorld world) {
     this.world = world;
     random = world.random("backup");
-    isPlanned = !world.gateway.hasLog() && world.strikes(Fault.LEDGER_RESTORE, 2, random);
+    isPlanned = !world.gateway.hasLog() && world.strikes(Fault.LEDGER_RESTORE, 1, random);
   }
 
   /** Takes the first backup, and sometimes replaces it. */

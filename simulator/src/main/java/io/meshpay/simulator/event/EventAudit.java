@@ -166,6 +166,11 @@ record EventAudit(EventWorld world) {
           world.count.held.getOrDefault(Channel.BANK.account(), 0L));
     }
     checkTakings(report);
+    // Everything was settled before the restore, so a deposit that is due again is a wrong one.
+    requireEqual("the deposits that are due", units(report, "stallDepositsUnits"), 0);
+    for (JsonNode each : report.required("stalls")) {
+      requireEqual("the unsettled deposits", units(each, "unsettledDepositsUnits"), 0);
+    }
   }
 
   private void checkBank(JsonNode reported) {
