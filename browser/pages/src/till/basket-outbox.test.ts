@@ -76,3 +76,24 @@ it('repeats baskets and refunded items once for a restore, and then says so', as
     ['reported', 'login', { restore: 'restore' }],
   ]);
 });
+
+it('confirms neither on a new device, nor while a repeat is refused', async () => {
+  const check = async (outbox: BasketOutbox, due: string): Promise<void> => {
+    await outbox.repeatAfter(1, due);
+    await outbox.send('login');
+    await outbox.confirm('login', due);
+  };
+  const outbox = new BasketOutbox('stall');
+  await check(outbox, 'first');
+  reportBasket.mockResolvedValue({ kind: 'ok' });
+  await outbox.add(basket('sale'));
+  await outbox.send('login');
+  await check(outbox, 'first');
+
+  reportBasket.mockResolvedValueOnce({ kind: 'refused' });
+  await check(outbox, 'second');
+  await check(outbox, 'second');
+  expect(requestTill).not.toHaveBeenCalled();
+  await check(new BasketOutbox('stall'), 'second');
+  expect(requestTill.mock.calls).toEqual([['reported', 'login', { restore: 'second' }]]);
+});

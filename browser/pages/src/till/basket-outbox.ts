@@ -7,6 +7,12 @@ const RECORD_VERSION = 1;
 /** The pages of 1.2.0 skip a record of this version. */
 const REFUND_VERSION = 2;
 
+/** The refusals that show that a kept refund was not made. */
+const NEVER_MADE = ['WRONG_PIN', 'OTHER_REFUND'];
+
+/** Marks a restore that precedes this device's first login. */
+const MISSED = 'missed ';
+
 type Report =
   | { version: typeof RECORD_VERSION; basket: BasketReport }
   | { version: typeof REFUND_VERSION; refund: RefundReport };
@@ -21,6 +27,9 @@ export class BasketOutbox {
   private readonly sentPrefix: string;
   private readonly restoresKey: string;
   private readonly dueKey: string;
+  /** The repeats that a restored gateway has refused, such as those of a product that it has lost. */
+  private readonly refusedPrefix: string;
+  private hasRetried = false;
   private count = 0;
   private added = 0;
   private isSending = false;
@@ -29,6 +38,7 @@ export class BasketOutbox {
     this.prefix = `till/baskets/${stallAddress}/`;
     this.sentPrefix = `till/sent-baskets/${stallAddress}/`;
     this.restoresKey = `till/restores/${stallAddress}`;
+    this.refusedPrefix = `till/refused-baskets/${stallAddress}/`;
     this.dueKey = `till/report-due/${stallAddress}`;
   }
 
@@ -63,19 +73,41 @@ export class BasketOutbox {
    * upgrade is not finalized only counts its restores, and names none as `due`.
    */
   async repeatAfter(restores: number, due?: string): Promise<void> {
+    const known = await keyValues.get(this.dueKey);
+    // A device that is new since a restore has nothing to report, and cannot speak for the till.
+    if (due === undefined && known === undefined) await keyValues.put(this.dueKey, '');
+    if (!this.hasRetried) await this.retryRefused();
     const isCounted = ((await keyValues.get(this.restoresKey)) ?? 0) === restores;
-    if (isCounted && (due === undefined || due === (await keyValues.get(this.dueKey)))) return;
-    for (const [key, value] of await keyValues.entries(this.sentPrefix)) {
+    if (isCounted && (due === undefined || known === due || known === MISSED + due)) return;
+    const sent = await keyValues.entries(this.sentPrefix);
+    for (const [key, value] of sent) {
       await keyValues.put(this.prefix + key.slice(this.sentPrefix.length), value);
     }
     await keyValues.put(this.restoresKey, restores);
-    if (due !== undefined) await keyValues.put(this.dueKey, due);
+    if (due !== undefined)
+      await keyValues.put(
+        this.dueKey,
+        known === undefined && sent.length === 0 ? MISSED + due : due,
+      );
+    await this.load();
+  }
+
+  /** Once for each load of the page, so that they do not hold up every sale's report. */
+  private async retryRefused(): Promise<void> {
+    this.hasRetried = true;
+    for (const [key, value] of await keyValues.entries(this.refusedPrefix)) {
+      await keyValues.put(this.prefix + key.slice(this.refusedPrefix.length), value);
+      await keyValues.delete(key);
+    }
     await this.load();
   }
 
   /** Tells the gateway once nothing is left to repeat for a restore. */
   async confirm(loginCode: string, restore: string): Promise<void> {
-    if ((await keyValues.entries(this.prefix)).length === 0)
+    const left = await Promise.all(
+      [this.prefix, this.refusedPrefix].map((each) => keyValues.entries(each)),
+    );
+    if (left.flat().length === 0 && (await keyValues.get(this.dueKey)) === restore)
       await requestTill('reported', loginCode, { restore });
   }
 
@@ -89,12 +121,14 @@ export class BasketOutbox {
         const report = value as Report;
         if (![RECORD_VERSION, REFUND_VERSION].includes(report.version)) continue;
         // Without the PIN, a refund's request can only report its items.
-        const { kind } = await (report.version === REFUND_VERSION
+        const reply = await (report.version === REFUND_VERSION
           ? requestTill('refund', loginCode, { ...report.refund, pin: '' })
           : reportBasket(loginCode, report.basket));
-        if (kind !== 'ok' && kind !== 'refused') return;
-        if (kind === 'ok')
-          await keyValues.put(this.sentPrefix + key.slice(this.prefix.length), value);
+        if (reply.kind !== 'ok' && reply.kind !== 'refused') return;
+        const name = key.slice(this.prefix.length);
+        if (reply.kind === 'ok') await keyValues.put(this.sentPrefix + name, value);
+        else if (!NEVER_MADE.includes(reply.code) && (await keyValues.get(this.sentPrefix + name)))
+          await keyValues.put(this.refusedPrefix + name, value);
         await keyValues.delete(key);
         this.count = Math.max(0, this.count - 1);
       }

@@ -55,7 +55,7 @@ export const useSubject = defineText(
     terminal: 'Card terminal',
     tills: 'Tills',
     log: 'Log',
-    bounds: 'Possible figures',
+    bounds: 'Plausibility',
     overpaid: 'Overpayments',
   },
   {
@@ -66,7 +66,7 @@ export const useSubject = defineText(
     terminal: 'Kartenterminal',
     tills: 'Standkassen',
     log: 'Protokoll',
-    bounds: 'Mögliche Beträge',
+    bounds: 'Plausibilität',
     overpaid: 'Überzahlungen',
   },
 );

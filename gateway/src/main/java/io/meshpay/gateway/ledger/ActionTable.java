@@ -99,11 +99,12 @@ public record ActionTable(TransactionRunner transactions) {
     return first("stall_id = ? AND stall_json <> '' ORDER BY id DESC LIMIT 1", subject);
   }
 
-  /** Returns the last action before this one that changed its stall or card, or null. */
-  public @Nullable SiteAction changeBefore(SiteAction action) throws LedgerException {
+  /** Returns the last action before another that changed a stall or card, or null. */
+  public @Nullable SiteAction changeBefore(String subject, SiteAction action)
+      throws LedgerException {
     return first(
         "stall_id = ? AND stall_json <> '' AND id < ? ORDER BY id DESC LIMIT 1",
-        action.stallId(),
+        subject,
         action.id());
   }
 

@@ -127,6 +127,13 @@ public record Journal(TransactionRunner transactions) {
     return sums;
   }
 
+  /** Returns the debits less the credits of the accounts whose names begin with a prefix. */
+  public long balance(String prefix, String token) throws LedgerException {
+    String sum = "SELECT COALESCE(SUM(amount), 0) FROM journal WHERE token = ? AND %s LIKE ?";
+    String sql = "SELECT (%s) - (%s)".formatted(sum.formatted("debit"), sum.formatted("credit"));
+    return transactions.number(sql, token, prefix + "%", token, prefix + "%");
+  }
+
   /** Returns the debits less the credits of every account. They add up to zero. */
   public NavigableMap<String, Long> balances(String token) throws LedgerException {
     String sql =

@@ -1,9 +1,9 @@
 package io.meshpay.gateway.list;
 
-import java.util.List;
 import io.meshpay.gateway.document.XlsxWorkbook.Content;
 import java.text.Normalizer;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

@@ -8,9 +8,9 @@ public final class MissingHeaderException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 
   /** Describes a line that has all titles but one. */
-  MissingHeaderException(List<String> unknownTitles, List<ListColumn> alternatives) {
+  MissingHeaderException(List<String> unknownTitles, List<ListColumn> alternatives, String example) {
     super(
-        "the header row has no column for the %s; give %s one of the titles %s"
+        "the header row has no column for the %s; give %s one of the titles %s, as in \"%s\""
             .formatted(
                 alternatives.stream()
                     .map(each -> ListColumn.fold(each.name()))
@@ -18,7 +18,7 @@ public final class MissingHeaderException extends IllegalArgumentException {
                 unknownTitles.isEmpty() ? "a new column" : String.join(" or ", unknownTitles),
                 alternatives.stream()
                     .flatMap(each -> each.titles().stream())
-                    .collect(Collectors.joining(", "))));
+                    .collect(Collectors.joining(", ")), example));
   }
 
   MissingHeaderException(String where, String example) {

@@ -1,7 +1,5 @@
 package io.meshpay.gateway.list;
 
-import java.util.EnumSet;
-import java.util.stream.Stream;
 import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.MacRoman;
 import io.meshpay.gateway.document.SheetChoice;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
@@ -341,7 +341,7 @@ final class SpreadsheetTableReader {
         }
       }
       if (!alternatives.isEmpty()) {
-        return new MissingHeaderException(unknown, alternatives);
+        return new MissingHeaderException(unknown, alternatives, example);
       }
     }
     return new MissingHeaderException(where, example);

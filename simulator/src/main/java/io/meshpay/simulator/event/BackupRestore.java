@@ -49,6 +49,7 @@ final class BackupRestore {
     steps.add(this::importStatements);
     steps.add(holdings::countSafe);
     world.stalls.forEach(each -> steps.add(each::reportAgain));
+    world.cashiers.forEach(each -> steps.add(each::countAfterRestore));
     Collections.shuffle(steps, random);
     steps.add(holdings::countSafe);
     steps.add(holdings::writeOffAll);

@@ -60,7 +60,7 @@ final class Cashier {
   }
 
   /** Returns the cash that the journal can know of. */
-  private long recordedUnits() {
+  long recordedUnits() {
     return drawerUnits - unrecordedUnits;
   }
 
@@ -251,6 +251,21 @@ final class Cashier {
   void recordBorrowedCash() {
     if (recordedUnits() < 0) {
       moveCash("fromSafe", -recordedUnits());
+    }
+  }
+
+  /** Has the organiser count the drawer, whichever shift a restored ledger thinks is open. */
+  void countAfterRestore() {
+    for (JsonNode each :
+        world.site.query(Call.console(ORGANISER, "drawers")).required().required("drawers")) {
+      if (each.required("cashier").asString().equals(name)) {
+        long open = units(each.required("open"), "shift");
+        var _ =
+            console("count-drawer", "cashier", name, "shift", open, "countedUnits", drawerUnits);
+        world.count.add(Channel.SAFE.account(), drawerUnits);
+        drawerUnits = 0;
+        unrecordedUnits = 0;
+      }
     }
   }
 

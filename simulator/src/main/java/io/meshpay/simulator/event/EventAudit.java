@@ -159,6 +159,10 @@ record EventAudit(EventWorld world) {
         "the safe of a balanced report",
         reported.getOrDefault("holdings/safe", 0L),
         world.count.held.getOrDefault(Channel.SAFE.account(), 0L));
+    requireEqual(
+        "the open drawers of a balanced report",
+        reported.getOrDefault("holdings/drawers", 0L),
+        world.cashiers.stream().mapToLong(Cashier::recordedUnits).sum());
     if (report.requiredAt("/bank/status").asString().equals("AGREES")) {
       requireEqual(
           "the bank account of a balanced report",

@@ -131,6 +131,8 @@ final class AidIT {
     assertBalances(current, 6_500, 10_000, 6_000, 500);
     theGatewayIsKilledDuringALongList();
 
+    assertEquals(1, report().exitCode(), "the safe has not been counted since the restore");
+    call("/console/count-safe", Map.of("key", "5a".repeat(16), "units", "0", "ownUnits", "0"));
     Poll.until(() -> report().exitCode() == 0);
     JsonNode cameIn = JsonMapper.shared().readTree(report().out()).at("/sections/0");
     for (JsonNode row : cameIn.path("rows")) {

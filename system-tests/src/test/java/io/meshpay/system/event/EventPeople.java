@@ -143,6 +143,14 @@ final class EventPeople {
                 "/till/basket",
                 Objects.requireNonNull(tills.get(each.getKey())).code(),
                 each.getValue()));
+    tills.values().forEach(this::confirmReports);
+  }
+
+  void confirmReports(TillLogin till) {
+    JsonNode due = api.call("/till/login", till.code(), Map.of()).path("reportDue");
+    if (due.isString()) {
+      api.call("/till/reported", till.code(), Map.of("restore", due.asString()));
+    }
   }
 
   Response returnCups(TillLogin till, Visitor visitor, StallBook stall, int count) {

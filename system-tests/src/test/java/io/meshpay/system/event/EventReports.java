@@ -73,6 +73,16 @@ record EventReports(TestSite site, EventPeople people, ExpectedBooks books, Path
     for (Visitor visitor : visitors) {
       people.openWallet(visitor).close();
     }
+    long ownCents = Math.max(0, -safeCents());
+    people.console(
+        "count-safe",
+        Map.of(
+            "key",
+            people.newKey(),
+            "units",
+            "" + (safeCents() + ownCents),
+            "ownUnits",
+            "" + ownCents));
     Path csv = directory.resolve("report.csv");
     JsonNode report = siteCommand(0, "report", "--csv", csv.toString());
     Map<String, Long> reported = rows(report.path("sections"));

@@ -481,6 +481,7 @@ final class TwoDayEventIT {
     assertEquals("RESTORE_UNCONFIRMED", reports.siteCommand(1, "settle").path("code").asString());
     people.console("confirm-restore", Map.of());
     people.repeatBaskets(tills);
+    people.confirmReports(printedTill(cupReturn));
     assertEquals("[]", people.console("replay-desk", Map.of()).path("problems").toString());
 
     assertFalse(people.console("bank-file", Map.of("key", people.newKey())).has("file"));

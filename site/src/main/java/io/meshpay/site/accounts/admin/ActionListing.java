@@ -64,7 +64,8 @@ record ActionListing(ActionLog actions) {
   /** Compares the stall that an action has stored with the one before it. */
   private @Nullable SettingsChange settingsChange(SiteAction action) throws LedgerException {
     CustodialStall after = ActionLog.stallAfter(action);
-    SiteAction previous = after == null ? null : actions.table().changeBefore(action);
+    SiteAction previous =
+        after == null ? null : actions.table().changeBefore(action.stallId(), action);
     CustodialStall before = previous == null ? null : ActionLog.stallAfter(previous);
     if (before == null || after == null) {
       return null;

@@ -268,7 +268,30 @@ public record CrewCards(
    * @param isAnyEmptiable whether the organiser can still take money back
    * @param strandedUnits otherwise, the money on cards whose payments a restore has lost
    */
-  public record CrewMoney(boolean isAnyEmptiable, long strandedUnits) {}
+  public record CrewMoney(boolean isAnyEmptiable, long strandedUnits) {
+    private static CrewMoney stranded(Map<String, Long> bySerial) {
+      return new CrewMoney(false, bySerial.values().stream().reduce(0L, Long::sum));
+    }
+  }
+
+  /**
+   * Like {@link #readMoney}, but quicker: it reads only the funded cards and their replacements.
+   */
+  public CrewMoney readKnownMoney() throws SiteRefusal, LedgerException, IOException {
+    Map<String, Long> stranded = new HashMap<>();
+    for (String holder :
+        fundings().stream()
+            .flatMap(CrewCards::fundedRanges)
+            .flatMap(range -> range.cards(site.keys()))
+            .map(CardCode::serial)
+            .distinct()
+            .toList()) {
+      if (isEmptiable(holder, stranded)) {
+        return new CrewMoney(true, 0);
+      }
+    }
+    return CrewMoney.stranded(stranded);
+  }
 
   /** Reads every crew card up to the last funded one or used spare. */
   public CrewMoney readMoney() throws SiteRefusal, LedgerException, IOException {
@@ -276,18 +299,27 @@ public record CrewCards(
     int last = Math.max(lastFunded(), lastRecovered());
     for (int number = 1; number <= last; number++) {
       String holder = CardCode.crew(site.keys(), number).serial();
-      for (String serial : lineage(holder)) {
-        long units = heldUnitsOn(serial);
-        if (units > 0 && canSign(serial)) {
-          return new CrewMoney(true, 0);
-        }
-        stranded.put(serial, units);
+      if (isEmptiable(holder, stranded)) {
+        return new CrewMoney(true, 0);
       }
       if (site.state().restores() > 0 && last < CrewRange.NUMBER_MAX) {
         last = Math.max(last, lastSpare(holder));
       }
     }
-    return new CrewMoney(false, stranded.values().stream().reduce(0L, Long::sum));
+    return CrewMoney.stranded(stranded);
+  }
+
+  /** Returns whether a holder has money to take back, and otherwise notes what is stranded. */
+  private boolean isEmptiable(String holder, Map<String, Long> stranded)
+      throws SiteRefusal, LedgerException, IOException {
+    for (String serial : lineage(holder)) {
+      long units = heldUnitsOn(serial);
+      if (units > 0 && canSign(serial)) {
+        return true;
+      }
+      stranded.put(serial, units);
+    }
+    return false;
   }
 
   /**

@@ -307,7 +307,7 @@ public final class PayoutOperations {
             balances,
             bankBalance,
             DeskOperations.shifts(site.ledger(), site.logCopy(), site.token().symbol()),
-            money.flow().terminalRefundUnits(),
+            money.flow(),
             Stream.concat(cash.lost().stream(), visitors.lost().stream()).toList());
     return new FinalReport(
             site.token(),

@@ -8,6 +8,8 @@ import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.bank.BankBookings;
 import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
+import io.meshpay.gateway.ledger.CashFlow;
+import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
@@ -32,8 +34,8 @@ import java.util.function.Predicate;
  * Compares the ledger with the evidence outside it, other than the mesh. Postings that sum to zero
  * prove the arithmetic, and these checks the facts.
  *
- * <p>A check that differs is always a problem. One without evidence is a problem after a restore,
- * because nothing else shows what that has lost.
+ * <p>A check that differs is always a problem. One without evidence is a problem if only that
+ * evidence can show what a restore has lost.
  *
  * @param lostPayouts the payouts that the action log has and a restored ledger lacks
  */
@@ -42,7 +44,7 @@ record ReportChecks(
     AccountBalances balances,
     BankBalance bank,
     AllShifts shifts,
-    long terminalRefundUnits,
+    CashFlow flow,
     List<SiteAction> lostPayouts) {
   private record Finding(CheckResult result, String text, boolean isProblem) {
     static Finding agrees(String text) {
@@ -66,7 +68,7 @@ record ReportChecks(
         terminal().as("terminal", "Card terminal"),
         tills().as("tills", "Tills"),
         actionLog().as("log", "Action log"),
-        bounds().as("bounds", "Possible figures"));
+        bounds().as("bounds", "Plausibility"));
   }
 
   private Finding statements() throws LedgerException {
@@ -90,11 +92,37 @@ record ReportChecks(
         : Finding.agrees(text + ", up to " + totals.lastDay());
   }
 
-  private Finding drawers() {
+  private Finding drawers() throws LedgerException {
+    List<String> unsure = uncountedSinceLoss();
+    if (!unsure.isEmpty()) {
+      return new Finding(
+          NOT_CHECKED,
+          "a restore may have lost top-ups or cash-outs of the desk; under Cash desk in the console, count the drawers of "
+              + String.join(", ", unsure),
+          true);
+    }
     List<String> open = cashiers(each -> each.countedUnits() == null && each.expectedUnits() != 0);
     return open.isEmpty()
         ? counted("drawer", Posting.CASH_DIFFERENCES)
         : new Finding(NOT_CHECKED, "count the drawers of " + String.join(", ", open), false);
+  }
+
+  /**
+   * Only a count shows where money is that a restore has found on the mesh, and no entry explains.
+   */
+  private List<String> uncountedSinceLoss() throws LedgerException {
+    List<String> names = new ArrayList<>();
+    if (flow.units(Item.RECOVERED_IN, Item.ON_HOLD) != 0
+        || balances.of(Channel.DESK.account()) != 0) {
+      for (CashierShifts each : shifts.cashiers()) {
+        String name = each.login().name();
+        SiteAction count = actions().last(SiteAction.cashierSubject(name), ActionKind.COUNT_DRAWER);
+        if (!each.login().isRevoked() && precedesRestore(count == null ? 0 : count.id())) {
+          names.add(name);
+        }
+      }
+    }
+    return names;
   }
 
   private Finding terminal() {
@@ -163,12 +191,15 @@ record ReportChecks(
   }
 
   private Finding tills() throws LedgerException {
+    if (site.state().restores() > 0 && !site.allowsLevel3()) {
+      return new Finding(NOT_CHECKED, "finalize the upgrade, and then open every till", false);
+    }
     List<String> silent = new RepeatedReports(site).outstanding();
     return silent.isEmpty()
         ? Finding.agrees("no till has to report its sales again")
         : new Finding(
             NOT_CHECKED,
-            "a restore may have lost the deposits and tips of these tills; open them, or revoke those that are gone: "
+            "a restore may have lost the deposits and tips of these tills; add lost products again and reload each on its own device, or revoke it: "
                 + String.join("; ", silent),
             true);
   }
@@ -213,7 +244,7 @@ record ReportChecks(
               .formatted(each));
     }
     // The provider reclaims the refunds that follow its last deposit.
-    long excessUnits = -balances.of(Channel.TERMINAL.account()) - terminalRefundUnits;
+    long excessUnits = -balances.of(Channel.TERMINAL.account()) - flow.terminalRefundUnits();
     if (excessUnits > 0) {
       found.add(
           "the card terminal's provider has paid %s more than the terminal took; check the bank deposits, or write it off"

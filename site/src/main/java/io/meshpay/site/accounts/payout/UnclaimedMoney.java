@@ -39,7 +39,19 @@ import java.util.Objects;
  *   <li>Each posting follows from an entry of the action log, which outlives a restore.
  * </ul>
  */
-public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew) {
+public final class UnclaimedMoney {
+  private final Custody site;
+  private final SalesSubsystem sales;
+  private final CrewCards crew;
+
+  /** What the last booking found on cards that only its slow search visits. */
+  private volatile long searchedStrandedUnits;
+
+  public UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew) {
+    this.site = site;
+    this.sales = sales;
+    this.crew = crew;
+  }
 
   /** Serves the operations, after it has posted what a restored ledger has forgotten. */
   public void register(SiteOperations operations) throws LedgerException {
@@ -57,7 +69,9 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
     long units = money.visitorsUnits();
     try {
       requireBookable(money);
-      units = unclaimedUnits(money, crew.readMoney());
+      CrewMoney known = crew.readKnownMoney();
+      requireEmpty(known);
+      units -= Math.max(known.strandedUnits(), searchedStrandedUnits);
     } catch (SiteRefusal refusal) {
       obstacle = refusal.code();
     }
@@ -93,20 +107,21 @@ public record UnclaimedMoney(Custody site, SalesSubsystem sales, CrewCards crew)
     CrewMoney crewMoney = crew.readMoney();
     MoneySummary money = sales.countMoney();
     requireBookable(money);
-    if (units != unclaimedUnits(money, crewMoney)) {
+    requireEmpty(crewMoney);
+    searchedStrandedUnits = crewMoney.strandedUnits();
+    // The organiser's own money is no income, even if it cannot be taken back.
+    if (units != money.visitorsUnits() - crewMoney.strandedUnits()) {
       throw new SiteRefusal(
           "AMOUNT_CHANGED", "wallets and cards now hold another amount; look at it again");
     }
   }
 
-  /** The organiser's own money is no income, even if it cannot be taken back. */
-  private static long unclaimedUnits(MoneySummary money, CrewMoney crewMoney) throws SiteRefusal {
+  private static void requireEmpty(CrewMoney crewMoney) throws SiteRefusal {
     if (crewMoney.isAnyEmptiable()) {
       throw new SiteRefusal(
           "CREW_NOT_EMPTY",
           "crew cards still hold money of your own; take that back first, from the spares too");
     }
-    return money.visitorsUnits() - crewMoney.strandedUnits();
   }
 
   private void requireBookable(MoneySummary money) throws SiteRefusal, LedgerException {

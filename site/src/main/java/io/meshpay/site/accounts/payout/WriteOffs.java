@@ -51,9 +51,7 @@ record WriteOffs(Custody site) {
       SafeCount count = SafeCount.latest(site);
       return count != null && count.isCurrent() ? count.missingUnits() : 0;
     }
-    long units =
-        journal().movements(account(holding), site.token().symbol()).values().stream()
-            .reduce(0L, Long::sum);
+    long units = journal().balance(account(holding), site.token().symbol());
     return holding == Holding.OVERPAID ? Math.max(0, units) : units;
   }
 
@@ -63,8 +61,7 @@ record WriteOffs(Custody site) {
     boolean isSurplus = Objects.equals(request.surplus(), true);
     if (site.actions().find(key) == null
         && request.units() > openUnits(request.holding()) * (isSurplus ? -1 : 1)) {
-      throw new SiteRefusal(
-          "AMOUNT_CHANGED", "less than this is open on that holding; look at it again");
+      throw new SiteRefusal("AMOUNT_CHANGED", "less than this amount is open; look at it again");
     }
     site.actions()
         .record(

@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.site.accounts.action.ActionLog;
 import io.meshpay.site.accounts.action.SiteState.Till;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
@@ -31,9 +32,15 @@ public record RepeatedReports(Custody site) {
         site.state().restores() > 0 && site.allowsLevel3()
             ? site.actions().table().last("", RESTORE)
             : null;
-    return restore == null || site.actions().find(key(restore.key(), till)) != null
-        ? null
-        : restore.key();
+    if (restore == null || site.actions().find(key(restore.key(), till)) != null) {
+      return null;
+    }
+    SiteAction change = site.actions().table().changeBefore(till.stall().id(), restore);
+    CustodialStall before = change == null ? null : ActionLog.stallAfter(change);
+    boolean isOlder =
+        before != null
+            && before.terminals().stream().anyMatch(each -> each.id().equals(till.terminal().id()));
+    return isOlder ? restore.key() : null;
   }
 
   Request.Done record(String login, TillRequest.Reported request)

@@ -106,6 +106,18 @@ final class ReportChecksTest extends SiteFixture {
         IllegalArgumentException.class, () -> new WriteOff(key(), Holding.SAFE, 1, null, " "));
   }
 
+  @Test
+  void aDepositOfAnOpenShiftsTakingsIsNoSurplus() throws Exception {
+    String shift = Posting.terminal("anna", 1);
+    ledger()
+        .journal()
+        .post(
+            new Posting(
+                Posting.Kind.HAND_IN, null, shift, Channel.OTHER.account(), "USD", 3_00, 0));
+    deposit(BankSource.TERMINAL, 3_00);
+    assertEquals(List.of(), writeOffs().open());
+  }
+
   private void overpay(long units) throws Exception {
     String bank = Channel.BANK.account();
     ledger()
