@@ -347,9 +347,10 @@ step_cold_start() {
   local name
   as alice helm uninstall meshpay --wait
   as carol helm uninstall meshpay --wait
+  # Helm does not wait for the pods, and a StatefulSet backs off for minutes from a name that is still taken.
+  for name in alice carol; do as $name kubectl wait --for delete pods --selector app.kubernetes.io/part-of=meshpay --field-selector status.phase=Running --timeout 3m; done
   for name in bob dave; do as $name kubectl scale statefulset meshpay-authority --replicas 1; done
   as carol helm install meshpay "$CHART" --values values.yaml
-
   as alice helm install meshpay "$CHART" --values values.yaml
   settle
   meshpay wallet pay --wallet payer.wallet --committee committee.json --to "$(<payee.address)" --amount 1 --timeout 60
