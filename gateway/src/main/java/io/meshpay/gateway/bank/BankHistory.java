@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,14 +25,24 @@ import org.jspecify.annotations.Nullable;
  * which lines are in the files of the current import.
  */
 final class BankHistory {
+  /** A test for two lines, and the fields in which they then match. */
+  private record Evidence(BiPredicate<BankLine, BankLine> isSame, List<LineIndex.Field> fields) {}
+
   /** What makes two lines one payment if nothing tells them apart, the best evidence first. */
-  private static final List<BiPredicate<BankLine, BankLine>> SAME_PAYMENT =
+  private static final List<Evidence> SAME_PAYMENT =
       List.of(
-          (a, b) -> a.kind() == b.kind() && BankLineComparison.agree(a.legacyId(), b.legacyId()),
-          (a, b) -> a.kind() == b.kind() && BankLineComparison.shareReference(a, b),
-          BankLineComparison::shareReference,
-          (a, b) ->
-              a.kind() == b.kind() && !BankLineComparison.differ(a.partyName(), b.partyName()));
+          new Evidence(
+              (a, b) ->
+                  a.kind() == b.kind() && BankLineComparison.agree(a.legacyId(), b.legacyId()),
+              BankLineComparison.unlessDistinct(false, each -> List.of(each.legacyId()))),
+          new Evidence(
+              (a, b) -> a.kind() == b.kind() && BankLineComparison.shareReference(a, b),
+              BankLineComparison.SHARED_REFERENCE),
+          new Evidence(BankLineComparison::shareReference, BankLineComparison.SHARED_REFERENCE),
+          new Evidence(
+              (a, b) ->
+                  a.kind() == b.kind() && !BankLineComparison.differ(a.partyName(), b.partyName()),
+              BankLineComparison.unlessDistinct(true, each -> List.of(each.partyName()))));
 
   /** What the lines of one format have in common if they may describe one entry. */
   private record EntryKey(
@@ -65,7 +74,7 @@ final class BankHistory {
   private final List<PaymentGroup> groups;
   private final Map<String, List<ImportedBankLine>> current;
   private final Map<String, List<PaymentGroup>> series;
-  private final Map<EntryKey, List<BankLine>> entries;
+  private final Map<EntryKey, LineIndex> entries = new HashMap<>();
 
   /**
    * @param lines all lines, the current ones included, in the order in which they were first read
@@ -82,11 +91,6 @@ final class BankHistory {
             .toList();
     current = movements.stream().collect(Collectors.groupingBy(each -> each.line().key()));
     series = groups.stream().collect(Collectors.groupingBy(each -> seriesOf(each.first())));
-    entries =
-        lines.stream()
-            .collect(
-                Collectors.groupingBy(
-                    each -> new EntryKey(each, each.kind(), each.format(), each.isInBatch())));
     Set<BankLine> undecided = new HashSet<>();
     groups(Kind.TOP_UP)
         .forEach(
@@ -94,12 +98,17 @@ final class BankHistory {
     Map<String, List<BankLine>> equalInReport = new LinkedHashMap<>();
     for (BankLine each : lines) {
       accounts.add(each.account());
+      entries
+          .computeIfAbsent(
+              new EntryKey(each, each.kind(), each.format(), each.isInBatch()),
+              _ -> new LineIndex(new ArrayList<>()))
+          .add(each);
       // A report's ordinary debits may have been stored long after its other lines.
       String key = each.report() + each.day() + (each.kind() == Kind.DEBIT) + amountOf(each);
       equalInReport.computeIfAbsent(key, _ -> new ArrayList<>()).add(each);
     }
     equalInReport.values().forEach(each -> join(each, undecided));
-    repeats = new RepeatIndex(entries());
+    repeats = new RepeatIndex(entries(), this::entry);
     assignCreditKeys(lines);
     bookings.forEach(each -> Objects.requireNonNull(byLine.get(each.line())).bookings.add(each));
     hasBatches = lines.stream().anyMatch(BankLine::isInBatch);
@@ -113,25 +122,33 @@ final class BankHistory {
     BankLine first = lines.getFirst();
     List<StatementEntry> equal =
         byAmountAndDay.computeIfAbsent(amountOf(first) + first.day(), _ -> new ArrayList<>());
-    Set<StatementEntry> free =
-        equal.stream()
-            .filter(
-                each ->
-                    each.line().account().equals(first.account())
-                        && !undecided.contains(each.line()))
-            .collect(Collectors.toCollection(LinkedHashSet::new));
-    for (BiPredicate<BankLine, BankLine> isSame : SAME_PAYMENT) {
+    LineIndex earlier =
+        new LineIndex(
+            equal.stream()
+                .filter(
+                    each ->
+                        each.line().account().equals(first.account())
+                            && !undecided.contains(each.line()))
+                .flatMap(each -> each.lines.stream())
+                .toList());
+    Set<StatementEntry> taken = new HashSet<>();
+    for (Evidence evidence : equal.isEmpty() ? List.<Evidence>of() : SAME_PAYMENT) {
       for (BankLine line : lines) {
-        if (!byLine.containsKey(line.key()) && !undecided.contains(line)) {
-          free.stream()
-              .filter(each -> each.lines.stream().anyMatch(other -> isSame.test(other, line)))
-              .filter(
-                  each ->
-                      each.lines.stream()
-                          .noneMatch(other -> BankLineComparison.areDistinct(line, other)))
-              .findFirst()
-              .ifPresent(each -> byLine.put(line.key(), each));
-          free.remove(byLine.get(line.key()));
+        if (byLine.containsKey(line.key()) || undecided.contains(line)) {
+          continue;
+        }
+        BankLine same =
+            earlier.first(
+                line,
+                evidence.fields(),
+                each -> taken.contains(entry(each)),
+                each ->
+                    evidence.isSame().test(each, line)
+                        && entry(each).lines.stream()
+                            .noneMatch(other -> BankLineComparison.areDistinct(line, other)));
+        if (same != null) {
+          byLine.put(line.key(), entry(same));
+          taken.add(entry(same));
         }
       }
     }
@@ -265,10 +282,8 @@ final class BankHistory {
     return Stream.of(Format.values())
         .filter(format -> format != line.format())
         .flatMap(
-            format ->
-                entries
-                    .getOrDefault(new EntryKey(line, kind, format, isInBatch), List.of())
-                    .stream())
+            format -> Stream.ofNullable(entries.get(new EntryKey(line, kind, format, isInBatch))))
+        .flatMap(each -> each.candidates(line, BankLineComparison.UNLESS_DISTINCT))
         .filter(each -> BankLineComparison.mayShareAccount(each, line))
         .filter(each -> !BankLineComparison.areDistinct(each, line));
   }

@@ -1,9 +1,14 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.bank.LineIndex.Field;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BankLine.References;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * Decides from their references whether two bank statement lines describe the same payment.
@@ -14,7 +19,55 @@ import io.meshpay.gateway.ledger.BankLine.References;
  * format. Differences in data supplied by the payer prove it, across formats as well.
  */
 final class BankLineComparison {
+  private static final ToIntFunction<BankLine> ANY_FORMAT = _ -> 0;
+  private static final ToIntFunction<BankLine> SAME_FORMAT = each -> each.format().ordinal();
+
+  /** The fields in which lines match unless they {@link #areCertainlyDistinct}. */
+  static final List<Field> UNLESS_CERTAINLY_DISTINCT =
+      List.of(
+          optional(ANY_FORMAT, BankLine::partyAccount),
+          optional(ANY_FORMAT, BankLine::subject),
+          optional(ANY_FORMAT, BankLineComparison::endToEndId),
+          optional(ANY_FORMAT, each -> each.references().uetr()),
+          optional(SAME_FORMAT, BankLineComparison::contents));
+
+  /** The fields in which lines match unless they {@link #areDistinct}. */
+  static final List<Field> UNLESS_DISTINCT =
+      Stream.concat(
+              Stream.of(
+                  new Field(
+                      true,
+                      each -> 2 * each.format().ordinal() + (each.isInBatch() ? 1 : 0),
+                      each ->
+                          each.references().entry().isEmpty()
+                              ? List.of()
+                              : references(each).subList(0, 2)),
+                  optional(SAME_FORMAT, each -> each.references().transaction()),
+                  optional(SAME_FORMAT, each -> each.references().transactionId())),
+              UNLESS_CERTAINLY_DISTINCT.stream())
+          .toList();
+
+  /** The fields in which lines match if they also {@link #shareReference}. */
+  static final List<Field> SHARED_REFERENCE = unlessDistinct(false, BankLineComparison::references);
+
   private BankLineComparison() {}
+
+  /** Returns a field of any format, and then {@link #UNLESS_DISTINCT}. */
+  static List<Field> unlessDistinct(boolean isOptional, Function<BankLine, List<String>> values) {
+    return Stream.concat(
+            Stream.of(new Field(isOptional, ANY_FORMAT, values)), UNLESS_DISTINCT.stream())
+        .toList();
+  }
+
+  private static Field optional(ToIntFunction<BankLine> scope, Function<BankLine, String> value) {
+    return new Field(true, scope, value.andThen(List::of));
+  }
+
+  private static List<String> references(BankLine line) {
+    References all = line.references();
+    return List.of(
+        all.entry(), all.transaction(), all.endToEndId(), all.transactionId(), all.uetr());
+  }
 
   /** Whether the lines describe two payments, if the bank keeps the references of a payment. */
   static boolean areDistinct(BankLine one, BankLine other) {
@@ -35,7 +88,7 @@ final class BankLineComparison {
         || differ(one.subject(), other.subject())
         || differ(one.partyAccount(), other.partyAccount())
         || differ(endToEndId(one), endToEndId(other))
-        || (one.format() == other.format() && haveOtherContents(one, other));
+        || (one.format() == other.format() && differ(contents(one), contents(other)));
   }
 
   /** In lines that earlier versions stored, that of a payout may be the bank's own. */
@@ -60,11 +113,8 @@ final class BankLineComparison {
   }
 
   /** Without bank references, the legacy id is a hash of the payer's name and text. */
-  private static boolean haveOtherContents(BankLine one, BankLine other) {
-    return one.format() == Format.STATEMENT
-        && !hasBankReference(one)
-        && !hasBankReference(other)
-        && differ(one.legacyId(), other.legacyId());
+  private static String contents(BankLine line) {
+    return line.format() == Format.STATEMENT && !hasBankReference(line) ? line.legacyId() : "";
   }
 
   private static boolean hasBankReference(BankLine line) {

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.bank.LineIndex.Field;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
 import io.meshpay.gateway.ledger.BankLine.Kind;
@@ -8,14 +9,17 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group of bank statement lines that describe equal payments, used to deduplicate payments across
@@ -41,6 +45,9 @@ final class PaymentGroup {
   private final List<BankLine> lines;
   private final List<BankLine> payments;
   private final NavigableSet<Format> formats = new TreeSet<>();
+  private final LineIndex index;
+  private @Nullable Set<BankLine> counted;
+  private int unprovenCount = -1;
 
   /**
    * @param lines in the order in which they were first read
@@ -48,7 +55,8 @@ final class PaymentGroup {
   PaymentGroup(List<BankLine> lines) {
     this.lines = lines;
     id = idOf(lines.getFirst());
-    payments = distinct(lines, BankLineComparison::areDistinct);
+    payments = distinct(lines, BankLineComparison::areDistinct, BankLineComparison.UNLESS_DISTINCT);
+    index = new LineIndex(payments);
     lines.forEach(each -> formats.add(each.format()));
   }
 
@@ -70,7 +78,7 @@ final class PaymentGroup {
 
   /** Extends the largest report of each format greedily, and takes the first largest result. */
   private static List<BankLine> distinct(
-      List<BankLine> lines, BiPredicate<BankLine, BankLine> areDistinct) {
+      List<BankLine> lines, BiPredicate<BankLine, BankLine> areDistinct, List<Field> otherwise) {
     Map<Format, List<BankLine>> seeds = new LinkedHashMap<>();
     lines.stream()
         .collect(Collectors.groupingBy(BankLine::report, LinkedHashMap::new, Collectors.toList()))
@@ -79,10 +87,11 @@ final class PaymentGroup {
     List<BankLine> best = List.of();
     for (List<BankLine> seed : seeds.values()) {
       List<BankLine> found = new ArrayList<>(seed);
+      LineIndex index = new LineIndex(found);
       for (BankLine line : lines) {
         if (!line.report().equals(seed.getFirst().report())
-            && found.stream().allMatch(each -> areDistinct.test(each, line))) {
-          found.add(line);
+            && index.candidates(line, otherwise).allMatch(each -> areDistinct.test(each, line))) {
+          index.add(line);
         }
       }
       best = larger(best, found);
@@ -110,7 +119,15 @@ final class PaymentGroup {
 
   /** How many of the payments differ from another only in the bank's reference in another file. */
   int unprovenCount() {
-    return payments.size() - distinct(lines, BankLineComparison::areCertainlyDistinct).size();
+    if (unprovenCount < 0) {
+      List<BankLine> proven =
+          distinct(
+              lines,
+              BankLineComparison::areCertainlyDistinct,
+              BankLineComparison.UNLESS_CERTAINLY_DISTINCT);
+      unprovenCount = Math.max(0, payments.size() - proven.size());
+    }
+    return unprovenCount;
   }
 
   /** Whether only the bank's reference in another file tells a payment from an earlier one. */
@@ -141,16 +158,23 @@ final class PaymentGroup {
 
   /** Whether a line may be a further payment that the count does not include. */
   boolean isUndecided(BankLine line) {
-    if (line.format() == Format.STATEMENT || payments.contains(line)) {
+    if (line.format() == Format.STATEMENT || payments.size() == lines.size()) {
       return false;
     }
-    return payments.stream()
-        .noneMatch(
-            each ->
-                !BankLineComparison.areDistinct(each, line)
-                    && (BankLineComparison.shareReference(each, line)
-                        || (format() == Format.STATEMENT
-                            && !BankLineComparison.haveOtherBankReferences(each, line))));
+    counted = counted == null ? new HashSet<>(payments) : counted;
+    List<Field> fields =
+        format() == Format.STATEMENT
+            ? BankLineComparison.UNLESS_DISTINCT
+            : BankLineComparison.SHARED_REFERENCE;
+    return !counted.contains(line)
+        && index
+            .candidates(line, fields)
+            .noneMatch(
+                each ->
+                    !BankLineComparison.areDistinct(each, line)
+                        && (BankLineComparison.shareReference(each, line)
+                            || (format() == Format.STATEMENT
+                                && !BankLineComparison.haveOtherBankReferences(each, line))));
   }
 
   /**
@@ -170,7 +194,12 @@ final class PaymentGroup {
                 * Integer.signum(other.format().compareTo(format()));
     return Math.abs(shiftDays) <= SHIFT_DAYS_MAX
         && payments.stream()
-            .anyMatch(a -> other.payments.stream().anyMatch(b -> mayBeSame(a, b, shiftDays)));
+            .anyMatch(
+                a ->
+                    other
+                        .index
+                        .candidates(a, BankLineComparison.UNLESS_DISTINCT)
+                        .anyMatch(b -> mayBeSame(a, b, shiftDays)));
   }
 
   private static boolean mayBeSame(BankLine one, BankLine other, long shiftDays) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +42,16 @@ final class RepeatIndex {
     }
   }
 
-  private final Map<String, Map<Origin, List<StatementEntry>>> byAmount = new HashMap<>();
+  private final Map<String, Map<Origin, LineIndex>> byAmount = new HashMap<>();
+  private final Function<BankLine, StatementEntry> entryOf;
 
-  RepeatIndex(List<StatementEntry> entries) {
+  RepeatIndex(List<StatementEntry> entries, Function<BankLine, StatementEntry> entryOf) {
+    this.entryOf = entryOf;
     for (StatementEntry each : entries) {
       byAmount
           .computeIfAbsent(BankHistory.amountOf(each.line()), _ -> new LinkedHashMap<>())
-          .computeIfAbsent(Origin.of(each), _ -> new ArrayList<>())
-          .add(each);
+          .computeIfAbsent(Origin.of(each), _ -> new LineIndex(new ArrayList<>()))
+          .add(each.line());
     }
   }
 
@@ -56,7 +59,11 @@ final class RepeatIndex {
     Origin own = Origin.of(entry);
     return byAmount.getOrDefault(BankHistory.amountOf(entry.line()), Map.of()).entrySet().stream()
         .filter(each -> own.mayRepeat(each.getKey()))
-        .flatMap(each -> each.getValue().stream())
+        .flatMap(
+            each ->
+                each.getValue()
+                    .candidates(entry.line(), BankLineComparison.UNLESS_CERTAINLY_DISTINCT))
+        .map(entryOf)
         .filter(entry::mayRepeat);
   }
 }
