@@ -37,7 +37,7 @@ public record BankBalance(
     AGREES,
     DIFFERS,
     WAITING,
-    /** Some statements are missing. */
+    /** Some statements are missing, or an import is unfinished. */
     INCOMPLETE,
     /** No statement with balances has been imported. */
     UNKNOWN
@@ -77,7 +77,7 @@ public record BankBalance(
             .mapToLong(Credit::amount)
             .sum();
     Totals sum = new Totals(LocalDate.MIN, 0, 0, outsideUnits);
-    boolean hasGap = false;
+    boolean hasGap = list.unfinished() != null;
     for (List<Balances> reports :
         withoutSuperseded(list.repository.balances(token.symbol()), list.entries()).stream()
             .collect(Collectors.groupingBy(Balances::account))
@@ -250,7 +250,7 @@ public record BankBalance(
                   token.format(statements.ownUnits()));
       case WAITING -> "bank statement entries that wait for your decision: " + waiting;
       case INCOMPLETE ->
-          "the bank balance is unknown, because the imported entries do not lead from the first balance to the last; import the missing statements";
+          "the bank balance is unknown, because the imported entries do not lead from the first balance to the last, or an import is unfinished; import the missing statements";
       case UNKNOWN ->
           "the bank balance is unknown; import a camt.053 statement to check the ledger's "
               + ledger;

@@ -23,6 +23,7 @@ import io.meshpay.gateway.list.PayeeAddress;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +66,31 @@ public record BankBookings(
     }
   }
 
+  private static final Pattern TRANSFER_ID =
+      Pattern.compile("MP-([0-9]{1,18})-\\w+(?:-([0-9]{1,18}))?");
+
+  /** A transaction that acts on a list. */
+  @FunctionalInterface
+  public interface Change<T> {
+    T run(WaitingList list) throws SiteRefusal, LedgerException, IOException;
+  }
+
+  /**
+   * Derives the list and makes a change, and starts again if the list was no longer current. Call
+   * it outside of a transaction.
+   */
+  public <T> T withList(Change<T> change) throws SiteRefusal, LedgerException, IOException {
+    for (int attempts = 1; ; attempts++) {
+      WaitingList list = list();
+      list.entries().forEach(StatementEntry::id); // The transaction need not hash them.
+      try {
+        return change.run(list);
+      } catch (WaitingList.StaleException e) {
+        e.allowRetry(attempts);
+      }
+    }
+  }
+
   public WaitingList list() throws LedgerException {
     return new WaitingList(ledger, committee, iban, List.of(), new Reconciliation());
   }
@@ -71,22 +99,39 @@ public record BankBookings(
   public List<Transfer> transfers() throws LedgerException {
     List<Transfer> transfers = new ArrayList<>();
     for (Payout each : ledger.payouts().transfers().reversed()) {
-      BookedWithdrawal booked = ledger.withdrawals().find(each.withdrawalId());
-      WithdrawalRecord withdrawal = Objects.requireNonNull(booked).withdrawal();
-      String to = withdrawal.withRecipient(ledger.payouts().payee(each)).visibleRecipient();
-      transfers.add(new Transfer(each, withdrawal, to));
+      transfers.add(describe(each));
     }
     return transfers;
   }
 
+  private Transfer describe(Payout attempt) throws LedgerException {
+    BookedWithdrawal booked = ledger.withdrawals().find(attempt.withdrawalId());
+    WithdrawalRecord withdrawal = Objects.requireNonNull(booked).withdrawal();
+    String to = withdrawal.withRecipient(ledger.payouts().payee(attempt)).visibleRecipient();
+    return new Transfer(attempt, withdrawal, to);
+  }
+
+  private @Nullable Transfer find(String id) throws LedgerException {
+    Matcher parts = TRANSFER_ID.matcher(id);
+    if (parts.matches()) {
+      long attemptId = Long.parseLong(Objects.toString(parts.group(2), "0"));
+      for (Payout each : ledger.payouts().transfers(Long.parseLong(parts.group(1)), attemptId)) {
+        Transfer transfer = describe(each);
+        if (transfer.id().equals(id)) {
+          return transfer;
+        }
+      }
+    }
+    return null;
+  }
+
   private Transfer transfer(String id) throws SiteRefusal, LedgerException {
-    return transfers().stream()
-        .filter(each -> each.id().equals(id))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new SiteRefusal(
-                    "UNKNOWN_PAYOUT", "the ledger has no such transfer; choose one from its list"));
+    Transfer transfer = find(id);
+    if (transfer == null) {
+      throw new SiteRefusal(
+          "UNKNOWN_PAYOUT", "the ledger has no such transfer; choose one from its list");
+    }
+    return transfer;
   }
 
   /**
@@ -120,9 +165,9 @@ public record BankBookings(
    *
    * @param isConfirmed whether the treasurer has checked that a risky booking counts nothing twice
    */
-  public void book(Set<String> ids, Decision decision, boolean isConfirmed)
+  public void book(WaitingList list, Set<String> ids, Decision decision, boolean isConfirmed)
       throws SiteRefusal, LedgerException {
-    WaitingList list = list();
+    list.requireCurrent();
     if (!list.canBook()) {
       throw new SiteRefusal(
           "NOT_FINALIZED",
@@ -169,8 +214,10 @@ public record BankBookings(
         require(
             ledger
                     .journal()
-                    .balances(entry.line().currency())
-                    .getOrDefault(Posting.OVERPAYMENTS, 0L)
+                    .movements(Posting.OVERPAYMENTS, entry.line().currency())
+                    .values()
+                    .stream()
+                    .reduce(0L, Long::sum)
                 >= 0,
             "it is more than was overpaid");
       }
@@ -184,9 +231,9 @@ public record BankBookings(
    *
    * @param number the booking that the caller has seen; null for whichever is in force
    */
-  public void undo(String id, @Nullable Long number, String caller)
+  public void undo(WaitingList list, String id, @Nullable Long number, String caller)
       throws SiteRefusal, LedgerException {
-    WaitingList list = list();
+    list.requireCurrent();
     StatementEntry entry =
         list.entries().stream()
             .filter(each -> each.id().equals(id))
@@ -253,6 +300,7 @@ public record BankBookings(
               .twins(entry)
               .filter(StatementEntry::awaitsLostTopUp)
               .map(StatementEntry::id)
+              .distinct()
               .toList();
       require(
           lost.isEmpty(),
@@ -292,15 +340,22 @@ public record BankBookings(
         "its amount must differ from the transfer's by exactly the charge");
     // Equal amounts hide a mix-up from the balance. A transfer by hand may quote an earlier one.
     String named = PayoutEndToEndId.find(entry.any(each -> each.references().endToEndId()));
-    for (Transfer other : named.equals(transfer.id()) ? List.<Transfer>of() : transfers()) {
-      boolean isSibling = other.attempt().withdrawalId() == transfer.attempt().withdrawalId();
+    long withdrawalId = transfer.attempt().withdrawalId();
+    if (!named.equals(transfer.id())) {
+      Transfer other = find(named);
       require(
-          !other.id().equals(named) || (isSibling && transfer.attempt().number() == 0),
+          other == null
+              || (other.attempt().withdrawalId() == withdrawalId
+                  && transfer.attempt().number() == 0),
           "the bank says that it belongs to transfer " + named);
-      if (isSibling && line.isCredit() && transfer.attempt().isLive()) {
-        confirm(
-            isConfirmed || !ledger.payouts().isMarkedFailed(other.attempt()),
-            "it may be the return of " + other.id() + ", which was marked as failed");
+      for (Payout sibling : ledger.payouts().of(withdrawalId).reversed()) {
+        if (line.isCredit()
+            && transfer.attempt().isLive()
+            && ledger.payouts().isMarkedFailed(sibling)) {
+          confirm(
+              isConfirmed,
+              "it may be the return of " + describe(sibling).id() + ", which was marked as failed");
+        }
       }
     }
     String party = entry.any(BankLine::partyAccount);
@@ -320,7 +375,7 @@ public record BankBookings(
                 transfer.attempt(),
                 new BankEntry(line.isCredit(), 0, entry.id(), List.of(reference), day)),
         "another entry already shows that for this transfer");
-    return list.repository.bookings().stream()
+    return list.bookings.stream()
         .filter(each -> !each.isUndone() && each.decision().subject().equals(transfer.id()))
         .map(BankBooking::link)
         .findFirst()

@@ -43,21 +43,19 @@ final class BankEntryParser {
   private record Classification(Kind kind, String subject, String remark) {}
 
   private final Committee committee;
-  private final String report;
   private final Format format;
   private final String account;
   private int lines;
   private int debits;
 
-  BankEntryParser(Committee committee, String report, Format format, String account) {
+  BankEntryParser(Committee committee, Format format, String account) {
     this.committee = committee;
-    this.report = report;
     this.format = format;
     this.account = account;
   }
 
   /**
-   * The lines of an entry.
+   * Returns the lines of an entry, without the id of their report, which is known only at its end.
    *
    * @throws IllegalArgumentException if the entry is malformed
    */
@@ -153,7 +151,8 @@ final class BankEntryParser {
       long units = token.parseAmount(amount.stripTrailingZeros().toPlainString());
       String address = RemittanceText.address(text);
       String violation =
-          CreditLimits.violation(committee, new Credit(report, address, token.symbol(), units, ""));
+          CreditLimits.violation(
+              committee, new Credit(Reconciliation.BATCH, address, token.symbol(), units, ""));
       return violation == null
           ? new Classification(Kind.TOP_UP, address, "")
           : new Classification(Kind.UNASSIGNED, "", violation);
@@ -185,7 +184,7 @@ final class BankEntryParser {
     String text = text(entry, details, true);
     BankLine line =
         new BankLine(
-            report,
+            "",
             classification.kind() == Kind.DEBIT ? --debits : ++lines,
             format,
             classification.kind(),

@@ -1,11 +1,9 @@
 package io.meshpay.gateway.bank;
 
-import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
-import io.meshpay.gateway.ledger.BankLineRepository;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.protocol.committee.Committee;
 import java.nio.charset.Charset;
 import java.util.Collection;
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * reconciled with the gateway's ledger.
  */
 public final class BankStatement {
-  private final CamtParser contents;
+  final CamtParser contents;
 
   private BankStatement(CamtParser contents) {
     this.contents = contents;
@@ -47,11 +45,24 @@ public final class BankStatement {
    * @param isDryRun whether to leave the ledger unchanged
    */
   public Reconciliation reconcile(PrimaryLedger ledger, boolean isDryRun) throws LedgerException {
-    // One transaction, so that no bank order or booking is made from a part of the files.
-    TransactionRunner transactions = ledger.transactions();
-    return isDryRun
-        ? transactions.preview(() -> match(ledger))
-        : transactions.atomically(() -> match(ledger));
+    return new StatementImporter(this, ledger, isDryRun, null).run();
+  }
+
+  /** Records that an import is complete. */
+  @FunctionalInterface
+  public interface Completion {
+    /**
+     * Runs in the import's last transaction.
+     *
+     * @param credited the credits that the import has added
+     * @param hasChanges whether it has stored or booked anything
+     */
+    void run(List<Credit> credited, boolean hasChanges) throws LedgerException;
+  }
+
+  /** Like {@link #reconcile}, and books the credits too. */
+  public Reconciliation book(PrimaryLedger ledger, Completion completion) throws LedgerException {
+    return new StatementImporter(this, ledger, false, completion).run();
   }
 
   /** Returns the bank accounts that the files are about. */
@@ -59,10 +70,8 @@ public final class BankStatement {
     return contents.accounts;
   }
 
-  private Reconciliation match(PrimaryLedger ledger) throws LedgerException {
-    List<BankLine> lines = contents.movements.stream().map(ImportedBankLine::line).toList();
-    new BankLineRepository(ledger).add(lines, contents.balances);
-    Reconciliation result = new Reconciliation();
+  /** Works out what the files mean for the ledger as it is now, and changes nothing. */
+  WaitingList match(PrimaryLedger ledger, Reconciliation result) throws LedgerException {
     contents.problems.forEach(result::problem);
     if (contents.pending > 0) {
       result.note("Entries that the bank has not booked yet: %,d.".formatted(contents.pending));
@@ -87,7 +96,7 @@ public final class BankStatement {
             each ->
                 result.advise(
                     "Warning: " + each + " is not the account that your bank orders debit."));
-    return result;
+    return list;
   }
 
   /** As in all releases, only entries that concern a top-up or a known payout fail the command. */

@@ -84,7 +84,7 @@ final class CamtParser {
           } else if (name.equals("GrpHdr")) {
             messageId = XmlElement.read(in).text("MsgId");
           } else if (isCamt && format != null) {
-            readReport(format, messageId, XmlElement.read(in));
+            new Report(format).read(messageId, in);
           }
         }
       }
@@ -97,54 +97,87 @@ final class CamtParser {
     }
   }
 
-  private void readReport(Format format, String messageId, XmlElement report) {
-    // Banks reuse the ids of messages and reports, so the contents are part of the identity.
-    StringBuilder contents = new StringBuilder(messageId);
-    report.appendContents(contents);
-    String id = ShortHash.of(contents.toString(), HASH_DIGITS);
-    String account =
-        SavedText.withoutGaps(
-            report.text("Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id"));
-    accounts.add(account.toUpperCase(Locale.ROOT));
-    int firstMovement = movements.size();
-    int problemsBefore = problems.size();
-    BankEntryParser reader = new BankEntryParser(committee, id, format, account);
-    for (XmlElement entry : report.all("Ntry")) {
-      String location = "entry " + ++entries;
-      // Up to version 6 the status element is the code itself; from version 7 it contains a code
-      // element.
-      String status = entry.text("Sts/Cd", "Sts/Prtry", "Sts");
-      try {
-        switch (status) {
-          case "BOOK" -> {
-            for (ImportedBankLine each : reader.read(entry, location)) {
-              movements.add(each);
-              payments += each.line().kind() == BankLine.Kind.DEBIT ? 0 : 1;
-            }
-          }
-          case "PDNG", "INFO", "FUTR" -> pending++;
-          default ->
-              throw new IllegalArgumentException(
-                  "its status \"%s\" is unknown; ask the bank for a camt.053".formatted(status));
-        }
-      } catch (IllegalArgumentException e) {
-        problems.add(location + ": " + e.getMessage());
-      }
-      if (payments + problems.size() > CreditList.LINES_MAX) {
-        throw new IllegalArgumentException(
-            "it has more than " + CreditList.LINES_MAX + " payments");
-      }
+  /** Converts each entry as it is read, because the tree of a long report would fill the heap. */
+  private final class Report {
+    private final Format format;
+    private final StringBuilder contents = new StringBuilder();
+    private @Nullable BankEntryParser reader;
+    private boolean hasEntries;
+
+    Report(Format format) {
+      this.format = format;
     }
-    List<BankLine> lines =
-        movements.subList(firstMovement, movements.size()).stream()
-            .map(ImportedBankLine::line)
-            .toList();
-    readBalances(
-        id,
-        account.toUpperCase(Locale.ROOT),
-        format,
-        report,
-        problems.size() == problemsBefore ? lines : null);
+
+    void read(String messageId, XMLStreamReader in) throws XMLStreamException {
+      int problemsBefore = problems.size();
+      int firstMovement = movements.size();
+      XmlElement report = XmlElement.read(in, this::keeps);
+      // Banks reuse the ids of messages and reports, so the contents are part of the identity.
+      StringBuilder head = new StringBuilder(messageId);
+      new XmlElement(report.name(), report.text(), report.currency(), List.of())
+          .appendContents(head);
+      String id = ShortHash.of(contents.insert(0, head).toString(), HASH_DIGITS);
+      String account = account(report.all("Acct"));
+      accounts.add(account.toUpperCase(Locale.ROOT));
+      BankEntryParser rest = new BankEntryParser(committee, format, account);
+      report.all("Ntry").forEach(each -> readEntry(rest, each));
+      List<ImportedBankLine> own = movements.subList(firstMovement, movements.size());
+      own.replaceAll(each -> each.in(id));
+      List<BankLine> lines = own.stream().map(ImportedBankLine::line).toList();
+      readBalances(
+          id,
+          account.toUpperCase(Locale.ROOT),
+          format,
+          report,
+          problems.size() == problemsBefore ? lines : null);
+    }
+
+    /** Keeps the entries only if the account does not precede them, as the schema demands. */
+    private boolean keeps(XmlElement child) {
+      child.appendContents(contents);
+      if (!hasEntries && reader == null && child.name().equals("Acct")) {
+        reader = new BankEntryParser(committee, format, account(List.of(child)));
+      }
+      hasEntries |= child.name().equals("Ntry");
+      if (reader != null && child.name().equals("Ntry")) {
+        readEntry(reader, child);
+        return false;
+      }
+      return true;
+    }
+  }
+
+  private static String account(List<XmlElement> accounts) {
+    return accounts.isEmpty()
+        ? ""
+        : SavedText.withoutGaps(
+            accounts.getFirst().text("Id/IBAN", "Id/Othr/Id", "Id/BBAN", "Id/PrtryAcct/Id"));
+  }
+
+  private void readEntry(BankEntryParser reader, XmlElement entry) {
+    String location = "entry " + ++entries;
+    // Up to version 6 the status element is the code itself; from version 7 it contains a code
+    // element.
+    String status = entry.text("Sts/Cd", "Sts/Prtry", "Sts");
+    try {
+      switch (status) {
+        case "BOOK" -> {
+          for (ImportedBankLine each : reader.read(entry, location)) {
+            movements.add(each);
+            payments += each.line().kind() == BankLine.Kind.DEBIT ? 0 : 1;
+          }
+        }
+        case "PDNG", "INFO", "FUTR" -> pending++;
+        default ->
+            throw new IllegalArgumentException(
+                "its status \"%s\" is unknown; ask the bank for a camt.053".formatted(status));
+      }
+    } catch (IllegalArgumentException e) {
+      problems.add(location + ": " + e.getMessage());
+    }
+    if (payments + problems.size() > CreditList.LINES_MAX) {
+      throw new IllegalArgumentException("it has more than " + CreditList.LINES_MAX + " payments");
+    }
   }
 
   /**

@@ -46,6 +46,9 @@ final class CreditIndex {
   private final Committee committee;
   private final Set<String> keys = new HashSet<>();
 
+  /** The manual keys that have been looked up. */
+  private final Set<String> consulted = new HashSet<>();
+
   private final Set<CreditBooking> claimed = new HashSet<>();
   private final Map<String, List<CreditBooking>> byKey = new HashMap<>();
   private final Map<String, List<CreditBooking>> legacyByAddress = new HashMap<>();
@@ -103,8 +106,20 @@ final class CreditIndex {
   }
 
   private boolean hasKey(String key) {
-    claimed.addAll(byKey.getOrDefault(key, List.of()));
+    claimed.addAll(lookUp(key));
     return keys.contains(key);
+  }
+
+  private List<CreditBooking> lookUp(String key) {
+    if (key.startsWith(MANUAL)) {
+      consulted.add(key);
+    }
+    return byKey.getOrDefault(key, List.of());
+  }
+
+  /** Whether a new credit could have changed an answer. The desk's steady top-ups cannot. */
+  boolean dependsOn(String key) {
+    return key.startsWith(BANK) || consulted.contains(key);
   }
 
   /** Returns the manual credits, and those of earlier versions, that belong to bank payments. */
@@ -129,7 +144,7 @@ final class CreditIndex {
     }
     candidates.add(MANUAL + line.reference());
     for (String key : candidates) {
-      for (CreditBooking each : byKey.getOrDefault(key, List.of())) {
+      for (CreditBooking each : lookUp(key)) {
         if (fits(each, line) && !isBefore(each, line, 1) && claimed.add(each)) {
           return true;
         }
@@ -160,6 +175,10 @@ final class CreditIndex {
 
   boolean hasRecovered() {
     return !recoveredOrders.isEmpty();
+  }
+
+  boolean hasRecovered(String address) {
+    return recoveredByAddress.containsKey(address);
   }
 
   /** Whether the mesh has paid this key, and a restore has lost its request. */

@@ -9,6 +9,10 @@ import io.meshpay.gateway.ledger.BankLine;
  * @param remark why the line cannot be credited; may be empty
  */
 record ImportedBankLine(String location, BankLine line, String remark) {
+  ImportedBankLine in(String report) {
+    return new ImportedBankLine(location, line.with(report, line.ordinal(), line.amount()), remark);
+  }
+
   /** Describes the payment so that the treasurer can find it in the bank's records. */
   String describe() {
     return location + ": " + describe(line);

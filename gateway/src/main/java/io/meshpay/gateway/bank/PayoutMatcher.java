@@ -2,6 +2,7 @@ package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankEntry;
+import io.meshpay.gateway.ledger.BankEntryResult;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Matches the payouts and returned payouts in imported bank statements to their withdrawals, and
- * records them in the ledger.
+ * records them in the ledger. Matching only reads.
  */
 final class PayoutMatcher {
   private static final int PAGE_ROWS = 1_000;
@@ -39,8 +40,10 @@ final class PayoutMatcher {
   private final Map<String, String> debtors;
   private final Reconciliation result;
 
-  /** The description of the last debit of each withdrawal that the files concern. */
-  private final Map<Long, String> debits = new LinkedHashMap<>();
+  private record Match(BookedWithdrawal withdrawal, BankLine line, BankEntry entry) {}
+
+  /** The certain entries of each withdrawal that the current files concern, oldest first. */
+  private final Map<Long, List<Match>> matches = new LinkedHashMap<>();
 
   /**
    * @param debtors the account that each bank order debits
@@ -58,7 +61,7 @@ final class PayoutMatcher {
     this.result = result;
   }
 
-  /** Books what is certain about the withdrawals in the current files, and lets the rest wait. */
+  /** Finds what is certain about the withdrawals in the current files, and lets the rest wait. */
   void match() throws LedgerException {
     // A withdrawal's earlier lines are included, because a new file can settle a doubt about them.
     Set<String> hashes =
@@ -87,7 +90,9 @@ final class PayoutMatcher {
                 ? WaitReason.UNKNOWN_PAYOUT
                 : isBooked.test(entry) ? null : doubt(found.getFirst(), group, line);
         if (doubt == null && hashes.contains(line.subject())) {
-          book(found.getFirst(), line, entry);
+          matches
+              .computeIfAbsent(found.getFirst().id(), _ -> new ArrayList<>())
+              .add(new Match(found.getFirst(), line, entry));
         } else if (!isBooked.test(entry)) {
           history.entry(line).waitFor(doubt == null ? WaitReason.INTERRUPTED : doubt, "");
           if (doubt == WaitReason.UNDONE || doubt == WaitReason.OTHER_AMOUNT) {
@@ -96,9 +101,30 @@ final class PayoutMatcher {
         }
       }
     }
-    for (Map.Entry<Long, String> each : debits.entrySet()) {
-      reportOverpayment(each.getKey(), each.getValue());
+  }
+
+  /** Returns the ids of the withdrawals that have entries to {@link #book}. */
+  Set<Long> matched() {
+    return matches.keySet();
+  }
+
+  /**
+   * Books all matched entries of a withdrawal. Call it in a transaction, so that no bank order
+   * follows from a return without the debit after it.
+   *
+   * @return whether any was new
+   */
+  boolean book(long withdrawalId, Reconciliation booked) throws LedgerException {
+    boolean hasNew = false;
+    String lastDebit = null;
+    for (Match each : matches.getOrDefault(withdrawalId, List.of())) {
+      hasNew |= book(each.withdrawal(), each.line(), each.entry(), booked);
+      lastDebit = each.line().isCredit() ? lastDebit : history.describe(each.line());
     }
+    if (lastDebit != null) {
+      reportOverpayment(withdrawalId, lastDebit, booked);
+    }
+    return hasNew;
   }
 
   private Map<String, List<BookedWithdrawal>> byHash() throws LedgerException {
@@ -181,30 +207,30 @@ final class PayoutMatcher {
         : ordered.contains(account) || !BankLineComparison.isIban(account);
   }
 
-  private void book(BookedWithdrawal withdrawal, BankLine line, BankEntry entry)
+  private boolean book(
+      BookedWithdrawal withdrawal, BankLine line, BankEntry entry, Reconciliation booked)
       throws LedgerException {
     String description = history.describe(line);
-    switch (ledger.payouts().book(withdrawal.id(), entry)) {
-      case PAID -> result.markPaid(withdrawal);
-      case OWED_AGAIN -> reportReturn(withdrawal, description);
+    BankEntryResult outcome = ledger.payouts().book(withdrawal.id(), entry);
+    switch (outcome) {
+      case PAID -> booked.markPaid(withdrawal);
+      case OWED_AGAIN -> reportReturn(withdrawal, description, booked);
       case ASSUMED ->
-          result.problem(
+          booked.problem(
               "%s: the bank has paid withdrawal %d, which was already marked as paid %s; if that was another payment, it was paid twice, so recall one"
                   .formatted(description, withdrawal.id(), describe(withdrawal.reference())));
       case NOT_OWED ->
-          result.problem(
+          booked.problem(
               "%s: the bank has paid withdrawal %d, which is %s; recall the payment if it is not owed"
                   .formatted(description, withdrawal.id(), withdrawal.state().text()));
       case RECORDED -> {
         if (line.isCredit()) {
-          noteManualPayout(withdrawal, description);
+          noteManualPayout(withdrawal, description, booked);
         }
       }
       case KNOWN -> {}
     }
-    if (!line.isCredit()) {
-      debits.put(withdrawal.id(), description);
-    }
+    return outcome != BankEntryResult.KNOWN;
   }
 
   /** A line that an earlier version stored may lack the EndToEndId that a later copy of it has. */
@@ -234,37 +260,39 @@ final class PayoutMatcher {
         group.lines().stream().filter(each -> !BankLineComparison.areDistinct(each, line)));
   }
 
-  private void reportReturn(BookedWithdrawal withdrawal, String description)
+  private void reportReturn(BookedWithdrawal withdrawal, String description, Reconciliation booked)
       throws LedgerException {
-    result.markReturned(withdrawal);
+    booked.markReturned(withdrawal);
     if (Objects.requireNonNull(ledger.withdrawals().find(withdrawal.id())).state()
         == BookedWithdrawal.State.HELD) {
-      result.note(
+      booked.note(
           "%s: withdrawal %d is on hold, because another transfer may have paid it. Check the bank account, and then record it as paid or release it."
               .formatted(description, withdrawal.id()));
     }
   }
 
   /** The manual record may refer to the returned transfer, which leaves the recipient unpaid. */
-  private void noteManualPayout(BookedWithdrawal withdrawal, String description)
+  private void noteManualPayout(
+      BookedWithdrawal withdrawal, String description, Reconciliation booked)
       throws LedgerException {
     Payout live = ledger.payouts().live(withdrawal.id());
     if (live != null && live.number() == 0 && live.payer().channel() == Channel.BANK) {
-      result.note(
+      booked.note(
           "%s: withdrawal %d stays paid, because another transfer was recorded %s. If that was the returned one, mark it as failed."
               .formatted(description, withdrawal.id(), describe(live.payer().reference())));
     }
   }
 
   /** Runs last, because a return in the same files may have undone an overpayment. */
-  private void reportOverpayment(long id, String description) throws LedgerException {
+  private void reportOverpayment(long id, String description, Reconciliation booked)
+      throws LedgerException {
     List<Payout> attempts = ledger.payouts().of(id);
     Payout live = attempts.stream().filter(Payout::isLive).findAny().orElse(null);
     if (live == null || attempts.stream().allMatch(each -> each.postedOverpayments() == 0)) {
       return;
     }
     if (live.state() == Payout.State.OPEN) {
-      result.problem(
+      booked.problem(
           "%s: the bank has paid withdrawal %d, although that transfer was replaced by one in order %s. If it has come back, import or book its return. If not, and the bank has not executed that order, cancel that transfer there and replace it here; otherwise recall one payment"
               .formatted(description, id, live.bankOrder()));
     } else if (live.postedPayouts() > 0) {
@@ -274,7 +302,7 @@ final class PayoutMatcher {
               .filter(each -> !each.isEmpty())
               .distinct()
               .toList();
-      result.problem(
+      booked.problem(
           "%s: withdrawal %d was paid twice (references: %s); if one has come back, import or book its return, and otherwise ask the bank to recall one payment"
               .formatted(description, id, String.join(", ", references)));
     }

@@ -106,6 +106,14 @@ public final class Reconciliation {
     return List.copyOf(notes);
   }
 
+  /** Adds what has been booked. */
+  void addAll(Reconciliation booked) {
+    problems.addAll(booked.problems);
+    notes.addAll(booked.notes);
+    paid.putAll(booked.paid);
+    returned.putAll(booked.returned);
+  }
+
   void advise(String text) {
     advice.add(text);
   }

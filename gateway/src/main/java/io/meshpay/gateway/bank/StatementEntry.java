@@ -43,10 +43,13 @@ public final class StatementEntry {
   /** Explains the reason on the command line; may be empty. */
   String remark = "";
 
+  private @Nullable String id;
+
   StatementEntry() {}
 
   public String id() {
-    return ShortHash.of(line().key(), ID_DIGITS);
+    id = id == null ? ShortHash.of(line().key(), ID_DIGITS) : id;
+    return id;
   }
 
   /** Returns the line that was read first. */

@@ -9,8 +9,12 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.list.CreditLine;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * earlier ambiguity.
  */
 final class TopUpMatcher {
+  private static final int PAGE_CREDITS = 200;
   private static final String RECOVERED =
       "a restore recovered an equal credit; re-import all bank files received since the backup";
 
@@ -94,11 +99,28 @@ final class TopUpMatcher {
   private void findRecovered(List<PaymentGroup> groups, PrimaryLedger ledger)
       throws LedgerException {
     List<UncreditedPayment> all = groups.stream().flatMap(each -> open(each).stream()).toList();
-    List<CreditBooking> bookings =
-        ledger.preview(all.stream().map(each -> index.credit(each.id(), each.line())).toList());
-    for (int i = 0; i < all.size(); i++) {
-      UncreditedPayment each = all.get(i);
-      if (!bookings.get(i).isNew()) {
+    List<Credit> credits = all.stream().map(each -> index.credit(each.id(), each.line())).toList();
+    // A recovered credit matches once in a preview, so the payments of its address share a page.
+    Map<Object, List<Credit>> pages =
+        IntStream.range(0, credits.size())
+            .boxed()
+            .collect(
+                Collectors.groupingBy(
+                    i ->
+                        index.hasRecovered(credits.get(i).account())
+                            ? credits.get(i).account()
+                            : (Object) (i / PAGE_CREDITS),
+                    Collectors.mapping(credits::get, Collectors.toList())));
+    Set<String> paid = new HashSet<>();
+    for (List<Credit> page : pages.values()) {
+      for (CreditBooking each : ledger.preview(page)) {
+        if (!each.isNew()) {
+          paid.add(each.credit().requestId());
+        }
+      }
+    }
+    for (UncreditedPayment each : all) {
+      if (paid.contains(CreditIndex.BANK + each.id())) {
         open(each.group()).remove(each);
         recovered.merge(each.group(), 1, Integer::sum);
         identified.merge(payee(each.line()), 1, Integer::sum);
@@ -154,6 +176,7 @@ final class TopUpMatcher {
       settleReversal(group, each, due-- > 0 ? undecided.removeLast() : null);
     }
     String groupDoubt = due <= 0 ? null : doubt(group);
+    boolean isForwarded = due > 0 && history.isForwarded(group);
     int fresh = 0;
     for (int i = 0; i < due; i++) {
       UncreditedPayment each = uncredited.get(i);
@@ -164,7 +187,7 @@ final class TopUpMatcher {
         entry.waitFor(WaitReason.POSSIBLY_REVERSED, "");
       } else if (doubt != null) {
         entry.waitFor(WaitReason.POSSIBLE_REPEAT, doubt);
-      } else if (history.isOwnTransfer(each.line()) || history.isForwarded(group)) {
+      } else if (history.isOwnTransfer(each.line()) || isForwarded) {
         entry.waitFor(WaitReason.OWN_TRANSFER, "");
       } else {
         entry.waitFor(WaitReason.INTERRUPTED, ""); // Until the caller has booked the credit.

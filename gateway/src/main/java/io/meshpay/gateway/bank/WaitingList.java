@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The state of every entry of all imported statements: matched for certain, booked by a person, or
  * waiting. It is derived from the stored lines and bookings each time, so that a later file can
  * settle a doubt.
+ *
+ * <p>That takes seconds for a long history, so it is done outside of any transaction. A transaction
+ * that acts on the list begins with {@link #requireCurrent}.
  */
 public final class WaitingList {
   /**
@@ -34,6 +38,30 @@ public final class WaitingList {
    */
   private static final int DEPOSIT_DAYS_MAX = 14;
 
+  /** How often work starts again because somebody else has changed the entries. */
+  private static final int ATTEMPTS_MAX = 5;
+
+  /** Rolls back a transaction without giving its request an outcome. */
+  static final class StaleException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** Returns if the work may start again with a new list. */
+    void allowRetry(int attempts) throws LedgerException {
+      if (attempts >= ATTEMPTS_MAX) {
+        throw new LedgerException(
+            "another import or booking keeps changing the bank entries; repeat this when it has finished",
+            this);
+      }
+    }
+  }
+
+  /** The lines being imported that the ledger lacks. */
+  final List<BankLine> unstored = new ArrayList<>();
+
+  final List<BankBooking> bookings;
+  final PayoutMatcher payouts;
+  BankLineRepository.Stamp stamp;
+  private final BankLineRepository.@Nullable UnfinishedImport unfinished;
   final BankLineRepository repository;
   final BankHistory history;
   final CreditIndex credits;
@@ -43,7 +71,7 @@ public final class WaitingList {
 
   /**
    * @param iban the organiser's account; empty if only the bank orders name it
-   * @param current the lines being imported, whose payouts it books. Without any, it only reads
+   * @param current the lines being imported, stored or not
    */
   WaitingList(
       PrimaryLedger ledger,
@@ -53,15 +81,22 @@ public final class WaitingList {
       Reconciliation result)
       throws LedgerException {
     repository = new BankLineRepository(ledger);
-    // Outside of a transaction, this order finds the line of every booking.
-    List<BankBooking> bookings = repository.bookings();
+    stamp = repository.stamp();
+    unfinished = repository.unfinished();
+    // This order finds the line of every booking.
+    bookings = repository.bookings();
     Map<String, BankLine> known = new LinkedHashMap<>();
     repository.all().forEach(each -> known.put(each.key(), each));
     // The file says more than an earlier version has stored, but a line's kind is part of its keys.
     for (ImportedBankLine each : current) {
-      known.computeIfPresent(
-          each.line().key(),
-          (_, stored) -> stored.kind() == each.line().kind() ? each.line() : stored);
+      BankLine line = each.line();
+      BankLine stored = known.get(line.key());
+      if (stored == null ? canBook() || line.kind() != Kind.DEBIT : stored.kind() == line.kind()) {
+        known.put(line.key(), line);
+        if (stored == null) {
+          unstored.add(line);
+        }
+      }
     }
     history = new BankHistory(known.values(), current, bookings);
     entries = history.entries();
@@ -75,13 +110,26 @@ public final class WaitingList {
     ReversalMatcher reversals = new ReversalMatcher(history);
     new TopUpMatcher(history, reversals, credits, result).match(ledger);
     matchManualCredits(result);
-    new PayoutMatcher(ledger, committee, history, debtors, result).match();
+    payouts = new PayoutMatcher(ledger, committee, history, debtors, result);
+    payouts.match();
     history.groups(Kind.UNASSIGNED).forEach(each -> matchReversals(each, reversals));
     entries.forEach(this::explain);
     for (Token each : committee.tokens()) {
       linkDeposits(each);
     }
     waiting().forEach(this::addRisk);
+  }
+
+  /** Throws a {@link StaleException} if the ledger would now give another list. */
+  void requireCurrent() throws LedgerException {
+    if (!repository.isCurrent(stamp, credits::dependsOn)) {
+      throw new StaleException();
+    }
+  }
+
+  /** Returns the import whose entries are not in the list yet, or null. */
+  public BankLineRepository.@Nullable UnfinishedImport unfinished() {
+    return unfinished;
   }
 
   public List<StatementEntry> entries() {
@@ -223,16 +271,22 @@ public final class WaitingList {
         open.add(each);
       }
     }
+    Map<Long, List<StatementEntry>> byUnits =
+        entries.stream()
+            .filter(each -> !open.isEmpty() && each.units(token) != null)
+            .collect(Collectors.groupingBy(each -> Objects.requireNonNull(each.units(token))));
+    Set<String> providers =
+        entries.stream()
+            .filter(each -> each.isBookedAs(Choice.TERMINAL_DEPOSIT))
+            .map(each -> each.any(BankLine::partyAccount))
+            .collect(Collectors.toSet());
     for (Posting deposit : List.copyOf(open)) {
+      List<StatementEntry> candidates = byUnits.getOrDefault(deposit.units(), List.of());
       List<StatementEntry> fitting =
-          waiting().stream().filter(each -> fits(each, deposit, token)).toList();
+          candidates.stream().filter(each -> fits(each, deposit, providers)).toList();
       long equal = open.stream().filter(each -> each.units() == deposit.units()).count();
       // An entry that is booked as recorded may be this deposit.
-      long taken =
-          entries.stream()
-              .filter(each -> each.isBookedAs(Choice.RECORDED))
-              .filter(each -> Objects.equals(each.units(token), deposit.units()))
-              .count();
+      long taken = candidates.stream().filter(each -> each.isBookedAs(Choice.RECORDED)).count();
       if (!fitting.isEmpty() && fitting.size() + taken <= equal) {
         fitting.getFirst().isMatched = open.remove(deposit);
       }
@@ -252,25 +306,19 @@ public final class WaitingList {
    * A visitor may transfer the same amount. But cash comes from no account, and card takings from
    * the one that the treasurer has booked them from before.
    */
-  private boolean fits(StatementEntry entry, Posting deposit, Token token) {
+  private boolean fits(StatementEntry entry, Posting deposit, Set<String> providers) {
     BankLine line = entry.line();
     String party = entry.any(BankLine::partyAccount);
     long recordedDay = TimeUnit.MILLISECONDS.toDays(deposit.atMillis());
-    return (entry.reason == WaitReason.UNKNOWN_CREDIT || entry.reason == WaitReason.UNKNOWN_DEBIT)
-        && Objects.equals(entry.units(token), deposit.units())
+    return (entry.reason() == WaitReason.UNKNOWN_CREDIT
+            || entry.reason() == WaitReason.UNKNOWN_DEBIT)
         && !entry.wasBooked()
         && !isOtherAccount(line.account())
         && !history.isOwnTransfer(line)
         && (party.isEmpty()
             ? deposit.channel() == Channel.SAFE
-            : deposit.channel() == Channel.TERMINAL && isProvider(party))
+            : deposit.channel() == Channel.TERMINAL && providers.contains(party))
         && (line.day() == null
             || Math.abs(line.day().toEpochDay() - recordedDay) <= DEPOSIT_DAYS_MAX);
-  }
-
-  private boolean isProvider(String account) {
-    return entries.stream()
-        .filter(each -> each.isBookedAs(Choice.TERMINAL_DEPOSIT))
-        .anyMatch(each -> each.any(BankLine::partyAccount).equals(account));
   }
 }

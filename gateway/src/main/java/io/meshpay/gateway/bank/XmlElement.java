@@ -4,6 +4,7 @@ import io.meshpay.gateway.document.SafeXml;
 import io.meshpay.protocol.text.SavedText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -22,10 +23,17 @@ record XmlElement(String name, String text, String currency, List<XmlElement> ch
 
   /** Reads the element whose start tag the reader is positioned at, up to its end tag. */
   static XmlElement read(XMLStreamReader in) throws XMLStreamException {
-    return read(in, 0);
+    return read(in, 0, _ -> true);
   }
 
-  private static XmlElement read(XMLStreamReader in, int depth) throws XMLStreamException {
+  /** Like {@link #read(XMLStreamReader)}, but shows each child to a test that may drop it. */
+  static XmlElement read(XMLStreamReader in, Predicate<XmlElement> keeps)
+      throws XMLStreamException {
+    return read(in, 0, keeps);
+  }
+
+  private static XmlElement read(XMLStreamReader in, int depth, Predicate<XmlElement> keeps)
+      throws XMLStreamException {
     if (depth > DEPTH_MAX) {
       throw new IllegalArgumentException("its elements are nested too deeply");
     }
@@ -37,7 +45,10 @@ record XmlElement(String name, String text, String currency, List<XmlElement> ch
         event != XMLStreamReader.END_ELEMENT;
         event = SafeXml.next(in)) {
       if (event == XMLStreamReader.START_ELEMENT) {
-        children.add(read(in, depth + 1));
+        XmlElement child = read(in, depth + 1, _ -> true);
+        if (keeps.test(child)) {
+          children.add(child);
+        }
       } else if (event == XMLStreamReader.CHARACTERS || event == XMLStreamReader.CDATA) {
         text.append(in.getText());
       }
@@ -54,11 +65,23 @@ record XmlElement(String name, String text, String currency, List<XmlElement> ch
 
   /** Returns all descendants that match a path such as {@code NtryDtls/TxDtls}. */
   List<XmlElement> all(String path) {
-    Stream<XmlElement> found = Stream.of(this);
-    for (String step : path.split("/")) {
-      found = found.flatMap(each -> each.children.stream()).filter(each -> each.name.equals(step));
+    List<XmlElement> found = new ArrayList<>();
+    collect(path, 0, found);
+    return found;
+  }
+
+  /** Each entry is searched for dozens of paths, so this allocates nothing. */
+  private void collect(String path, int from, List<XmlElement> found) {
+    for (XmlElement child : children) {
+      int end = from + child.name.length();
+      if (path.startsWith(child.name, from)) {
+        if (end == path.length()) {
+          found.add(child);
+        } else if (path.charAt(end) == '/') {
+          child.collect(path, end + 1, found);
+        }
+      }
     }
-    return found.toList();
   }
 
   /** Returns the first non-empty text at any of the paths; empty if there is none. */

@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLineRepository.UnfinishedImport;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -132,7 +133,7 @@ final class GatewayBank extends GatewaySubcommand {
       throws CommandFailure, IOException, LedgerException {
     BankBookings bookings = new BankBookings(ledger, committee, "", System::currentTimeMillis);
     try {
-      if (ledger.transactions().atomically(() -> apply(bookings))) {
+      if (apply(bookings)) {
         RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
       }
       return bookings;
@@ -145,27 +146,35 @@ final class GatewayBank extends GatewaySubcommand {
   }
 
   /** Returns whether a change was asked for. */
-  private boolean apply(BankBookings bookings) throws SiteRefusal, LedgerException {
+  private boolean apply(BankBookings bookings) throws SiteRefusal, LedgerException, IOException {
+    return Stream.of(book, undo, failed, notFailed).anyMatch(Objects::nonNull)
+        && bookings.withList(
+            list -> bookings.ledger().transactions().atomically(() -> apply(bookings, list)));
+  }
+
+  private boolean apply(BankBookings bookings, WaitingList list)
+      throws SiteRefusal, LedgerException {
     String caller = ActionTable.commandLineUser();
     String marked = failed == null ? notFailed : failed;
     if (book != null) {
       long chargeUnits = 0;
-      for (StatementEntry each : bookings.list().waiting()) {
+      for (StatementEntry each : list.waiting()) {
         Token token = bookings.committee().tokenBySymbol(each.line().currency());
         if (charge != null && token != null && book.contains(each.id())) {
           chargeUnits = token.parseAmount(charge);
         }
       }
       bookings.book(
+          list,
           book,
           new Decision(Choice.parse(kind), address + transfer, chargeUnits, caller),
           isConfirmed);
     } else if (undo != null) {
-      bookings.undo(undo, null, caller);
+      bookings.undo(list, undo, null, caller);
     } else if (marked != null) {
       bookings.mark(marked, failed != null, caller);
     }
-    return book != null || undo != null || marked != null;
+    return true;
   }
 
   /** Returns whether nothing is left to do. */
@@ -211,6 +220,15 @@ final class GatewayBank extends GatewaySubcommand {
           .put("to", to)
           .put("state", each.state().name());
       lines.add("%s  %s %s to %s: %s".formatted(each.id(), amount, token, to, each.state()));
+    }
+    UnfinishedImport unfinished = list.unfinished();
+    if (unfinished != null) {
+      json.putObject("unfinishedImport")
+          .put("stored", unfinished.stored())
+          .put("total", unfinished.total());
+      lines.add(
+          "An import has stored %,d of %,d entries, and none counts yet. Unless it is still running, import its files again."
+              .formatted(unfinished.stored(), unfinished.total()));
     }
     boolean isClean = true;
     for (Token token : bookings.committee().tokens()) {

@@ -80,6 +80,27 @@ public record BankLine(
     return report + "/" + ordinal;
   }
 
+  /** Returns a copy with another key and amount. */
+  public BankLine with(String newReport, int newOrdinal, BigDecimal newAmount) {
+    return new BankLine(
+        newReport,
+        newOrdinal,
+        format,
+        kind,
+        isCredit,
+        account,
+        day,
+        currency,
+        newAmount,
+        entryAmount,
+        subject,
+        partyName,
+        partyAccount,
+        references,
+        legacyId,
+        details);
+  }
+
   /** Whether the bank is known to call this line a return or reversal. */
   public boolean isReversal() {
     return details != null && details.isReversal();

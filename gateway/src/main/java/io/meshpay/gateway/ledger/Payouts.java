@@ -47,9 +47,9 @@ public final class Payouts {
       SELECT payout.*,
         (SELECT COUNT(DISTINCT REPLACE(entry_key, 'marked', 'linked')) FROM payout_entry WHERE payout_id = payout.id AND kind = 'payment') AS debits,
         (SELECT COUNT(DISTINCT REPLACE(entry_key, 'marked', 'linked')) FROM payout_entry WHERE payout_id = payout.id AND kind = 'return') AS returns
-      FROM payout WHERE %s ORDER BY id""";
+      FROM payout WHERE %s""";
 
-  private static final String OF_WITHDRAWAL = SELECT.formatted("withdrawal_id = ?");
+  private static final String OF_WITHDRAWAL = SELECT.formatted("withdrawal_id = ? ORDER BY id");
 
   private final TransactionRunner transactions;
   private final LongSupplier clockMillis;
@@ -72,12 +72,22 @@ public final class Payouts {
   /** Returns the open attempts of a bank order. */
   public List<Payout> openIn(String bankOrder) throws LedgerException {
     return transactions.query(
-        SELECT.formatted("state = 'OPEN' AND bank_order = ?"), Payouts::payout, bankOrder);
+        SELECT.formatted("state = 'OPEN' AND bank_order = ? ORDER BY id"),
+        Payouts::payout,
+        bankOrder);
   }
 
   /** Returns all attempts to pay by bank, oldest first. */
   public List<Payout> transfers() throws LedgerException {
-    return transactions.query(SELECT.formatted("channel = 'BANK'"), Payouts::payout);
+    return BankLineRepository.paged(
+        transactions, SELECT.formatted("channel = ?"), Payouts::payout, Channel.BANK.name());
+  }
+
+  /** Returns the transfers with a number, or the one with an id that has none; newest first. */
+  public List<Payout> transfers(long number, long id) throws LedgerException {
+    String condition =
+        "channel = 'BANK' AND number = ? AND (number > 0 OR id = ?) ORDER BY id DESC";
+    return transactions.query(SELECT.formatted(condition), Payouts::payout, number, id);
   }
 
   /** Returns the recipient that an attempt had when it was made. */

@@ -132,11 +132,10 @@ final class BankBalanceTest extends BankFixture {
     read(
         file(54, credit(10, 30, "B", transaction(ANNA, amount(10)), transaction("", amount(20)))),
         statement(10, 0, 10, 30, credit(10, 30, "B")));
-    bookings()
-        .book(
-            Set.of(bookings().list().waiting().getFirst().id()),
-            new BankBooking.Decision(Choice.NOT_OURS, "", 0, "olga"),
-            false);
+    book(
+        Set.of(bookings().list().waiting().getFirst().id()),
+        new BankBooking.Decision(Choice.NOT_OURS, "", 0, "olga"),
+        false);
 
     assertBank(Status.AGREES, 10);
   }
@@ -175,11 +174,10 @@ final class BankBalanceTest extends BankFixture {
         statement(9, 0, 9, 0),
         file(54, credit(10, 30, "B", transaction(ANNA, amount(10)), transaction("", amount(20)))),
         file(52, credit(10, 30, "B")));
-    bookings()
-        .book(
-            Set.of(bookings().list().waiting().getFirst().id()),
-            new BankBooking.Decision(Choice.NOT_OURS, "", 0, "olga"),
-            false);
+    book(
+        Set.of(bookings().list().waiting().getFirst().id()),
+        new BankBooking.Decision(Choice.NOT_OURS, "", 0, "olga"),
+        false);
 
     assertEquals(0, requireNonNull(balance().statements()).otherUnits());
   }

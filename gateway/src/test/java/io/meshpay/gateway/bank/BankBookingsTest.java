@@ -88,7 +88,7 @@ final class BankBookingsTest extends BankFixture {
     assertEquals(Payout.State.OPEN, bookings().transfers().getFirst().state());
     book("R", Choice.FAILED_PAYOUT, transfer, 3, false);
     assertRefused("ENTRY_CHANGED", () -> book("R", Choice.CHARGE));
-    assertRefused("ENTRY_CHANGED", () -> bookings().undo(id("R"), 1L, "otto"));
+    assertRefused("ENTRY_CHANGED", () -> bookings().undo(bookings().list(), id("R"), 1L, "otto"));
     read(statement(10, 100, 12, 97, debit(10, 25, "D", naming(transfer)), back));
     assertTrue(isOwed());
     assertBank(Status.AGREES, -3);
@@ -335,8 +335,7 @@ final class BankBookingsTest extends BankFixture {
   }
 
   private void bookBoth(Choice choice, String subject) throws Exception {
-    bookings()
-        .book(Set.of(id("A"), id("B")), new BankBooking.Decision(choice, subject, 0, "olga"), true);
+    book(Set.of(id("A"), id("B")), new BankBooking.Decision(choice, subject, 0, "olga"), true);
   }
 
   @Test
@@ -369,7 +368,7 @@ final class BankBookingsTest extends BankFixture {
     assertMismatch("one by one", () -> bookBoth(Choice.SAFE_DEPOSIT, ""));
     assertRefused("ENTRY_CHANGED", () -> undo("A"));
     bookBoth(Choice.NOT_OURS, "");
-    bookings().undo(id("B"), 2L, "otto");
+    bookings().undo(bookings().list(), id("B"), 2L, "otto");
     assertWaiting(WaitReason.UNKNOWN_CREDIT, WaitReason.UNKNOWN_DEBIT);
   }
 

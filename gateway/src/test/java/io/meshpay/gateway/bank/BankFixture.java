@@ -16,6 +16,7 @@ import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.InMemoryLedger;
+import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
@@ -111,15 +112,24 @@ abstract class BankFixture {
 
   void book(String reference, Choice choice, String subject, int charge, boolean isConfirmed)
       throws Exception {
-    ledger
+    book(
+        Set.of(id(reference)),
+        new BankBooking.Decision(choice, subject, charge * 100L, "olga"),
+        isConfirmed);
+  }
+
+  void book(Set<String> ids, BankBooking.Decision decision, boolean isConfirmed) throws Exception {
+    bookings().withList(list -> book(list, ids, decision, isConfirmed));
+  }
+
+  boolean book(
+      WaitingList list, Set<String> ids, BankBooking.Decision decision, boolean isConfirmed)
+      throws SiteRefusal, LedgerException {
+    return ledger
         .transactions()
         .atomically(
             () -> {
-              bookings()
-                  .book(
-                      Set.of(id(reference)),
-                      new BankBooking.Decision(choice, subject, charge * 100L, "olga"),
-                      isConfirmed);
+              bookings().book(list, ids, decision, isConfirmed);
               return true;
             });
   }
@@ -129,7 +139,7 @@ abstract class BankFixture {
   }
 
   void undo(String reference) throws Exception {
-    bookings().undo(id(reference), null, "otto");
+    bookings().undo(bookings().list(), id(reference), null, "otto");
   }
 
   void mark(String transfer, boolean hasFailed) throws Exception {

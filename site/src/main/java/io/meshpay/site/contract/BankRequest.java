@@ -29,6 +29,15 @@ public sealed interface BankRequest {
   record BankEntries(@Nullable String search) implements Request<EntryList>, BankRequest {}
 
   /**
+   * Returns how far the import of a long statement is, whether it is running or was interrupted.
+   */
+  @Request.Query
+  record ImportProgress() implements Request<StoredEntries>, BankRequest {}
+
+  /** The entries of an unfinished import, of which none counts yet. Both are 0 if there is none. */
+  record StoredEntries(int stored, int total) {}
+
+  /**
    * Books waiting entries, all or none.
    *
    * @param as what they are, such as {@code failed-payout}

@@ -10,6 +10,7 @@ import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
+import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.TransactionRunner;
@@ -36,7 +37,7 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
 
   @FunctionalInterface
   private interface Change {
-    void run(BankBookings bookings) throws SiteRefusal, LedgerException;
+    void run() throws SiteRefusal, LedgerException;
   }
 
   static BankBookings bookings(Custody site) {
@@ -50,6 +51,7 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
   void register(SiteOperations operations) {
     operations
         .serve(BankRequest.BankEntries.class, (_, request) -> list(request.search()))
+        .serve(BankRequest.ImportProgress.class, (_, _) -> progress())
         .serve(BankRequest.Transfers.class, (_, request) -> transfers(request))
         .serve(BankRequest.BookEntries.class, this::book)
         .serve(BankRequest.UndoBooking.class, this::undo)
@@ -63,35 +65,45 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
     long chargeUnits = Objects.requireNonNullElse(request.chargeUnits(), 0L);
     Decision decision = new Decision(Choice.parse(request.as()), subject, chargeUnits, caller);
     boolean isConfirmed = Objects.equals(request.confirmed(), true);
-    return change(
-        Requests.Key.of(request.key(), caller, "book-entries", request),
-        bookings -> bookings.book(Set.copyOf(request.entries()), decision, isConfirmed));
+    Requests.Key key = Requests.Key.of(request.key(), caller, "book-entries", request);
+    Set<String> ids = Set.copyOf(request.entries());
+    BankBookings bookings = bookings(site);
+    return bookings.withList(
+        list -> change(key, () -> bookings.book(list, ids, decision, isConfirmed)));
   }
 
   private Request.Done undo(String caller, BankRequest.UndoBooking request)
       throws SiteRefusal, LedgerException, IOException {
-    return change(
-        Requests.Key.of(request.key(), caller, "undo-booking", request),
-        bookings -> bookings.undo(request.entry(), request.number(), caller));
+    Requests.Key key = Requests.Key.of(request.key(), caller, "undo-booking", request);
+    BankBookings bookings = bookings(site);
+    return bookings.withList(
+        list -> change(key, () -> bookings.undo(list, request.entry(), request.number(), caller)));
   }
 
   private Request.Done mark(String caller, BankRequest.MarkTransfer request)
       throws SiteRefusal, LedgerException, IOException {
     return change(
         Requests.Key.of(request.key(), caller, "mark-transfer", request),
-        bookings -> bookings.mark(request.transfer(), request.failed(), caller));
+        () -> bookings(site).mark(request.transfer(), request.failed(), caller));
   }
 
   private Request.Done change(Requests.Key key, Change change)
       throws SiteRefusal, LedgerException, IOException {
     TransactionRunner.Decision<Request.Done, SiteRefusal> decision =
         () -> {
-          change.run(bookings(site));
+          change.run();
           return new Request.Done();
         };
     Request.Done done = payouts.decide(key, Request.Done.class, decision).reply();
     onCreditBooked.run();
     return done;
+  }
+
+  private BankRequest.StoredEntries progress() throws LedgerException {
+    var unfinished = new BankLineRepository(site.ledger().ledger()).unfinished();
+    return unfinished == null
+        ? new BankRequest.StoredEntries(0, 0)
+        : new BankRequest.StoredEntries(unfinished.stored(), unfinished.total());
   }
 
   private BankRequest.EntryList list(@Nullable String search) throws LedgerException {

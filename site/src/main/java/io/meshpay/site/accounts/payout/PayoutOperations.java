@@ -234,13 +234,15 @@ public final class PayoutOperations {
       String caller, PayoutRequest.ImportStatement request)
       throws SiteRefusal, LedgerException, IOException {
     StatementImport importer = new StatementImport(site);
-    BankStatement statement = importer.parse(request);
-    guard.check();
-    StatementImport.Booked booked =
-        site.actions().atomically(() -> importer.book(caller, statement));
-    onCreditBooked.run();
-    markChanged();
-    return importer.describe(statement, booked);
+    // A second long import would discard the lines of the first, and double the memory.
+    try (var _ = site.ledger().locks().acquire("import of statements")) {
+      BankStatement statement = importer.parse(request);
+      guard.check();
+      StatementImport.Booked booked = importer.book(caller, statement);
+      onCreditBooked.run();
+      markChanged();
+      return importer.describe(statement, booked);
+    }
   }
 
   private Request.Done moveToBank(String caller, PayoutRequest.MoveToBank request)

@@ -6,11 +6,10 @@ import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.bank.WaitingList;
 import io.meshpay.gateway.document.StatementFiles;
-import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Credit;
-import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.accounts.custody.Custody;
@@ -26,16 +25,19 @@ record StatementImport(Custody site) {
   /** The result must fit on a screen, even if the account has many other payments. */
   private static final int LISTED_MAX = 200;
 
+  /** The limit on the contents of an archive. 100,000 short entries take about half of it. */
+  static final int UNPACKED_BYTES_MAX = 64 << 20;
+
   /** Refuses with {@code NOT_A_STATEMENT} if it is another kind of file, or too large. */
   BankStatement parse(ImportStatement request) throws SiteRefusal {
     try {
       byte[] file = Base64.getDecoder().decode(request.file());
       if (file.length > ImportStatement.BYTES_MAX) {
         throw new IllegalArgumentException(
-            "it is larger than %d MiB; download a shorter period"
+            "it is larger than %d MiB; put it into a ZIP file, or download a shorter period"
                 .formatted(ImportStatement.BYTES_MAX >> 20));
       }
-      List<byte[]> files = StatementFiles.of(file, ImportStatement.BYTES_MAX);
+      List<byte[]> files = StatementFiles.of(file, UNPACKED_BYTES_MAX);
       return BankStatement.read(files, null, site.committee());
     } catch (IllegalArgumentException e) {
       throw new SiteRefusal(
@@ -46,33 +48,36 @@ record StatementImport(Custody site) {
   /** What an import has booked. */
   record Booked(Reconciliation found, int topUps, long units, List<String> warnings) {}
 
-  /** Books its payouts, returns and top-ups. Call it in a transaction. */
+  /** Books its payouts, returns and top-ups. Call it outside of a transaction. */
   Booked book(String caller, BankStatement statement) throws LedgerException {
-    PrimaryLedger ledger = site.ledger().ledger();
-    Reconciliation found = statement.reconcile(ledger, /* isDryRun= */ false);
-    List<String> problems = new ArrayList<>(found.warnings());
-    List<Credit> credits = found.keyedCredits();
-    List<CreditBooking> bookings = ledger.book(credits, Channel.BANK);
-    int topUps = 0;
-    long units = 0;
-    for (int i = 0; i < credits.size(); i++) {
-      Credit credit = credits.get(i);
-      if (bookings.get(i).isNew()) {
-        topUps++;
-        units += credit.token().equals(site.token().symbol()) ? credit.amount() : 0;
-      } else if (!bookings.get(i).credit().equals(credit)) {
-        problems.add(
-            "%s: another credit has this payment's idempotency key"
-                .formatted(found.credits().lines().get(i).location()));
-      }
-    }
-    if (topUps + found.paid().size() + found.returned().size() > 0) {
-      site.actions().record(IMPORT_STATEMENT.key(), caller, IMPORT_STATEMENT, "", units);
-    }
-    return new Booked(found, topUps, units, problems);
+    List<Credit> topUps = new ArrayList<>();
+    Reconciliation found =
+        statement.book(
+            site.ledger().ledger(),
+            (credited, hasChanges) -> {
+              topUps.addAll(credited);
+              if (hasChanges || isFirstSinceRestore()) {
+                site.actions()
+                    .record(IMPORT_STATEMENT.key(), caller, IMPORT_STATEMENT, "", units(topUps));
+              }
+            });
+    return new Booked(found, topUps.size(), units(topUps), found.warnings());
   }
 
-  /** Call it after the transaction, which holds up every sale. */
+  private long units(List<Credit> credits) {
+    return credits.stream()
+        .filter(each -> each.token().equals(site.token().symbol()))
+        .mapToLong(Credit::amount)
+        .sum();
+  }
+
+  /** The action shows that the statements have been imported again, even if nothing was lost. */
+  private boolean isFirstSinceRestore() throws LedgerException {
+    SiteAction restore = site.actions().table().last("", ActionKind.RESTORE);
+    SiteAction imported = site.actions().table().last("", IMPORT_STATEMENT);
+    return restore != null && (imported == null || imported.id() < restore.id());
+  }
+
   PayoutRequest.ImportedStatement describe(BankStatement statement, Booked booked)
       throws LedgerException {
     Reconciliation found = booked.found();
