@@ -46,6 +46,7 @@ export interface ConsoleOperations {
   'fund-crew': { request: LeftoverRequest.FundCrew; reply: LeftoverRequest.CrewChange; isQuery: false };
   'hold-paid': { request: PayoutRequest.HoldPaid; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
   'hold-release': { request: PayoutRequest.HoldRelease; reply: PayoutRequest.HeldWithdrawal; isQuery: false };
+  'import-progress': { request: BankRequest.ImportProgress; reply: BankRequest.StoredEntries; isQuery: true };
   'import-statement': { request: PayoutRequest.ImportStatement; reply: PayoutRequest.ImportedStatement; isQuery: false };
   'limit-cashier': { request: DrawerRequest.LimitCashier; reply: DrawerRequest.ChangedCashier; isQuery: false };
   'login': { request: LoginRequest.Login; reply: LoginRequest.OwnLogin; isQuery: true };
@@ -117,6 +118,7 @@ export declare namespace BankRequest {
     transfer?: string;
     chargeUnits?: Decimal;
     confirmed?: boolean;
+    parts?: string[];
   }
   interface Booking {
     number: number;
@@ -144,6 +146,8 @@ export declare namespace BankRequest {
     risky: boolean;
     concernsPayout: boolean;
     booking?: BankRequest.Booking;
+    part?: BankRequest.Part;
+    order?: BankRequest.NamedOrder;
   }
   interface EntryList {
     canBook: boolean;
@@ -152,11 +156,23 @@ export declare namespace BankRequest {
     booked: BankRequest.Entry[];
     deposits: BankRequest.RecordedDeposit[];
     balance: BankRequest.Balance;
+    canSplit: boolean;
   }
+  interface ImportProgress {}
   interface MarkTransfer {
     key: string;
     transfer: string;
     failed: boolean;
+  }
+  interface NamedOrder {
+    order: string;
+    createdMillis: number;
+    payments: number;
+    units: Decimal;
+  }
+  interface Part {
+    number: number;
+    wholeUnits: Decimal;
   }
   interface RecordedDeposit {
     source: PayoutRequest.BankSource;
@@ -169,12 +185,17 @@ export declare namespace BankRequest {
     closingUnits: Decimal;
     otherUnits: Decimal;
   }
+  interface StoredEntries {
+    stored: number;
+    total: number;
+  }
   interface Transfer {
     transfer: string;
     withdrawal: string;
     to: string;
     units: Decimal;
     state: string;
+    order: string;
   }
   interface TransferList {
     transfers: BankRequest.Transfer[];

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button, Facts, Notice, useFormat } from '../common/index.js';
 import { CommandForm } from './command.js';
+import { ImportProgress } from './import-progress.js';
 import { Loaded, useLive } from './live.js';
 import { ReconcileScreen } from './reconcile.js';
 import type { BankOrder, Payouts } from './responses.js';
@@ -51,6 +52,7 @@ export function BankPanel({
         {account.iban ? treasury.paidFrom(formatIban(account.iban)) : treasury.noAccount}
       </p>
       {reminder}
+      <ImportProgress />
       <div class="inline">
         <Changes>
           <Button disabled={forBank.payments === 0} onClick={() => open(create)}>

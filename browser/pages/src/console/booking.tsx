@@ -1,17 +1,19 @@
 // The forms that book a statement entry, and undo that.
-import { formatAddress, formatIban, InputError, parseAddress } from '@meshpay/client';
+import { formatAddress, formatAmount, formatIban, InputError, parseAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { Checkbox, Facts, Notice, TextField, useFormat } from '../common/index.js';
+import { Button, Checkbox, Facts, Notice, TextField, useFormat } from '../common/index.js';
 import { CommandForm } from './command.js';
 import type { BankEntry, Queries, Transfer } from './responses.js';
-import { lookUp, useFigures } from './session.js';
+import { lookUp, useFigures, useSession } from './session.js';
 import { useBookingHelp, useBookingName, useText, useWaitReason } from './text/reconcile.js';
 import { chargeOf, TransferChoice } from './transfers.js';
-import { useAmount } from './ui.js';
+import { NumberField, parseNumber, useAmount } from './ui.js';
 
 type Kind = keyof ReturnType<typeof useBookingName>;
 
+/** As `EntryParts.PARTS_MAX` in the gateway. */
+const PARTS_MAX = 100;
 const UNPOSTED: readonly Kind[] = ['recorded', 'not-ours'];
 const EITHER_WAY: readonly Kind[] = [
   'safe-deposit',
@@ -21,9 +23,52 @@ const EITHER_WAY: readonly Kind[] = [
   ...UNPOSTED,
 ];
 
-function kindsFor({ units }: BankEntry): readonly Kind[] {
+function kindsFor({ units, part, address }: BankEntry, canSplit: boolean): readonly Kind[] {
   if (units === undefined) return UNPOSTED;
-  return units > 0n ? ['top-up', 'failed-payout', ...EITHER_WAY] : ['payout', ...EITHER_WAY];
+  const own: Kind[] = units > 0n ? ['top-up', 'failed-payout'] : ['payout'];
+  const split: Kind[] = canSplit && !part && !address ? ['split'] : [];
+  return [...own, ...EITHER_WAY, ...split];
+}
+
+/** Returns the parts of a split, if they are valid, and their fields. The last part is the rest. */
+function useParts(totalUnits: bigint): [bigint[] | undefined, VNode] {
+  const t = useText();
+  const { money } = useFigures();
+  const { decimals } = useSession().token;
+  const [typed, setTyped] = useState(['']);
+  // An empty field is no part, so one that was added by mistake needs no button to remove it.
+  const given = typed
+    .filter((each) => each.trim())
+    .map((each) => parseNumber(each, decimals) ?? 0n);
+  const rest = given.reduce((left, each) => left - each, totalUnits);
+  const parts = rest === 0n ? given : [...given, rest];
+  return [
+    parts.length > 1 && parts.every((each) => each > 0n) ? parts : undefined,
+    <>
+      {typed.map((value, index) => (
+        <NumberField
+          key={index}
+          label={t.part(index + 1)}
+          value={value}
+          onInput={(next) => setTyped(typed.map((each, at) => (at === index ? next : each)))}
+        />
+      ))}
+      <Notice kind={rest < 0n ? 'error' : 'info'}>
+        {rest < 0n ? t.partsTooLarge(money(-rest)) : t.lastPart(money(rest))}
+      </Notice>
+      {typed.length < PARTS_MAX - 1 && (
+        <Button kind="secondary" onClick={() => setTyped([...typed, ''])}>
+          {t.addPart}
+        </Button>
+      )}
+    </>,
+  ];
+}
+
+function usePartName(): (entry: BankEntry) => string | undefined {
+  const t = useText();
+  const { signed } = useFigures();
+  return ({ part }) => part && t.partOf(part.number, signed(part.wholeUnits));
 }
 
 function readAddress(typed: string): string | undefined {
@@ -43,7 +88,8 @@ export function useEntryAmount(): (entry: BankEntry) => string {
 
 export function EntryName({ entry }: { entry: BankEntry }): VNode {
   const { day } = useFormat();
-  const name = [entry.day && day(entry.day), entry.party].filter(Boolean).join(' · ');
+  const part = usePartName()(entry);
+  const name = [entry.day && day(entry.day), entry.party, part].filter(Boolean).join(' · ');
   return (
     <>
       <bdi>{name || entry.entry}</bdi>
@@ -55,14 +101,21 @@ export function EntryName({ entry }: { entry: BankEntry }): VNode {
 function EntryFacts(props: { entry: BankEntry; more?: [string, string | undefined][] }): VNode {
   const { entry, more = [] } = props;
   const t = useText();
-  const { day } = useFormat();
+  const { day, dateTime } = useFormat();
+  const { money } = useFigures();
+  const { order } = entry;
   const rows: [string, string | undefined][] = [
     [t.amount, useEntryAmount()(entry)],
+    [t.entry, usePartName()(entry)],
     [t.day, entry.day && day(entry.day)],
     [t.otherAccount, entry.otherAccount ? formatIban(entry.account) : ''],
     [t.party, `${entry.party} ${formatIban(entry.partyAccount)}`.trim()],
     [t.text, entry.text],
     [t.reference, [...new Set([entry.reference, entry.endToEndId])].join(' ').trim()],
+    [
+      t.order,
+      order && t.orderFacts(dateTime(order.createdMillis), order.payments, money(order.units)),
+    ],
     ...more,
   ];
   return <Facts rows={rows.filter(([, value]) => value)} />;
@@ -101,6 +154,7 @@ function KindChoice(props: {
 export function BookEntry(props: {
   entry: BankEntry;
   deposits: Queries['bank-entries']['deposits'];
+  canSplit: boolean;
 }): VNode {
   const { entry } = props;
   const { units = 0n } = entry;
@@ -114,7 +168,11 @@ export function BookEntry(props: {
   const [chosen, setChosen] = useState<Transfer>();
   const [typedCharge, chargeField] = useAmount(t.charge, 0n);
   const [confirmedKind, setConfirmedKind] = useState<Kind>();
+  const [typedParts, partFields] = useParts(units < 0n ? -units : units);
+  const { token } = useSession();
 
+  const isSplit = kind === 'split';
+  const parts = isSplit ? typedParts : undefined;
   const isTopUp = kind === 'top-up';
   const isTransfer = kind === 'payout' || kind === 'failed-payout';
   const isDeposit = kind === 'safe-deposit' || kind === 'terminal-deposit';
@@ -123,7 +181,9 @@ export function BookEntry(props: {
   const chargeUnits = isDeposit ? typedCharge : transfer && chargeOf(transfer, units);
   const recorded = props.deposits.filter(({ source }) => kind === `${source}-deposit`);
   const isLinked = recorded.some((each) => each.units === units + (chargeUnits ?? 0n));
-  const ignoresPayout = entry.concernsPayout && kind !== undefined && !isTransfer;
+  const isOrderTotal = kind === 'recorded' && entry.order !== undefined;
+  const ignoresPayout =
+    entry.concernsPayout && kind !== undefined && !isTransfer && !isSplit && !isOrderTotal;
   const isRisky =
     ignoresPayout ||
     (isDeposit
@@ -132,13 +192,16 @@ export function BookEntry(props: {
   const confirmed = kind === confirmedKind;
   const isComplete = isTopUp
     ? address !== undefined
-    : !(isTransfer || isDeposit) || chargeUnits !== undefined;
+    : isSplit
+      ? parts !== undefined
+      : !(isTransfer || isDeposit) || chargeUnits !== undefined;
   const body = {
     entries: [entry.entry],
     address,
     transfer: transfer?.transfer,
     chargeUnits,
     confirmed,
+    parts: parts?.map((each) => formatAmount(each, token)),
   };
   const confirmation = (
     <Checkbox
@@ -167,6 +230,7 @@ export function BookEntry(props: {
             entry={entry}
             more={[
               [t.bookAs, kind && names[kind]],
+              [t.parts, parts?.map((each) => money(each)).join(' + ')],
               [t.recipient, address ?? transfer?.to],
               [t.charge, chargeUnits ? money(chargeUnits) : ''],
             ]}
@@ -176,8 +240,10 @@ export function BookEntry(props: {
       }
     >
       <EntryFacts entry={entry} />
-      <Notice kind={entry.risky ? 'warning' : 'info'}>{reason}</Notice>
-      <KindChoice kinds={kindsFor(entry)} value={kind} onChange={setKind} />
+      <Notice kind={entry.risky ? 'warning' : 'info'}>
+        {entry.order && !entry.part && !entry.risky ? t.namesOrder : reason}
+      </Notice>
+      <KindChoice kinds={kindsFor(entry, props.canSplit)} value={kind} onChange={setKind} />
       {isTopUp && (
         <TextField
           label={t.address}
@@ -190,6 +256,7 @@ export function BookEntry(props: {
       )}
       {isTransfer && <TransferChoice entry={entry} value={chosen} onChange={setChosen} />}
       {isDeposit && chargeField}
+      {isSplit && partFields}
       {isLinked ? (
         <Notice>{t.linked}</Notice>
       ) : (
@@ -286,11 +353,14 @@ export function UndoBooking(props: {
         entry={entry}
         more={[
           [t.bookedAs, name],
-          [booking.as === 'top-up' ? t.recipient : t.transfer, booking.subject],
+          [
+            lookUp({ 'top-up': t.recipient, split: t.parts }, booking.as) ?? t.transfer,
+            booking.subject,
+          ],
           [t.charge, booking.chargeUnits ? money(booking.chargeUnits) : ''],
         ]}
       />
-      <p>{t.undoHelp}</p>
+      <p>{booking.as === 'split' ? t.undoSplitHelp : t.undoHelp}</p>
       {warning && <Notice kind="warning">{warning}</Notice>}
     </CommandForm>
   );

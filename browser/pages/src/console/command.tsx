@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button, Notice, Outcome, Screen, Spinner } from '../common/index.js';
 import type { Reply } from './api.js';
+import { ImportProgress } from './import-progress.js';
 import type { Command, StoredCommand } from './outbox.js';
 import { RETAINED_RESULTS, resultView } from './results.js';
 import { lookUp, useFigures, useSession } from './session.js';
@@ -133,7 +134,10 @@ export function CommandScreen(props: {
 
   switch (reply?.kind) {
     case undefined:
-      return screen(t.sending, closeButton(t.later, 'quiet'), <Spinner />);
+      return screen(t.sending, closeButton(t.later, 'quiet'), [
+        <Spinner />,
+        command.operation === 'import-statement' && <ImportProgress isOwn />,
+      ]);
     case 'unknown':
       return screen(
         t.unknown,

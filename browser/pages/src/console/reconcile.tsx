@@ -3,6 +3,7 @@ import { formatIban } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { Facts, Notice, Screen, useFormat } from '../common/index.js';
 import { BookEntry, BookSeveral, EntryName, UndoBooking, useEntryAmount } from './booking.js';
+import { ImportProgress } from './import-progress.js';
 import { Loaded, useLive } from './live.js';
 import type { BankBalance } from './responses.js';
 import { useSearch } from './search.js';
@@ -61,8 +62,9 @@ export function ReconcileScreen(): VNode {
       <div class="toolbar">
         <OpensForm label={importStatement} screen={<ImportStatement />} />
       </div>
+      <ImportProgress />
       <Loaded live={live}>
-        {({ canBook, waitingCount, waiting, booked, deposits, balance }) => (
+        {({ canBook, canSplit, waitingCount, waiting, booked, deposits, balance }) => (
           <>
             {!canBook && <Notice kind="warning">{t.notFinalized}</Notice>}
             <Panel title={t.comparison}>
@@ -98,7 +100,7 @@ export function ReconcileScreen(): VNode {
                     <OpensForm
                       label={t.book}
                       subject={amountOf(each)}
-                      screen={<BookEntry entry={each} deposits={deposits} />}
+                      screen={<BookEntry entry={each} deposits={deposits} canSplit={canSplit} />}
                     />
                   ),
                 ])}

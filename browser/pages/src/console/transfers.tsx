@@ -88,12 +88,12 @@ export function TransferChoice(props: {
   value: Transfer | undefined;
   onChange: (transfer: Transfer) => void;
 }): VNode {
-  const { units = 0n, endToEndId, text } = props.entry;
+  const { units = 0n, endToEndId, text, order } = props.entry;
   const t = useText();
   const states = useTransferState();
   const { money } = useFigures();
   const [search, searchField] = useSearch(
-    /MP-\d+-[\dA-F]{12}/i.exec(`${endToEndId} ${text}`)?.[0] ?? '',
+    /MP-\d+-[\dA-F]{12}/i.exec(`${endToEndId} ${text}`)?.[0] ?? order?.order ?? '',
   );
   const live = useLive(useSession().api, 'transfers', POLL_MILLIS, {
     search,

@@ -57,6 +57,23 @@ export const useText = defineText(
     payoutsLeftOut:
       'Entries that name a payout or are a return are not listed. Book each by itself.',
     confirmRisk: 'I have checked that this money has not been booked or paid in another way.',
+    parts: 'Parts',
+    part: (number: number) => `Part ${number}`,
+    partOf: (number: number, whole: string) => `Part ${number} of ${whole}`,
+    addPart: 'Add a part',
+    lastPart: (amount: string) => `The rest, ${amount}, is the last part.`,
+    partsTooLarge: (amount: string) => `The parts exceed the entry by ${amount}.`,
+    undoSplitHelp: 'The entry waits again as a whole. Undo the bookings of its parts first.',
+    order: 'Your bank file',
+    orderFacts: (time: string, transfers: number, total: string) =>
+      `${time}, transfers: ${transfers}, total: ${total}`,
+    namesOrder:
+      'It names one of your bank files, but no single transfer. If it is that file’s total, mark the file as executed, and book this as “Already in the ledger”.',
+    importing: 'A long statement takes a while to import. Sales continue meanwhile.',
+    storedEntries: (stored: number, total: number) =>
+      `The import has stored ${stored} of ${total} entries.`,
+    unfinishedImport:
+      'None of them counts yet. If this number stays the same, import the file again.',
     undo: 'Undo',
     undoBooking: 'Undo a booking',
     undoHelp: 'The booking is reversed, and the entry waits again.',
@@ -135,6 +152,22 @@ export const useText = defineText(
       'Umsätze, die eine Auszahlung nennen oder Rückgaben sind, fehlen hier. Buchen Sie sie einzeln.',
     confirmRisk:
       'Ich habe geprüft, dass dieses Geld nicht schon anders gebucht oder gezahlt wurde.',
+    parts: 'Teile',
+    part: (number) => `Teil ${number}`,
+    partOf: (number, whole) => `Teil ${number} von ${whole}`,
+    addPart: 'Teil hinzufügen',
+    lastPart: (amount) => `Der Rest von ${amount} ist der letzte Teil.`,
+    partsTooLarge: (amount) => `Die Teile übersteigen den Umsatz um ${amount}.`,
+    undoSplitHelp:
+      'Der Umsatz ist wieder als Ganzes offen. Stornieren Sie zuerst die Buchungen seiner Teile.',
+    order: 'Ihre Bankdatei',
+    orderFacts: (time, transfers, total) => `${time}, Überweisungen: ${transfers}, Summe: ${total}`,
+    namesOrder:
+      'Er nennt eine Ihrer Bankdateien, aber keine einzelne Überweisung. Ist er deren Summe, buchen Sie die Datei als ausgeführt und ihn als „Schon gebucht“.',
+    importing: 'Ein langer Kontoauszug braucht eine Weile. Der Verkauf läuft währenddessen weiter.',
+    storedEntries: (stored, total) => `${stored} von ${total} Umsätzen sind eingelesen.`,
+    unfinishedImport:
+      'Noch zählt keiner davon. Bleibt diese Zahl stehen, lesen Sie die Datei erneut ein.',
     undo: 'Stornieren',
     undoBooking: 'Buchung stornieren',
     undoHelp: 'Die Buchung wird storniert, und der Umsatz ist wieder offen.',
@@ -180,6 +213,7 @@ export const useBookingName = defineText(
     overpayment: 'Overpayment or its repayment',
     recorded: 'Already in the ledger',
     'not-ours': 'Not the event’s money',
+    split: 'Split into parts',
   },
   {
     'top-up': 'Aufladung',
@@ -191,6 +225,7 @@ export const useBookingName = defineText(
     overpayment: 'Überzahlung oder ihre Rückzahlung',
     recorded: 'Schon gebucht',
     'not-ours': 'Kein Geld der Veranstaltung',
+    split: 'In Teile aufgeteilt',
   },
 );
 
@@ -208,6 +243,7 @@ export const useBookingHelp = defineText(
     recorded:
       'Nothing is added. Use it for a repeated entry, or the total of a bank file that you have marked as executed.',
     'not-ours': 'Your other business, or either side of a transfer between your own accounts.',
+    split: 'It is several payments. Each part then waits, and you book it by itself.',
   },
   {
     'top-up': 'Das Wallet erhält das Geld sofort, und Sie können es nicht zurückholen.',
@@ -222,6 +258,8 @@ export const useBookingHelp = defineText(
     recorded:
       'Es kommt nichts hinzu. Das gilt für einen doppelten Umsatz oder die Summe einer als ausgeführt gebuchten Bankdatei.',
     'not-ours': 'Ihre sonstigen Umsätze und beide Seiten einer Umbuchung zwischen eigenen Konten.',
+    split:
+      'Er besteht aus mehreren Zahlungen. Jeder Teil ist dann offen, und Sie buchen ihn einzeln.',
   },
 );
 

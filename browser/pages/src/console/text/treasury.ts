@@ -8,7 +8,7 @@ export const useText = defineText(
       'Download the statement from your bank as camt.053 (XML, or a ZIP of several). Importing it records the transfers that the bank has paid or returned, and credits top-ups by bank transfer. You can import a file again; nothing is booked twice.',
     chooseFile: 'Choose the file',
     tooLarge: (mebibytes: number) =>
-      `This file is larger than ${mebibytes} MiB. Download a shorter period from your bank.`,
+      `This file is larger than ${mebibytes} MiB. Put it into a ZIP file, or download a shorter period from your bank.`,
     unreadable: 'This file could not be read. Choose it again.',
     paidTransfers: 'Transfers that the bank has paid',
     newTopUps: (count: number) => `New top-ups (${count})`,
@@ -70,7 +70,7 @@ export const useText = defineText(
       'Laden Sie den Kontoauszug bei Ihrer Bank als camt.053 herunter (XML oder mehrere als ZIP). Das Einlesen bucht ausgeführte und zurückgekommene Überweisungen und schreibt Aufladungen per Überweisung gut. Sie können eine Datei erneut einlesen; nichts wird doppelt gebucht.',
     chooseFile: 'Datei wählen',
     tooLarge: (mebibytes) =>
-      `Diese Datei ist größer als ${mebibytes} MiB. Laden Sie bei Ihrer Bank einen kürzeren Zeitraum herunter.`,
+      `Diese Datei ist größer als ${mebibytes} MiB. Packen Sie sie in eine ZIP-Datei, oder laden Sie bei Ihrer Bank einen kürzeren Zeitraum herunter.`,
     unreadable: 'Diese Datei ließ sich nicht lesen. Wählen Sie sie erneut.',
     paidTransfers: 'Ausgeführte Überweisungen',
     newTopUps: (count) => `Neue Aufladungen (${count})`,

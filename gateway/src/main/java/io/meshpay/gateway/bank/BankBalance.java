@@ -79,17 +79,18 @@ public record BankBalance(
     Totals sum = new Totals(LocalDate.MIN, 0, 0, outsideUnits);
     boolean hasGap = list.unfinished() != null;
     for (List<Balances> reports :
-        withoutSuperseded(list.repository.balances(token.symbol()), list.entries()).stream()
+        withoutSuperseded(list.repository.balances(token.symbol()), list.wholes).stream()
             .collect(Collectors.groupingBy(Balances::account))
             .values()) {
       String account = reports.getFirst().account();
       List<StatementEntry> entries =
-          list.entries().stream()
+          list.wholes.stream()
               .filter(each -> each.line().account().equals(account) && each.units(token) != null)
               .toList();
       // An account that was imported by mistake need not be complete.
       if (!list.isOtherAccount(account)
           || entries.stream()
+              .flatMap(each -> each.leaves().stream())
               .anyMatch(each -> each.reason() == null && !each.isBookedAs(Choice.NOT_OURS))) {
         Totals totals = totals(list, reports, entries, token);
         if (totals == null) {
@@ -161,13 +162,18 @@ public record BankBalance(
           && originals.remove(each)) {
         repeatedUnits += units;
       }
-      if (each.isBookedAs(Choice.NOT_OURS)
+      long notOursUnits =
+          each.leaves().stream()
+              .filter(leaf -> leaf.isBookedAs(Choice.NOT_OURS))
+              .mapToLong(leaf -> Objects.requireNonNull(leaf.units(token)))
+              .sum();
+      if (notOursUnits != 0
           && !list.isDetailed(each)
           && (stated.contains(each)
               || list.history
                   .twins(each)
                   .anyMatch(twin -> stated.contains(twin) && list.isDetailed(twin)))) {
-        otherUnits += units;
+        otherUnits += notOursUnits;
       }
     }
     List<Balances> firsts =

@@ -23,6 +23,7 @@ import io.meshpay.gateway.list.PayeeAddress;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Only a waiting entry can be booked, so the second of two treasurers is refused.
  *   <li>Undoing posts the opposite. What has been paid since stays paid, as an overpayment.
  *   <li>An entry credits an address at most once, however often it is booked and undone.
+ *   <li>The parts of a split add up to their entry, which stays split while any of them is booked.
  * </ul>
  *
  * @param iban the organiser's account; empty if only the bank orders name it
@@ -168,16 +171,18 @@ public record BankBookings(
   public void book(WaitingList list, Set<String> ids, Decision decision, boolean isConfirmed)
       throws SiteRefusal, LedgerException {
     list.requireCurrent();
-    if (!list.canBook()) {
+    Choice choice = decision.choice();
+    if (!(choice == Choice.SPLIT ? list.canSplit() : list.canBook())) {
       throw new SiteRefusal(
           "NOT_FINALIZED",
-          "booking an entry needs a finalized upgrade; run \"meshpay gateway finalize\", or at a site \"meshpay site finalize\"");
+          (list.canBook() ? "splitting" : "booking")
+              + " an entry needs a finalized upgrade; run \"meshpay gateway finalize\", or at a site \"meshpay site finalize\"");
     }
-    Choice choice = decision.choice();
-    boolean hasSubject = choice == Choice.TOP_UP || choice.namesTransfer();
+    boolean hasSubject =
+        choice == Choice.TOP_UP || choice == Choice.SPLIT || choice.namesTransfer();
     require(
         hasSubject != decision.subject().isEmpty(),
-        "give an address for a top-up, a transfer for a payout, and otherwise neither");
+        "give an address for a top-up, a transfer for a payout, parts for a split, and otherwise none of them");
     require(
         ids.size() == 1 || (!hasSubject && choice.source() == null),
         "book such entries one by one");
@@ -189,8 +194,13 @@ public record BankBookings(
     if (entries.size() != ids.size()) {
       throw changed();
     }
+    if (choice == Choice.SPLIT) {
+      split(list, entries.getFirst(), decision);
+      return;
+    }
     for (StatementEntry entry : entries) {
-      if (entry.concernsPayout() && !choice.namesTransfer()) {
+      boolean isOrderTotal = choice == Choice.RECORDED && !entry.order().isEmpty();
+      if (entry.concernsPayout() && !choice.namesTransfer() && !isOrderTotal) {
         String risk = "entry %s names a payout or is a return".formatted(entry.id());
         require(ids.size() == 1, risk + ", so book it by itself");
         confirm(isConfirmed, risk + ", and this booking leaves that payout as it is");
@@ -207,7 +217,7 @@ public record BankBookings(
             case TOP_UP -> topUp(list, entry, decision.subject(), isConfirmed);
             case PAYOUT, FAILED_PAYOUT -> linkTransfer(list, entry, decision, isConfirmed);
             case SAFE_DEPOSIT, TERMINAL_DEPOSIT -> linkDeposit(list, entry, decision, isConfirmed);
-            case CHARGE, OVERPAYMENT, RECORDED, NOT_OURS -> "";
+            case CHARGE, OVERPAYMENT, RECORDED, NOT_OURS, SPLIT -> "";
           };
       post(entry, decision, link, 1);
       if (choice == Choice.OVERPAYMENT && entry.line().isCredit()) {
@@ -226,6 +236,36 @@ public record BankBookings(
     }
   }
 
+  /** It posts nothing. The parts keep what the entry names, and so need the same confirmations. */
+  private void split(WaitingList list, StatementEntry entry, Decision typed)
+      throws SiteRefusal, LedgerException {
+    require(entry.part() == 0, "it is a part; undo the split, and split the whole entry again");
+    require(
+        !entry.has(BankLine.Kind.TOP_UP) && entry.reason() != WaitReason.INTERRUPTED,
+        "it names one address or transfer, so book it as a whole");
+    long restUnits = Math.abs(units(entry));
+    Token token = Objects.requireNonNull(committee.tokenBySymbol(entry.line().currency()));
+    List<Long> parts = new ArrayList<>();
+    try {
+      typed.parts().forEach(each -> parts.add(token.parseAmount(each)));
+    } catch (IllegalArgumentException e) {
+      require(false, "a part is invalid: " + FailureText.describe(e));
+    }
+    require(
+        parts.size() > 1 && parts.size() <= EntryParts.PARTS_MAX,
+        "give 2 to " + EntryParts.PARTS_MAX + " parts");
+    String sum = "the parts must add up to " + token.format(restUnits);
+    for (long units : parts) {
+      require(units <= restUnits, sum);
+      restUnits -= units;
+    }
+    require(restUnits == 0, sum);
+    String amounts = parts.stream().map(token::format).collect(Collectors.joining("+"));
+    Decision decision = new Decision(Choice.SPLIT, amounts, 0, typed.caller());
+    list.repository.addBooking(entry.line(), decision, "", clockMillis.getAsLong());
+    log(decision.caller(), ActionKind.BOOK_ENTRIES, 0, Choice.SPLIT.text());
+  }
+
   /**
    * Undoes an entry's booking.
    *
@@ -242,6 +282,10 @@ public record BankBookings(
     BankBooking booking = entry.booking();
     if (booking == null || (number != null && number != booking.number())) {
       throw changed();
+    }
+    if (entry.parts.stream().anyMatch(each -> each.booking() != null)) {
+      throw new SiteRefusal(
+          "BOOKING_MISMATCH", "cannot undo the split while a part is booked; undo that first");
     }
     Decision decision = booking.decision();
     if (decision.choice().namesTransfer()) {
@@ -295,9 +339,12 @@ public record BankBookings(
             "it was already credited to " + each.account() + "; book it with that address");
         confirm(isConfirmed, "it was already credited to " + each.account());
       }
+      confirm(
+          isConfirmed || !hasOtherTopUp(list, entry, credit),
+          "the entry has had a top-up while it was split differently, or not at all");
       List<String> lost =
           list.history
-              .twins(entry)
+              .twins(entry.whole())
               .filter(StatementEntry::awaitsLostTopUp)
               .map(StatementEntry::id)
               .distinct()
@@ -326,6 +373,25 @@ public record BankBookings(
     return key;
   }
 
+  /**
+   * Whether an undone or lost top-up has issued some of the same money under another key. Those of
+   * the present parts cannot have, because these add up.
+   */
+  private boolean hasOtherTopUp(
+      WaitingList list, StatementEntry entry, Function<String, Credit> credit)
+      throws LedgerException {
+    StatementEntry whole = entry.whole();
+    return entry
+            .family()
+            .filter(each -> !whole.leaves().contains(each))
+            .flatMap(each -> each.bookings.stream())
+            .anyMatch(each -> each.decision().choice() == Choice.TOP_UP)
+        || list.credits.hasLostPart(whole)
+        || (entry.part() > 0
+            && !ledger.preview(whole.creditKeys.stream().map(credit).toList()).stream()
+                .allMatch(CreditBooking::isNew));
+  }
+
   /** Returns the transfer's state before any booking, so that they can be undone in any order. */
   private String linkTransfer(
       WaitingList list, StatementEntry entry, Decision decision, boolean isConfirmed)
@@ -343,11 +409,12 @@ public record BankBookings(
     long withdrawalId = transfer.attempt().withdrawalId();
     if (!named.equals(transfer.id())) {
       Transfer other = find(named);
-      require(
-          other == null
-              || (other.attempt().withdrawalId() == withdrawalId
-                  && transfer.attempt().number() == 0),
-          "the bank says that it belongs to transfer " + named);
+      if (other != null
+          && (other.attempt().withdrawalId() != withdrawalId || transfer.attempt().number() != 0)) {
+        // A debit for several payouts may name only one of them.
+        require(entry.part() > 0, "the bank says that it belongs to transfer " + named);
+        confirm(isConfirmed, "the whole entry names transfer " + named);
+      }
       for (Payout sibling : ledger.payouts().of(withdrawalId).reversed()) {
         if (line.isCredit()
             && transfer.attempt().isLive()
@@ -450,7 +517,8 @@ public record BankBookings(
   }
 
   private long loggedUnits(StatementEntry entry, Decision decision) throws SiteRefusal {
-    boolean isPosted = decision.choice() != Choice.NOT_OURS && decision.choice() != Choice.RECORDED;
+    boolean isPosted =
+        !Set.of(Choice.NOT_OURS, Choice.RECORDED, Choice.SPLIT).contains(decision.choice());
     return isPosted ? Math.abs(units(entry) + decision.chargeUnits()) : 0;
   }
 

@@ -182,6 +182,9 @@ final class BankEntryParser {
             .findFirst()
             .orElse("");
     String text = text(entry, details, true);
+    if (!isCredit && !isPayout) {
+      text = withOrder(text, entry, details);
+    }
     BankLine line =
         new BankLine(
             "",
@@ -208,6 +211,16 @@ final class BankEntryParser {
                 text.substring(0, Math.min(text.length(), Credit.TEXT_MAX)),
                 isCredit ? isProvenReturn(entry, details) : isReversal(entry, details)));
     return new ImportedBankLine(location, line, classification.remark());
+  }
+
+  /** The id of our bank order may be all that a debit says about itself. */
+  private static String withOrder(String text, XmlElement entry, XmlElement details) {
+    return Stream.concat(EntryAmounts.details(entry, "Btch").stream(), details.all("Refs").stream())
+        .flatMap(each -> Stream.of(each.text("MsgId"), each.text("PmtInfId")))
+        .filter(each -> each.startsWith("MP-"))
+        .findFirst()
+        .map(order -> (order + "\n" + text).strip())
+        .orElse(text);
   }
 
   private static String name(XmlElement details, String role) {

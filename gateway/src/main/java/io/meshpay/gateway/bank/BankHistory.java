@@ -110,7 +110,16 @@ final class BankHistory {
     equalInReport.values().forEach(each -> join(each, undecided));
     repeats = new RepeatIndex(entries(), this::entry);
     assignCreditKeys(lines);
-    bookings.forEach(each -> Objects.requireNonNull(byLine.get(each.line())).bookings.add(each));
+    EntryParts parts = new EntryParts();
+    for (BankBooking each : bookings) {
+      StatementEntry entry =
+          Objects.requireNonNullElseGet(
+              byLine.get(each.line()), () -> parts.byLine.get(each.line()));
+      entry.bookings.add(each);
+      if (each.decision().choice() == BankBooking.Choice.SPLIT) {
+        parts.add(entry, each);
+      }
+    }
     hasBatches = lines.stream().anyMatch(BankLine::isInBatch);
     hasBookings = !bookings.isEmpty();
   }
@@ -184,7 +193,7 @@ final class BankHistory {
     return Objects.requireNonNull(byLine.get(line.key()));
   }
 
-  /** Returns all entries, in the order in which they were first read. */
+  /** Returns all whole entries, in the order in which they were first read. */
   List<StatementEntry> entries() {
     return byLine.values().stream().distinct().toList();
   }
@@ -194,10 +203,10 @@ final class BankHistory {
     return Stream.concat(repeats.of(entry), batchOrParts(entry.line()).map(this::entry));
   }
 
-  /** Returns the bookings of a line's {@link #twins}. */
+  /** Returns the bookings of a line's {@link #twins}, and of their parts. */
   Stream<BankBooking> twinBookings(BankLine line) {
     return hasBookings
-        ? twins(entry(line)).flatMap(each -> each.bookings.stream())
+        ? twins(entry(line)).flatMap(StatementEntry::family).flatMap(each -> each.bookings.stream())
         : Stream.empty();
   }
 

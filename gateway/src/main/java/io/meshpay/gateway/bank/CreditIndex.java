@@ -54,6 +54,7 @@ final class CreditIndex {
   private final Map<String, List<CreditBooking>> legacyByAddress = new HashMap<>();
   private final Map<String, List<CreditBooking>> recoveredByAddress = new HashMap<>();
   private final Set<UUID> recoveredOrders;
+  private final Set<Long> recoveredUnits = new HashSet<>();
 
   CreditIndex(PrimaryLedger ledger, BankLineRepository repository, Committee committee)
       throws LedgerException {
@@ -75,6 +76,7 @@ final class CreditIndex {
     for (RecoveryRepository.Unmatched each : recovery.unmatched()) {
       CreditBooking booking = new CreditBooking(each.credit(), each.paidMillis(), false);
       add(recoveredByAddress, each.credit().account(), booking);
+      recoveredUnits.add(each.credit().amount());
     }
   }
 
@@ -184,6 +186,29 @@ final class CreditIndex {
   /** Whether the mesh has paid this key, and a restore has lost its request. */
   boolean isRecovered(String key) {
     return hasRecovered() && recoveredOrders.contains(CreditOrderId.of(key));
+  }
+
+  /** Whether a restore has lost the top-up of a part that the entry does not have now. */
+  boolean hasLostPart(StatementEntry whole) {
+    Token token = committee.tokenBySymbol(whole.line().currency());
+    Long total = token == null ? null : whole.units(token);
+    if (token == null
+        || total == null
+        || !(whole.has(BankLine.Kind.UNASSIGNED) || whole.has(BankLine.Kind.BATCH))) {
+      return false;
+    }
+    for (long units : recoveredUnits) {
+      for (int number = 1; number <= Math.min(EntryParts.PARTS_MAX, total / units); number++) {
+        String suffix = EntryParts.suffix(BigDecimal.valueOf(units, token.decimals()), number);
+        for (String key : whole.creditKeys) {
+          if (isRecovered(key + suffix)
+              && whole.parts.stream().noneMatch(each -> each.creditKeys.contains(key + suffix))) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   private boolean fits(CreditBooking booking, BankLine line) {

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Only lines and bookings are stored, and {@link WaitingList} derives the state from them. An
- * entry that a person has once booked never moves money by itself.
+ * entry that a person has once booked never moves money by itself, and neither does a part of a
+ * split entry.
  */
 public final class StatementEntry {
   private static final int ID_DIGITS = 12;
@@ -45,7 +47,48 @@ public final class StatementEntry {
 
   private @Nullable String id;
 
-  StatementEntry() {}
+  /** The parts of the split that is in force. */
+  final List<StatementEntry> parts = new ArrayList<>();
+
+  /** The parts of all its splits, undone or not. */
+  final List<StatementEntry> allParts = new ArrayList<>();
+
+  String order = "";
+
+  private final StatementEntry whole;
+
+  StatementEntry() {
+    whole = this;
+  }
+
+  StatementEntry(StatementEntry whole) {
+    this.whole = whole;
+  }
+
+  /** Returns the entry of which it is a part, or else itself. */
+  public StatementEntry whole() {
+    return whole;
+  }
+
+  /** Returns its position among the parts of a split, from 1; 0 if it is not a part. */
+  public int part() {
+    return whole.parts.indexOf(this) + 1;
+  }
+
+  /** Returns the id of our bank order that a debit names instead of a transfer; may be empty. */
+  public String order() {
+    return whole.order;
+  }
+
+  /** Returns its parts if it is split, and otherwise itself. */
+  List<StatementEntry> leaves() {
+    return parts.isEmpty() ? List.of(this) : parts;
+  }
+
+  /** Returns the whole entry, and every part that it has ever had. */
+  Stream<StatementEntry> family() {
+    return Stream.concat(Stream.of(whole), whole.allParts.stream());
+  }
 
   public String id() {
     id = id == null ? ShortHash.of(line().key(), ID_DIGITS) : id;
@@ -88,11 +131,15 @@ public final class StatementEntry {
     return isValid && token.symbol().equals(line().currency()) ? units.longValue() : null;
   }
 
-  /** Whether it names one of our transfers, or is a return, and so may decide who is still owed. */
+  /**
+   * Whether it names one of our transfers or bank orders, or is a return, and so may decide who is
+   * still owed.
+   */
   public boolean concernsPayout() {
     return has(Kind.PAYOUT)
         || (line().isCredit() && lines.stream().anyMatch(BankLine::isReversal))
-        || namesPayout();
+        || namesPayout()
+        || !order().isEmpty();
   }
 
   boolean namesPayout() {

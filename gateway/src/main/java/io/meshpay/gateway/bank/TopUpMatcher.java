@@ -280,7 +280,7 @@ final class TopUpMatcher {
             && group.lines().stream()
                 .map(history::entry)
                 .flatMap(each -> Stream.concat(Stream.of(each), history.twins(each)))
-                .anyMatch(each -> each.hasLostTopUp);
+                .anyMatch(each -> each.hasLostTopUp || index.hasLostPart(each));
     return mayBeLost ? RECOVERED : null;
   }
 

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ public final class WaitingList {
    * How many days may lie between the record of a bank deposit and an entry that is linked unasked.
    */
   private static final int DEPOSIT_DAYS_MAX = 14;
+
+  /** See {@link CreditTransfer#newId}. */
+  private static final Pattern ORDER_ID = Pattern.compile("MP-[0-9]{12}-[0-9]+");
 
   /** How often work starts again because somebody else has changed the entries. */
   private static final int ATTEMPTS_MAX = 5;
@@ -65,6 +70,7 @@ public final class WaitingList {
   final BankLineRepository repository;
   final BankHistory history;
   final CreditIndex credits;
+  final List<StatementEntry> wholes;
   private final List<StatementEntry> entries;
   private final Set<String> ownAccounts;
   private final List<Posting> deposits = new ArrayList<>();
@@ -99,7 +105,11 @@ public final class WaitingList {
       }
     }
     history = new BankHistory(known.values(), current, bookings);
-    entries = history.entries();
+    wholes = history.entries();
+    entries =
+        wholes.stream()
+            .flatMap(each -> Stream.concat(Stream.of(each), each.parts.stream()))
+            .toList();
     credits = new CreditIndex(ledger, repository, committee);
     Map<String, String> debtors = new BankOrderRepository(ledger).debtorAccounts();
     ownAccounts = new HashSet<>(debtors.values());
@@ -113,11 +123,36 @@ public final class WaitingList {
     payouts = new PayoutMatcher(ledger, committee, history, debtors, result);
     payouts.match();
     history.groups(Kind.UNASSIGNED).forEach(each -> matchReversals(each, reversals));
-    entries.forEach(this::explain);
+    wholes.forEach(this::explain);
+    wholes.forEach(each -> findOrder(each, debtors.keySet()));
     for (Token each : committee.tokens()) {
       linkDeposits(each);
     }
     waiting().forEach(this::addRisk);
+    wholes.stream().filter(each -> !each.parts.isEmpty()).forEach(this::explainParts);
+  }
+
+  /** The parts wait for the reason that the whole would have. */
+  private void explainParts(StatementEntry whole) {
+    if (whole.reason == null || whole.isMatched) {
+      whole.reason = WaitReason.POSSIBLE_REPEAT;
+    }
+    addRisk(whole);
+    whole.parts.forEach(each -> each.reason = whole.reason);
+  }
+
+  private static void findOrder(StatementEntry entry, Set<String> orders) {
+    if (!entry.line().isCredit() && !entry.has(Kind.PAYOUT)) {
+      String text = entry.text() + " " + entry.any(each -> each.references().endToEndId());
+      entry.order =
+          ORDER_ID
+              .matcher(text)
+              .results()
+              .map(MatchResult::group)
+              .filter(orders::contains)
+              .findFirst()
+              .orElse("");
+    }
   }
 
   /** Throws a {@link StaleException} if the ledger would now give another list. */
@@ -132,6 +167,7 @@ public final class WaitingList {
     return unfinished;
   }
 
+  /** Returns all entries, each followed by its parts if it is split. */
   public List<StatementEntry> entries() {
     return entries;
   }
@@ -150,6 +186,11 @@ public final class WaitingList {
     return repository.allowsLevel2();
   }
 
+  /** Like {@link #canBook}, for a split. */
+  public boolean canSplit() {
+    return repository.allowsLevel3();
+  }
+
   /** Whether an account is known not to be one from which payouts are made. */
   public boolean isOtherAccount(String account) {
     return !ownAccounts.isEmpty()
@@ -158,7 +199,7 @@ public final class WaitingList {
   }
 
   private void matchManualCredits(Reconciliation result) {
-    for (StatementEntry each : entries) {
+    for (StatementEntry each : wholes) {
       if (each.has(Kind.UNASSIGNED) && !each.has(Kind.TOP_UP)) {
         each.isMatched =
             !each.wasBooked()
@@ -285,8 +326,14 @@ public final class WaitingList {
       List<StatementEntry> fitting =
           candidates.stream().filter(each -> fits(each, deposit, providers)).toList();
       long equal = open.stream().filter(each -> each.units() == deposit.units()).count();
-      // An entry that is booked as recorded may be this deposit.
-      long taken = candidates.stream().filter(each -> each.isBookedAs(Choice.RECORDED)).count();
+      // An entry that is booked as recorded may be this deposit, and so may a waiting part.
+      long taken =
+          candidates.stream()
+              .filter(
+                  each ->
+                      each.isBookedAs(Choice.RECORDED)
+                          || (each.part() > 0 && each.booking() == null))
+              .count();
       if (!fitting.isEmpty() && fitting.size() + taken <= equal) {
         fitting.getFirst().isMatched = open.remove(deposit);
       }

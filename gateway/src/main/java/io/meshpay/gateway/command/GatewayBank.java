@@ -62,7 +62,7 @@ final class GatewayBank extends GatewaySubcommand {
       names = "--as",
       paramLabel = "KIND",
       description =
-          "What they are: top-up, failed-payout, payout, safe-deposit, terminal-deposit, charge, overpayment, recorded or not-ours.")
+          "What they are: top-up, failed-payout, payout, safe-deposit, terminal-deposit, charge, overpayment, recorded, not-ours or split.")
   private String kind = "";
 
   @Option(names = "--to", paramLabel = "ADDRESS", description = "The address of a top-up.")
@@ -70,6 +70,12 @@ final class GatewayBank extends GatewaySubcommand {
 
   @Option(names = "--transfer", paramLabel = "ID", description = "The transfer of a payout.")
   private String transfer = "";
+
+  @Option(
+      names = "--parts",
+      paramLabel = "AMOUNTS",
+      description = "The amounts of a split, such as 100+30. Each part then waits as an entry.")
+  private String parts = "";
 
   @Option(
       names = "--charge",
@@ -108,9 +114,9 @@ final class GatewayBank extends GatewaySubcommand {
       throw usageError("give only one of --book, --undo, --failed and --not-failed");
     }
     if (book == null
-        && Stream.of("--as", "--to", "--transfer", "--charge", "--confirm")
+        && Stream.of("--as", "--to", "--transfer", "--parts", "--charge", "--confirm")
             .anyMatch(this::isGiven)) {
-      throw usageError("--as, --to, --transfer, --charge and --confirm require --book");
+      throw usageError("--as, --to, --transfer, --parts, --charge and --confirm require --book");
     }
     ledgerOptions.requireExisting();
     if (kind.equals(Choice.TOP_UP.text())) {
@@ -167,7 +173,7 @@ final class GatewayBank extends GatewaySubcommand {
       bookings.book(
           list,
           book,
-          new Decision(Choice.parse(kind), address + transfer, chargeUnits, caller),
+          new Decision(Choice.parse(kind), address + transfer + parts, chargeUnits, caller),
           isConfirmed);
     } else if (undo != null) {
       bookings.undo(list, undo, null, caller);
@@ -199,11 +205,19 @@ final class GatewayBank extends GatewaySubcommand {
             .put("reference", line.reference())
             .put("text", each.text())
             .put("reason", Objects.toString(reason, null))
-            .put("bookedAs", booked);
+            .put("bookedAs", booked)
+            .put("partOf", each.part() == 0 ? null : each.whole().id())
+            .put("order", each.order().isEmpty() ? null : each.order());
         lines.add(each.id() + (line.isCredit() ? "  +" : "  -") + each.describe());
         Stream.of(each.text(), line.references().endToEndId())
             .filter(text -> !text.isEmpty())
             .forEach(text -> lines.add("  " + text));
+        if (each.part() > 0) {
+          lines.add("  Part %d of %s".formatted(each.part(), each.whole().id()));
+        }
+        if (!each.order().isEmpty()) {
+          lines.add("  It names your bank order " + each.order());
+        }
         lines.add(reason == null ? "  Booked as " + booked : "  Waits: " + reason.text);
       }
     }

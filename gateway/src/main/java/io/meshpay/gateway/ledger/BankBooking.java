@@ -20,10 +20,16 @@ public record BankBooking(
   /**
    * What an entry is, and who says so.
    *
-   * @param subject the address of a top-up, or the id of a transfer; otherwise empty
+   * @param subject the address of a top-up, the id of a transfer, or the amounts of a split, as in
+   *     {@code 100.00+30.00}; otherwise empty
    * @param chargeUnits what the bank or the terminal's provider has kept of a transfer or deposit
    */
-  public record Decision(Choice choice, String subject, long chargeUnits, String caller) {}
+  public record Decision(Choice choice, String subject, long chargeUnits, String caller) {
+    /** Returns the amounts of a split. */
+    public List<String> parts() {
+      return List.of(subject.split("\\+", -1));
+    }
+  }
 
   /** What an entry can be. The ledger stores these names. */
   public enum Choice {
@@ -37,7 +43,9 @@ public record BankBooking(
     OVERPAYMENT,
     /** The ledger already has this money, or the entry repeats another. */
     RECORDED,
-    NOT_OURS;
+    NOT_OURS,
+    /** Its parts are booked in its place. Format level 2 cannot store it. */
+    SPLIT;
 
     /** Returns its name in commands and in JSON. */
     public String text() {

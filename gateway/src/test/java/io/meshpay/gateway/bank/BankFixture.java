@@ -81,8 +81,21 @@ abstract class BankFixture {
 
   /** Orders the payout of the one withdrawal, of 25.00, and returns the transfer's id. */
   String order() throws Exception {
+    return order(0);
+  }
+
+  String order(int sequenceNumber) throws Exception {
     WithdrawalRecord withdrawal =
-        new WithdrawalRecord(ANNA, 0, "USD", 2_500, "Anna " + OTHER, false, BEN, "signed", "r");
+        new WithdrawalRecord(
+            ANNA,
+            sequenceNumber,
+            "USD",
+            2_500,
+            "Anna " + OTHER,
+            false,
+            BEN,
+            "signed" + (sequenceNumber == 0 ? "" : sequenceNumber),
+            "r");
     ledger.withdrawals().markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal).id());
     Objects.requireNonNull(
         orders()
@@ -136,6 +149,27 @@ abstract class BankFixture {
 
   void book(String reference, Choice choice) throws Exception {
     book(reference, choice, "", 0, false);
+  }
+
+  void split(String reference, String amounts) throws Exception {
+    book(reference, Choice.SPLIT, amounts, 0, false);
+  }
+
+  String partId(String reference, int number) throws Exception {
+    String whole = id(reference);
+    return bookings().list().entries().stream()
+        .filter(each -> each.whole().id().equals(whole) && each.part() == number)
+        .findFirst()
+        .orElseThrow()
+        .id();
+  }
+
+  void bookPart(String reference, int number, Choice choice, String subject, boolean isConfirmed)
+      throws Exception {
+    book(
+        Set.of(partId(reference, number)),
+        new BankBooking.Decision(choice, subject, 0, "olga"),
+        isConfirmed);
   }
 
   void undo(String reference) throws Exception {

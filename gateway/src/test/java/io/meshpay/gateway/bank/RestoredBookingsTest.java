@@ -69,6 +69,45 @@ final class RestoredBookingsTest extends BankFixture {
     assertCredited(0, 20);
   }
 
+  private String splitTopUpAndRestore() throws Exception {
+    String notification = file(54, credit(10, 20, "T"));
+    read(notification);
+    split("T", "15+5");
+    bookPart("T", 2, Choice.TOP_UP, BEN, false);
+    restore();
+    return notification;
+  }
+
+  @Test
+  void theSameSplitInAnotherOrderIssuesNothingAgain() throws Exception {
+    read(splitTopUpAndRestore());
+    split("T", "5.00+15");
+    assertRefused("BOOKING_MISMATCH", () -> bookPart("T", 1, Choice.TOP_UP, ANNA, true));
+    bookPart("T", 2, Choice.TOP_UP, ANNA, false);
+    bookPart("T", 1, Choice.TOP_UP, BEN, false);
+    assertCredited(15, 5);
+  }
+
+  @Test
+  void aLostPartIsNotCreditedAgainUnasked() throws Exception {
+    String notification = splitTopUpAndRestore();
+    read(notification);
+    assertRefused("NEEDS_CONFIRMATION", () -> book("T", Choice.TOP_UP, ANNA, 0, false));
+    read(file(53, forAnna(10, "T")));
+    assertEquals(0, credited(ANNA));
+  }
+
+  @Test
+  void aPartOfALostTopUpNeedsAConfirmation() throws Exception {
+    String notification = file(54, credit(10, 20, "T"));
+    read(notification);
+    book("T", Choice.TOP_UP, BEN, 0, false);
+    restore();
+    read(notification);
+    split("T", "15+5");
+    assertRefused("NEEDS_CONFIRMATION", () -> bookPart("T", 1, Choice.TOP_UP, BEN, false));
+  }
+
   @Test
   void equalPaymentsMayBeImportedInAnotherOrder() throws Exception {
     read(file(54, forAnna(10, "1")), file(54, forAnna(10, "2")), file(54, forAnna(10, "3")));

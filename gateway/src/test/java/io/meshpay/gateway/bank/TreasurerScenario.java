@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.meshpay.gateway.bank.BankBalance.Status;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
+import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import java.util.List;
@@ -63,6 +64,16 @@ public final class TreasurerScenario extends BankFixture {
     bookRest(second);
     assertEquals(List.of(10L, 20L), List.of(credited(ANNA), credited(BEN)));
     assertFalse(isOwed());
+    importInSteps();
+  }
+
+  private void importInSteps() throws Exception {
+    int waiting = 3 * StatementImporter.STEP_LINES;
+    BankLineRepository repository = new BankLineRepository(ledger);
+    repository.setUnfinished(new BankLineRepository.UnfinishedImport("other files", 0, 1));
+    read(file(53, credit(20, 9, "ticket").repeat(waiting)));
+    split("ticket", "4+5");
+    assertEquals(waiting + 1, bookings().list().waiting().size());
   }
 
   private void bookRest(String transfer) throws Exception {

@@ -41,6 +41,7 @@ public sealed interface BankRequest {
    * Books waiting entries, all or none.
    *
    * @param as what they are, such as {@code failed-payout}
+   * @param parts the amounts of a {@code split}, such as {@code 12.50}, without a sign
    * @param confirmed true books although the money may count twice
    */
   @Request.Slow
@@ -51,7 +52,8 @@ public sealed interface BankRequest {
       @Nullable String address,
       @Nullable String transfer,
       @Decimal @Nullable Long chargeUnits,
-      @Nullable Boolean confirmed)
+      @Nullable Boolean confirmed,
+      @Nullable List<String> parts)
       implements Request<Request.Done>, BankRequest {
     public BookEntries {
       SiteJson.requireRange("the length of entries", entries.size(), 1, LISTED_MAX);
@@ -82,6 +84,7 @@ public sealed interface BankRequest {
    * The state of the reconciliation.
    *
    * @param deposits the recorded bank deposits that no statement shows yet
+   * @param canSplit false until the upgrade is finalized
    */
   record EntryList(
       boolean canBook,
@@ -89,7 +92,8 @@ public sealed interface BankRequest {
       List<Entry> waiting,
       List<Entry> booked,
       List<RecordedDeposit> deposits,
-      Balance balance) {}
+      Balance balance,
+      boolean canSplit) {}
 
   /**
    * A statement entry.
@@ -98,6 +102,7 @@ public sealed interface BankRequest {
    * @param risky whether paying for it needs a confirmation
    * @param concernsPayout whether it names a payout or is a return. It is then booked by itself,
    *     and as anything but a payout only with a confirmation
+   * @param order the bank order that a debit names instead of a transfer
    */
   record Entry(
       String entry,
@@ -116,7 +121,14 @@ public sealed interface BankRequest {
       @Nullable String reason,
       boolean risky,
       boolean concernsPayout,
-      @Nullable Booking booking) {}
+      @Nullable Booking booking,
+      @Nullable Part part,
+      @Nullable NamedOrder order) {}
+
+  /** A part of a split entry, counted from 1. */
+  record Part(int number, @Decimal long wholeUnits) {}
+
+  record NamedOrder(String order, long createdMillis, int payments, @Decimal long units) {}
 
   record Booking(
       long number,
@@ -145,5 +157,10 @@ public sealed interface BankRequest {
   record TransferList(List<Transfer> transfers) {}
 
   record Transfer(
-      String transfer, String withdrawal, String to, @Decimal long units, String state) {}
+      String transfer,
+      String withdrawal,
+      String to,
+      @Decimal long units,
+      String state,
+      String order) {}
 }

@@ -91,7 +91,7 @@ public sealed interface PayoutRequest {
    */
   @Request.Slow
   record ImportStatement(String file) implements Request<ImportedStatement>, PayoutRequest {
-    /** The limit on the file, and on its unpacked contents. */
+    /** The limit on the file. An archive may contain more. */
     public static final int BYTES_MAX = 4 << 20;
   }
 

@@ -11,6 +11,7 @@ import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BankLineRepository;
+import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.TransactionRunner;
@@ -25,8 +26,10 @@ import io.meshpay.site.contract.BankRequest;
 import io.meshpay.site.contract.PayoutRequest;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -61,7 +64,9 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
   private Request.Done book(String caller, BankRequest.BookEntries request)
       throws SiteRefusal, LedgerException, IOException {
     String subject =
-        Objects.toString(request.address(), "") + Objects.toString(request.transfer(), "");
+        Objects.toString(request.address(), "")
+            + Objects.toString(request.transfer(), "")
+            + String.join("+", Objects.requireNonNullElse(request.parts(), List.of()));
     long chargeUnits = Objects.requireNonNullElse(request.chargeUnits(), 0L);
     Decision decision = new Decision(Choice.parse(request.as()), subject, chargeUnits, caller);
     boolean isConfirmed = Objects.equals(request.confirmed(), true);
@@ -108,6 +113,13 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
 
   private BankRequest.EntryList list(@Nullable String search) throws LedgerException {
     WaitingList list = bookings(site).list();
+    Map<String, BankRequest.NamedOrder> orders = new HashMap<>();
+    for (var each : new BankOrderRepository(site.ledger().ledger()).newest(Integer.MAX_VALUE)) {
+      orders.put(
+          each.id(),
+          new BankRequest.NamedOrder(
+              each.id(), each.createdMillis(), each.payments(), each.units()));
+    }
     Stream<StatementEntry> booked =
         list.entries().stream()
             .filter(each -> each.booking() != null)
@@ -119,11 +131,12 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
     return new BankRequest.EntryList(
         list.canBook(),
         list.waiting().size(),
-        found(waiting.map(each -> describe(each, list)), search),
-        found(booked.map(each -> describe(each, list)), search),
+        found(waiting.map(each -> describe(each, list, orders)), search),
+        found(booked.map(each -> describe(each, list, orders)), search),
         list.openDeposits().stream().map(BankOperations::describe).toList(),
         describe(
-            BankBalance.of(list, site.ledger().ledger().journal(), site.token()), site.token()));
+            BankBalance.of(list, site.ledger().ledger().journal(), site.token()), site.token()),
+        list.canSplit());
   }
 
   private BankRequest.TransferList transfers(BankRequest.Transfers request) throws LedgerException {
@@ -154,10 +167,12 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
     return text.replaceAll("[\\s.,]", "").toLowerCase(Locale.ROOT);
   }
 
-  private BankRequest.Entry describe(StatementEntry entry, WaitingList list) {
+  private BankRequest.Entry describe(
+      StatementEntry entry, WaitingList list, Map<String, BankRequest.NamedOrder> orders) {
     BankLine line = entry.line();
     BankBooking booking = entry.booking();
     WaitReason reason = entry.reason();
+    Long wholeUnits = entry.whole().units(site.token());
     return new BankRequest.Entry(
         entry.id(),
         Objects.toString(line.day(), null),
@@ -175,7 +190,11 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
         Objects.toString(reason, null),
         reason != null && reason.isRisky,
         entry.concernsPayout(),
-        booking == null ? null : describe(booking));
+        booking == null ? null : describe(booking),
+        entry.part() == 0 || wholeUnits == null
+            ? null
+            : new BankRequest.Part(entry.part(), wholeUnits),
+        orders.get(entry.order()));
   }
 
   private static BankRequest.Booking describe(BankBooking booking) {
@@ -200,7 +219,8 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
         Long.toString(transfer.attempt().withdrawalId()),
         transfer.to(),
         transfer.withdrawal().amount(),
-        transfer.state().name());
+        transfer.state().name(),
+        transfer.attempt().bankOrder());
   }
 
   static BankRequest.Balance describe(BankBalance balance, Token token) {

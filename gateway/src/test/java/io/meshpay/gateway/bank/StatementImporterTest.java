@@ -1,0 +1,226 @@
+package io.meshpay.gateway.bank;
+
+import static io.meshpay.gateway.bank.CamtFixtures.RETURN;
+import static io.meshpay.gateway.bank.CamtFixtures.credit;
+import static io.meshpay.gateway.bank.CamtFixtures.debit;
+import static io.meshpay.gateway.bank.CamtFixtures.file;
+import static io.meshpay.gateway.bank.CamtFixtures.transaction;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.gateway.bank.BankBalance.Status;
+import io.meshpay.gateway.ledger.BankBooking.Choice;
+import io.meshpay.gateway.ledger.BankBooking.Decision;
+import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.CommitBarrier;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.file.FormatLevel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class StatementImporterTest extends BankFixture {
+  private static final int TICKETS = 2 * StatementImporter.STEP_LINES;
+  private static final int TOP_UPS = 2 * StatementImporter.STEP_CREDITS + 1;
+
+  /** The lines take two transactions before they are published, and the credits three. */
+  private static final int STEPS = 5;
+
+  private int completions;
+
+  private static String longStatement(String... last) {
+    String entries =
+        IntStream.range(0, TOP_UPS + TICKETS)
+            .mapToObj(i -> credit(10, 1, "E" + i, transaction(i < TOP_UPS ? ANNA : "Ticket")))
+            .collect(Collectors.joining());
+    return statement(10, 0, 11, TOP_UPS + TICKETS, entries, String.join("", last));
+  }
+
+  /** Imports as the console does, and lets something happen before one of the transactions. */
+  private Reconciliation importWith(String file, int step, Executable event) throws Exception {
+    CommitBarrier barrier =
+        new CommitBarrier() {
+          private int steps;
+
+          @Override
+          public void admit() throws LedgerException {
+            try {
+              if (steps++ == step) {
+                event.execute();
+              }
+            } catch (Throwable e) {
+              throw new LedgerException("interrupted", e);
+            }
+          }
+
+          @Override
+          public long newestChange(Connection connection) {
+            return 0;
+          }
+
+          @Override
+          public void await(long change) {}
+        };
+    return BankStatement.read(
+            List.of(file.getBytes(StandardCharsets.UTF_8)), null, TestBankImporter.COMMITTEE)
+        .book(ledger.behind(barrier), (_, hasChanges) -> completions += hasChanges ? 1 : 0);
+  }
+
+  private Reconciliation importWhole(String file) throws Exception {
+    return importWith(file, -1, () -> {});
+  }
+
+  private void interrupt(String file, int step) {
+    Executable kill =
+        () -> {
+          throw new InterruptedException();
+        };
+    assertThrows(LedgerException.class, () -> importWith(file, step, kill));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, STEPS - 1})
+  void anInterruptedImportIsVisibleAndCanBeRepeated(int step) throws Exception {
+    interrupt(longStatement(), step);
+    WaitingList list = bookings().list();
+    if (step <= 2) {
+      assertEquals(List.of(), list.entries());
+      assertBank(Status.INCOMPLETE, 0);
+    } else {
+      assertEquals(
+          TOP_UPS - credited(ANNA),
+          list.waiting().stream().filter(each -> each.reason() == WaitReason.INTERRUPTED).count());
+    }
+    assertEquals(0, completions);
+    assertEquals(List.of(), importWhole(longStatement()).warnings());
+    importWhole(longStatement());
+    assertEquals(1, completions);
+    assertEquals(TOP_UPS, credited(ANNA));
+    assertEquals(TICKETS, bookings().list().waiting().size());
+    assertNull(bookings().list().unfinished());
+  }
+
+  @Test
+  void anotherImportNeitherSeesNorKeepsAPartOfAFile() throws Exception {
+    String reversed = longStatement(debit(11, 1, "X", transaction(ANNA, RETURN)));
+    interrupt(reversed, 2);
+    Reconciliation other = importWhole(file(54, credit(20, 7, "B", transaction(BEN))));
+    assertTrue(other.warnings().getFirst().contains("discarded"));
+    assertEquals(List.of(0L, 7L), List.of(credited(ANNA), credited(BEN)));
+    assertEquals(1, bookings().list().entries().size());
+    importWhole(reversed);
+    assertEquals(TOP_UPS - 1, credited(ANNA));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, STEPS - 1})
+  void concurrentImportsCreditOnce(int step) throws Exception {
+    String copy = longStatement().replace("<MsgId>1", "<MsgId>2");
+    importWith(longStatement(), step, () -> importWhole(copy));
+    assertEquals(TOP_UPS, credited(ANNA));
+    assertEquals(TICKETS, bookings().list().waiting().size());
+  }
+
+  @Test
+  void anEntryThatIsBookedDuringTheImportIsNotCreditedToo() throws Exception {
+    importWith(longStatement(), 3, () -> book("E" + (TOP_UPS - 1), Choice.NOT_OURS));
+    assertEquals(TOP_UPS - 1, credited(ANNA));
+  }
+
+  @Test
+  void aWithdrawalHasAllItsEntriesOrNone() throws Exception {
+    List<String> transfers = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      transfers.add(order(i));
+    }
+    String file =
+        file(
+            53,
+            transfers.stream()
+                .map(each -> debit(10, 25, "D" + each, naming(each)))
+                .collect(Collectors.joining()),
+            transfers.stream()
+                .map(each -> credit(11, 25, "R" + each, naming(each, RETURN)))
+                .collect(Collectors.joining()));
+    interrupt(file, 1);
+    assertEquals(
+        Set.of(Payout.State.OPEN, Payout.State.FAILED),
+        bookings().transfers().stream()
+            .map(BankBookings.Transfer::state)
+            .collect(Collectors.toSet()));
+    assertFalse(bookings().list().waiting().isEmpty());
+    importWhole(file);
+    assertEquals(transfers.size(), orders().next(orders().due()).size());
+    assertWaiting();
+  }
+
+  @Test
+  void anUnfinalizedLedgerNeverHasAPartOfAFile(@TempDir Path folder) throws Exception {
+    ledger.close();
+    ledger = LedgerDatabase.openFile(folder.resolve("old"), () -> NOW, null, FormatLevel.V1_2);
+    interrupt(longStatement(), 1);
+    assertEquals(TOP_UPS + TICKETS, bookings().list().entries().size());
+  }
+
+  /**
+   * Returns how often a top-up of the entry T starts, if something happens after its first list.
+   */
+  private int attemptsDespite(Executable event) throws Exception {
+    Set<String> ids = Set.of(id("T"));
+    List<WaitingList> lists = new ArrayList<>();
+    bookings()
+        .withList(
+            list -> {
+              lists.add(list);
+              if (lists.size() == 1) {
+                assertDoesNotThrow(event);
+              }
+              return book(list, ids, new Decision(Choice.TOP_UP, ANNA, 0, "olga"), false);
+            });
+    return lists.size();
+  }
+
+  private void creditAtDesk(String id) throws Exception {
+    ledger.book(List.of(new Credit(CreditIndex.MANUAL + id, BEN, "USD", 20_00, "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"booking", "credit", "deposit", "import"})
+  void aBookingNoticesWhatHasHappenedSinceItsList(String event) throws Exception {
+    read(file(54, credit(10, 20, "T")));
+    Executable other =
+        switch (event) {
+          case "booking" -> () -> book("T", Choice.CHARGE);
+          case "credit" -> () -> creditAtDesk("T");
+          case "deposit" -> () -> recordDeposit(Channel.SAFE, 20);
+          default -> () -> read(file(53, credit(10, 20, "T", transaction(BEN))));
+        };
+    assertEquals(
+        "ENTRY_CHANGED", assertThrows(SiteRefusal.class, () -> attemptsDespite(other)).code());
+    assertEquals(0, credited(ANNA));
+  }
+
+  @Test
+  void theDesksTopUpsDoNotRestartABooking() throws Exception {
+    read(file(54, credit(10, 20, "T")));
+    assertEquals(1, attemptsDespite(() -> creditAtDesk("unrelated")));
+  }
+}
