@@ -318,6 +318,13 @@ enum InjectedBug {
       InjectedBugSearch.EVENT, new Patch("", Payouts.class, "markFailed", "yes")),
   A_DOUBTFUL_RETURN_STAYS_PAID(
       InjectedBugSearch.EVENT, new Patch("", Payouts.class, "link", "linkOnlyDebits")),
+  A_RETURN_IS_BOOKED_AWAY_IN_BULK(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          "io.meshpay.gateway.bank.BankBookings",
+          "io.meshpay.gateway.bank.StatementEntry",
+          "concernsPayout",
+          "no")),
   THE_FINAL_REPORT_IGNORES_THE_BANK(
       InjectedBugSearch.EVENT,
       new Patch("", "io.meshpay.gateway.bank.BankBalance", "isProblem", "no")),

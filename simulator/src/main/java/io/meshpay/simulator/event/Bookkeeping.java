@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -43,12 +45,14 @@ final class Bookkeeping {
 
   private final EventWorld world;
   private final SplittableRandom random;
+  private final SplittableRandom haste;
   private final ModelBank bank;
   private boolean hasEntriesToCheck;
 
   Bookkeeping(EventWorld world) {
     this.world = world;
     random = world.random("bookkeeping");
+    haste = world.random("bulk bookings");
     bank = world.bank;
   }
 
@@ -62,17 +66,25 @@ final class Bookkeeping {
     }
     checkVerdictSometimes();
     hasEntriesToCheck = false;
+    if (world.strikes(Fault.MISTAKES, 4, haste)) {
+      bookAllAway();
+    }
     Map<String, JsonNode> listed = list();
-    SequencedSet<ModelEntry> unchecked = new LinkedHashSet<>(bank.entries.values());
+    SequencedSet<ModelEntry> unchecked = new LinkedHashSet<>(allEntries());
     while (!unchecked.isEmpty()) {
       ModelEntry each = unchecked.removeFirst();
       JsonNode shown = listed.get(each.reference);
       if (shown != null) {
         Meaning before = each.bookedAs;
         decide(each, shown);
-        boolean mayBeDeposit = each.meaning.isDeposit() || before == Meaning.RECORDED;
+        boolean mayBeDeposit =
+            each.meaning.isDeposit()
+                || before == Meaning.RECORDED
+                || each.meaning == Meaning.SPLIT
+                || each.whole != null;
         if (mayBeDeposit && each.bookedAs != before) {
-          // The gateway may now match other deposits by itself, or ask about an equal one again.
+          // Parts may have appeared. The gateway may now match other deposits by itself, or ask
+          // about an equal one again.
           Set<String> known = listed.keySet();
           listed = list();
           for (ModelEntry other : bank.entries.values()) {
@@ -83,7 +95,9 @@ final class Bookkeeping {
             }
           }
         }
-      } else if (each.isImported && !each.isCertain) {
+      } else if (each.isImported
+          && !each.isCertain
+          && (each.whole == null || each.whole.bookedAs == Meaning.SPLIT)) {
         throw Invariant.NO_GUESS.violation("the treasurer is not asked about " + each);
       }
     }
@@ -91,6 +105,46 @@ final class Bookkeeping {
       markGoodTransfer();
     }
     checkVerdictSometimes();
+  }
+
+  /** Returns the entries in the bank's order, each total before its parts. */
+  private List<ModelEntry> allEntries() {
+    return bank.entries.values().stream()
+        .flatMap(each -> Stream.concat(Stream.ofNullable(each.whole), Stream.of(each)))
+        .distinct()
+        .toList();
+  }
+
+  /** Books all waiting entries as not ours without reading them, or all that the page offers. */
+  private void bookAllAway() {
+    Map<String, JsonNode> listed = list();
+    List<ModelEntry> chosen = new ArrayList<>(allEntries());
+    chosen.removeIf(each -> !listed.containsKey(each.reference) || each.bookedAs != null);
+    Function<ModelEntry, JsonNode> shown = each -> requireNonNull(listed.get(each.reference));
+    if (!bookAway(chosen.stream().map(shown).toList())) {
+      chosen.removeIf(each -> shown.apply(each).required("concernsPayout").asBoolean());
+      if (!bookAway(chosen.stream().map(shown).toList())) {
+        throw Invariant.LIVENESS.violation("cannot book as not ours: " + chosen);
+      }
+    }
+    for (ModelEntry each : chosen) {
+      if (each.showsPayout()) {
+        throw Invariant.NO_GUESS.violation(each + " is booked away without a question");
+      }
+      each.setBookedAs(Meaning.NOT_OURS);
+    }
+  }
+
+  private boolean bookAway(List<JsonNode> shown) {
+    if (shown.isEmpty()) {
+      return true;
+    }
+    Call call =
+        booking(shown.getFirst(), Meaning.NOT_OURS, /* isConfirmed= */ false, new Object[0]);
+    call.body()
+        .putArray("entries")
+        .addAll(shown.stream().map(each -> each.required("entry")).toList());
+    return world.site.change(call).isDone();
   }
 
   private void checkVerdictSometimes() {
@@ -166,7 +220,12 @@ final class Bookkeeping {
           },
           Channel.BANK);
     }
-    files.forEach(file -> file.entries().forEach(each -> each.isImported = true));
+    for (Statement file : files) {
+      for (ModelEntry each : file.entries()) {
+        each.isImported = true;
+        each.parts.forEach(part -> part.isImported = true);
+      }
+    }
     hasEntriesToCheck = true;
   }
 
@@ -176,7 +235,8 @@ final class Bookkeeping {
     Map<String, JsonNode> listed = new HashMap<>();
     for (String list : List.of("waiting", "booked")) {
       for (JsonNode each : lists.required(list)) {
-        if (listed.put(each.required("reference").asString(), each) != null) {
+        String part = each.has("part") ? "/" + each.requiredAt("/part/number").asInt() : "";
+        if (listed.put(each.required("reference").asString() + part, each) != null) {
           throw Invariant.BOOKS_BALANCE.violation("an entry is listed twice: " + each);
         }
       }
@@ -215,6 +275,10 @@ final class Bookkeeping {
       }
       undo(entry);
     }
+    if (entry.meaning == Meaning.SPLIT) {
+      split(entry, shown);
+      return;
+    }
     Object[] details = {
       "address", entry.address,
       "transfer", entry.transfer == null ? null : entry.transfer.id,
@@ -231,13 +295,48 @@ final class Bookkeeping {
     }
   }
 
+  private void split(ModelEntry total, JsonNode shown) {
+    if (world.strikes(Fault.MISTAKES, 3, random)) {
+      // The first part gets its key now, and must keep it.
+      ModelEntry first = total.parts.getFirst();
+      splitInto(shown, List.of(first.units, total.units - first.units));
+      JsonNode part = requireNonNull(list().get(first.reference));
+      Reply booked =
+          first.meaning == Meaning.TOP_UP
+              ? book(first, part, Meaning.TOP_UP, "address", first.address)
+              : book(first, part, Meaning.CHARGE);
+      var _ = booked.required();
+      Call tooEarly =
+          Call.console(
+              Treasurer.NAME,
+              "undo-booking",
+              "entry",
+              shown.required("entry"),
+              "number",
+              requireNonNull(list().get(total.reference)).requiredAt("/booking/number"));
+      tooEarly.body().put("key", world.site.key());
+      world.site.requireRefused(tooEarly);
+      undo(first);
+      undo(total);
+    }
+    splitInto(shown, total.parts.stream().map(each -> each.units).toList());
+    total.setBookedAs(Meaning.SPLIT);
+  }
+
+  private void splitInto(JsonNode shown, List<Long> parts) {
+    Call call = booking(shown, Meaning.SPLIT, /* isConfirmed= */ false, new Object[0]);
+    parts.forEach(
+        each -> call.body().withArrayProperty("parts").add(EventWorld.EURO.format(Math.abs(each))));
+    var _ = world.site.change(call).required();
+  }
+
   private Reply book(
       ModelEntry entry, JsonNode shown, Meaning meaning, @Nullable Object... details) {
     Reply reply = world.site.change(booking(shown, meaning, /* isConfirmed= */ false, details));
     if (reply.refusal().equals("NEEDS_CONFIRMATION")) {
       reply = world.site.change(booking(shown, meaning, /* isConfirmed= */ true, details));
     }
-    entry.bookedAs = reply.isDone() ? meaning : null;
+    entry.setBookedAs(reply.isDone() ? meaning : null);
     return reply;
   }
 
@@ -265,7 +364,7 @@ final class Bookkeeping {
                 "number",
                 shown.requiredAt("/booking/number"))
             .required();
-    entry.bookedAs = null;
+    entry.setBookedAs(null);
   }
 
   /** Books a credit as the return of a transfer that has arrived, and undoes that. */

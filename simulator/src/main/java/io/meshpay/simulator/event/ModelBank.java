@@ -35,7 +35,7 @@ final class ModelBank {
 
   private static final BigInteger CHECK_MODULUS = BigInteger.valueOf(97);
 
-  /** By the bank's reference. */
+  /** By the bank's reference. The parts of a total stand for it, each with its number. */
   final Map<String, ModelEntry> entries = new LinkedHashMap<>();
 
   /** The failed transfers about which the bank has written to the treasurer. */
@@ -48,6 +48,7 @@ final class ModelBank {
 
   private final EventWorld world;
   private final SplittableRandom random;
+  private final SplittableRandom totals;
   private final List<Statement> statements = new ArrayList<>();
   private final Set<String> orders = new HashSet<>();
   private final Set<String> closedIbans = new HashSet<>();
@@ -60,6 +61,7 @@ final class ModelBank {
   ModelBank(EventWorld world) {
     this.world = world;
     random = world.random("bank");
+    totals = world.random("bank totals");
     providerIban = newIban();
     main = new ModelAccount(newIban(), random.nextInt(3) * 123_45L);
     second = new ModelAccount(newIban(), random.nextInt(3) * 123_45L);
@@ -268,10 +270,35 @@ final class ModelBank {
     entry.iban = account.iban;
     entries.put(entry.reference, entry);
     world.count.add(Channel.BANK.account(), entry.meaning == Meaning.NOT_OURS ? 0 : entry.units);
-    account.unreported.add(entry);
+    ModelEntry previous = account.unreported.isEmpty() ? null : account.unreported.getLast();
+    boolean isMerged =
+        previous != null
+            && account.equals(main)
+            && (previous.units > 0) == (entry.units > 0)
+            && world.strikes(Fault.LOST_REFERENCES, 3, totals);
+    account.unreported.add(isMerged ? merge(account.unreported.removeLast(), entry) : entry);
     if (world.strikes(Fault.LATE_STATEMENTS, 2, random)) {
       issueStatement(account);
     }
+  }
+
+  /** Returns one entry for several payments, which says nothing about them. */
+  private ModelEntry merge(ModelEntry previous, ModelEntry next) {
+    ModelEntry total = new ModelEntry(Meaning.SPLIT, previous.units + next.units);
+    total.reference = previous.reference;
+    total.iban = previous.iban;
+    total.partyIban = newIban();
+    total.parts.addAll(previous.parts.isEmpty() ? List.of(previous) : previous.parts);
+    total.parts.add(next);
+    for (ModelEntry each : total.parts) {
+      entries.remove(each.reference);
+      each.reference = total.reference + "/" + (total.parts.indexOf(each) + 1);
+      each.whole = total;
+      each.isCertain = false;
+      entries.put(each.reference, each);
+    }
+    world.log("bank", "shows %s as one entry", total.parts);
+    return total;
   }
 
   private void issueStatement(ModelAccount account) {

@@ -1,6 +1,8 @@
 package io.meshpay.simulator.event;
 
 import io.meshpay.protocol.value.PublicKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,8 @@ final class ModelEntry {
     CHARGE,
     OVERPAYMENT,
     RECORDED,
-    NOT_OURS;
+    NOT_OURS,
+    SPLIT;
 
     boolean isDeposit() {
       return this == SAFE_DEPOSIT || this == TERMINAL_DEPOSIT;
@@ -53,9 +56,24 @@ final class ModelEntry {
   /** The treasurer's current choice, right or wrong. */
   @Nullable Meaning bookedAs;
 
+  /** The payments that the statement shows only as this total. */
+  final List<ModelEntry> parts = new ArrayList<>();
+
+  @Nullable ModelEntry whole;
+
   ModelEntry(Meaning meaning, long units) {
     this.meaning = meaning;
     this.units = units;
+  }
+
+  void setBookedAs(@Nullable Meaning choice) {
+    bookedAs = choice;
+    parts.forEach(each -> each.bookedAs = choice == Meaning.SPLIT ? null : choice);
+  }
+
+  /** Whether the statement shows that it is the debit or the return of a transfer. */
+  boolean showsPayout() {
+    return whole == null && transfer != null && (hasReturnReason || !endToEndId.isEmpty());
   }
 
   @Override
