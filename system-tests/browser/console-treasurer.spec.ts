@@ -243,8 +243,22 @@ test(
       await expect(page.getByText('Your latest bookings')).toBeVisible();
       await inspect(page, 'waiting');
       await press(page, /^Undo/, 'Undo', 'Done', /^Book: .*29\.00/);
+      await page.getByLabel('Split into parts').check();
+      await page.getByLabel(/^Part 1/).fill('20');
+      await expect(page.getByText(/The rest, .*9\.00/)).toBeVisible();
+      await inspect(page, 'split');
+      await press(page, 'Continue', 'Book', 'Done');
+      await expect(page.getByText(/Part 2 of .*29\.00/)).toBeVisible();
+      await inspect(page, 'parts');
+      for (const part of [/^Book: .*20\.00/, /^Book: \D*9\.00/]) {
+        await press(page, part);
+        await page.getByLabel('Not the event’s money').check();
+        await press(page, 'Continue', 'Book', 'Done');
+      }
+      await press(page, /^Book: .*4\.00/);
       await page.getByLabel('Not the event’s money').check();
-      await press(page, 'Continue', 'Book', 'Done', /^Book: .*4\.00/);
+      await expect(button(page, 'Continue')).toBeDisabled();
+      await inspect(page, 'booked-away');
       await page.getByLabel('Payout that came back').check();
       await page.getByLabel(/Charge: .*1\.00/).check();
       await inspect(page, 'returned');

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 public final class StatementEntry {
   private static final int ID_DIGITS = 12;
 
-  final List<BankLine> lines = new ArrayList<>();
+  final List<BankLine> lines = new ArrayList<>(1);
   final List<BankBooking> bookings = new ArrayList<>();
 
   /** The idempotency keys that a manual top-up of it can have. A new one gets the first. */
-  final List<String> creditKeys = new ArrayList<>();
+  final List<String> creditKeys = new ArrayList<>(1);
 
   /** Whether a credit, a reversal or a recorded deposit accounts for it. */
   boolean isMatched;

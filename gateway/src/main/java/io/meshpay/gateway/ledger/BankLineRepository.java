@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -323,24 +324,32 @@ public final class BankLineRepository {
    * The visible lines in the order in which they were stored; none is inserted in between later.
    */
   public List<BankLine> all() throws LedgerException {
-    return paged(transactions, "SELECT * FROM bank_line WHERE id <= ?", this::line, lastLine());
+    Map<Object, Object> seen = new HashMap<>();
+    String sql = "SELECT * FROM bank_line WHERE id <= ?";
+    return paged(transactions, sql, row -> line(row, seen), lastLine());
   }
 
-  private BankLine line(ResultSet row) throws SQLException {
+  /** Most lines repeat these values, whose copies would take a third of their memory. */
+  @SuppressWarnings("unchecked") // Equal values have one type.
+  private static <T> T shared(T value, Map<Object, Object> seen) {
+    return (T) seen.computeIfAbsent(value, each -> each);
+  }
+
+  private BankLine line(ResultSet row, Map<Object, Object> seen) throws SQLException {
     String text = allowsLevel2 ? row.getString("remittance") : null;
     String day = row.getString("booking_day");
     return new BankLine(
-        row.getString("report"),
+        shared(row.getString("report"), seen),
         row.getInt("ordinal"),
         Format.valueOf(row.getString("format")),
         Kind.valueOf(row.getString("kind")),
         row.getString("direction").equals("CRDT"),
-        row.getString("account"),
-        day.isEmpty() ? null : LocalDate.parse(day),
-        row.getString("currency"),
-        new BigDecimal(row.getString("amount")).stripTrailingZeros(),
-        new BigDecimal(row.getString("entry_amount")).stripTrailingZeros(),
-        row.getString("subject"),
+        shared(row.getString("account"), seen),
+        day.isEmpty() ? null : shared(LocalDate.parse(day), seen),
+        shared(row.getString("currency"), seen),
+        shared(new BigDecimal(row.getString("amount")).stripTrailingZeros(), seen),
+        shared(new BigDecimal(row.getString("entry_amount")).stripTrailingZeros(), seen),
+        shared(row.getString("subject"), seen),
         row.getString("party_name"),
         row.getString("party_account"),
         new References(

@@ -313,11 +313,12 @@ public final class RecoveryRepository {
 
   private static List<Unmatched> unmatched(
       Connection connection, String condition, Object... parameters) throws SQLException {
+    // CROSS JOIN fixes SQLite's join order. It would otherwise scan all credits of an account.
     return Sql.query(
         connection,
         """
         SELECT id, request_id, account, token, amount, name, booked_millis, order_id
-        FROM recovered_credit JOIN credit ON id = credit_id WHERE %s ORDER BY id"""
+        FROM recovered_credit CROSS JOIN credit WHERE id = credit_id AND %s ORDER BY id"""
             .formatted(condition),
         row ->
             new Unmatched(

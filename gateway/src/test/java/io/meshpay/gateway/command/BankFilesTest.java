@@ -225,6 +225,22 @@ final class BankFilesTest {
   }
 
   @Test
+  void splitsAnEntry() throws Exception {
+    try (PrimaryLedger ledger = ledger()) {
+      new TestBankImporter(ledger)
+          .read(Files.readString(statement(entry("DBIT", "20.00", "", ""))));
+    }
+    String entry = run(1, "bank").at("/entries/0/entry").asString();
+    run(1, "bank", "--book", entry, "--as=split", "--parts=12,50+7,50");
+    JsonNode part =
+        run(0, "bank", "--book", entry, "--as=split", "--parts=12.50+7.5").at("/entries/1");
+    assertEquals("-7.5", part.path("amount").asString());
+    assertEquals(entry, part.path("partOf").asString());
+    run(0, "bank", "--book", part.path("entry").asString(), "--as=charge");
+    run(1, "bank", "--undo", entry);
+  }
+
+  @Test
   void aReturnAndItsTransferNameTheRecipientOfThatTime() throws Exception {
     BookedWithdrawal withdrawal = withdraw(0, 2_000, IBAN);
     order(0, "one.xml");

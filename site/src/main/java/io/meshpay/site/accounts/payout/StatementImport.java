@@ -28,6 +28,9 @@ record StatementImport(Custody site) {
   /** The limit on the contents of an archive. 100,000 short entries take about half of it. */
   static final int UNPACKED_BYTES_MAX = 64 << 20;
 
+  /** A gateway that runs out of memory stops all card payments. */
+  private static final int HEAP_BYTES_PER_BYTE = 12;
+
   /** Refuses with {@code NOT_A_STATEMENT} if it is another kind of file, or too large. */
   BankStatement parse(ImportStatement request) throws SiteRefusal {
     try {
@@ -37,7 +40,10 @@ record StatementImport(Custody site) {
             "it is larger than %d MiB; put it into a ZIP file, or download a shorter period"
                 .formatted(ImportStatement.BYTES_MAX >> 20));
       }
-      List<byte[]> files = StatementFiles.of(file, UNPACKED_BYTES_MAX);
+      long fitting = Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_BYTE;
+      List<byte[]> files =
+          StatementFiles.of(
+              file, Math.clamp(fitting, ImportStatement.BYTES_MAX, UNPACKED_BYTES_MAX));
       return BankStatement.read(files, null, site.committee());
     } catch (IllegalArgumentException e) {
       throw new SiteRefusal(
