@@ -201,7 +201,7 @@ export function BookEntry(props: {
     transfer: transfer?.transfer,
     chargeUnits,
     confirmed,
-    parts: parts?.map((each) => formatAmount(each, token)),
+    parts: parts?.map((each) => formatAmount(each, { ...token, id: 0 })),
   };
   const confirmation = (
     <Checkbox
