@@ -19,17 +19,14 @@ import java.util.stream.Stream;
  * format. Differences in data supplied by the payer prove it, across formats as well.
  */
 final class BankLineComparison {
-  private static final ToIntFunction<BankLine> ANY_FORMAT = _ -> 0;
-  private static final ToIntFunction<BankLine> SAME_FORMAT = each -> each.format().ordinal();
-
   /** The fields in which lines match unless they {@link #areCertainlyDistinct}. */
   static final List<Field> UNLESS_CERTAINLY_DISTINCT =
       List.of(
-          optional(ANY_FORMAT, BankLine::partyAccount),
-          optional(ANY_FORMAT, BankLine::subject),
-          optional(ANY_FORMAT, BankLineComparison::endToEndId),
-          optional(ANY_FORMAT, each -> each.references().uetr()),
-          optional(SAME_FORMAT, BankLineComparison::contents));
+          optional(_ -> 0, BankLine::partyAccount),
+          optional(_ -> 0, BankLine::subject),
+          optional(_ -> 0, BankLineComparison::endToEndId),
+          optional(_ -> 0, each -> each.references().uetr()),
+          optional(BankLineComparison::formatOf, BankLineComparison::contents));
 
   /** The fields in which lines match unless they {@link #areDistinct}. */
   static final List<Field> UNLESS_DISTINCT =
@@ -42,8 +39,9 @@ final class BankLineComparison {
                           each.references().entry().isEmpty()
                               ? List.of()
                               : references(each).subList(0, 2)),
-                  optional(SAME_FORMAT, each -> each.references().transaction()),
-                  optional(SAME_FORMAT, each -> each.references().transactionId())),
+                  optional(BankLineComparison::formatOf, each -> each.references().transaction()),
+                  optional(
+                      BankLineComparison::formatOf, each -> each.references().transactionId())),
               UNLESS_CERTAINLY_DISTINCT.stream())
           .toList();
 
@@ -54,13 +52,16 @@ final class BankLineComparison {
 
   /** Returns a field of any format, and then {@link #UNLESS_DISTINCT}. */
   static List<Field> unlessDistinct(boolean isOptional, Function<BankLine, List<String>> values) {
-    return Stream.concat(
-            Stream.of(new Field(isOptional, ANY_FORMAT, values)), UNLESS_DISTINCT.stream())
+    return Stream.concat(Stream.of(new Field(isOptional, _ -> 0, values)), UNLESS_DISTINCT.stream())
         .toList();
   }
 
   private static Field optional(ToIntFunction<BankLine> scope, Function<BankLine, String> value) {
     return new Field(true, scope, value.andThen(List::of));
+  }
+
+  private static int formatOf(BankLine line) {
+    return line.format().ordinal();
   }
 
   private static List<String> references(BankLine line) {
