@@ -23,6 +23,8 @@ import io.meshpay.gateway.list.PayeeAddress;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.file.FailureText;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Only a waiting entry can be booked, so the second of two treasurers is refused.
  *   <li>Undoing posts the opposite. What has been paid since stays paid, as an overpayment.
  *   <li>An entry credits an address at most once, however often it is booked and undone.
+ *   <li>The parts of a split add up to their entry, which stays split while any of them is booked.
  * </ul>
  *
  * @param iban the organiser's account; empty if only the bank orders name it
@@ -63,6 +69,31 @@ public record BankBookings(
     }
   }
 
+  private static final Pattern TRANSFER_ID =
+      Pattern.compile("MP-([0-9]{1,18})-\\w+(?:-([0-9]{1,18}))?");
+
+  /** A transaction that acts on a list. */
+  @FunctionalInterface
+  public interface Change<T> {
+    T run(WaitingList list) throws SiteRefusal, LedgerException, IOException;
+  }
+
+  /**
+   * Derives the list and makes a change, and starts again if the list was no longer current. Call
+   * it outside of a transaction.
+   */
+  public <T> T withList(Change<T> change) throws SiteRefusal, LedgerException, IOException {
+    for (int attempts = 1; ; attempts++) {
+      WaitingList list = list();
+      list.entries().forEach(StatementEntry::id); // The transaction need not hash them.
+      try {
+        return change.run(list);
+      } catch (WaitingList.StaleException e) {
+        e.allowRetry(attempts);
+      }
+    }
+  }
+
   public WaitingList list() throws LedgerException {
     return new WaitingList(ledger, committee, iban, List.of(), new Reconciliation());
   }
@@ -71,22 +102,39 @@ public record BankBookings(
   public List<Transfer> transfers() throws LedgerException {
     List<Transfer> transfers = new ArrayList<>();
     for (Payout each : ledger.payouts().transfers().reversed()) {
-      BookedWithdrawal booked = ledger.withdrawals().find(each.withdrawalId());
-      WithdrawalRecord withdrawal = Objects.requireNonNull(booked).withdrawal();
-      String to = withdrawal.withRecipient(ledger.payouts().payee(each)).visibleRecipient();
-      transfers.add(new Transfer(each, withdrawal, to));
+      transfers.add(describe(each));
     }
     return transfers;
   }
 
+  private Transfer describe(Payout attempt) throws LedgerException {
+    BookedWithdrawal booked = ledger.withdrawals().find(attempt.withdrawalId());
+    WithdrawalRecord withdrawal = Objects.requireNonNull(booked).withdrawal();
+    String to = withdrawal.withRecipient(ledger.payouts().payee(attempt)).visibleRecipient();
+    return new Transfer(attempt, withdrawal, to);
+  }
+
+  private @Nullable Transfer find(String id) throws LedgerException {
+    Matcher parts = TRANSFER_ID.matcher(id);
+    if (parts.matches()) {
+      long attemptId = Long.parseLong(Objects.toString(parts.group(2), "0"));
+      for (Payout each : ledger.payouts().transfers(Long.parseLong(parts.group(1)), attemptId)) {
+        Transfer transfer = describe(each);
+        if (transfer.id().equals(id)) {
+          return transfer;
+        }
+      }
+    }
+    return null;
+  }
+
   private Transfer transfer(String id) throws SiteRefusal, LedgerException {
-    return transfers().stream()
-        .filter(each -> each.id().equals(id))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new SiteRefusal(
-                    "UNKNOWN_PAYOUT", "the ledger has no such transfer; choose one from its list"));
+    Transfer transfer = find(id);
+    if (transfer == null) {
+      throw new SiteRefusal(
+          "UNKNOWN_PAYOUT", "the ledger has no such transfer; choose one from its list");
+    }
+    return transfer;
   }
 
   /**
@@ -120,19 +168,21 @@ public record BankBookings(
    *
    * @param isConfirmed whether the treasurer has checked that a risky booking counts nothing twice
    */
-  public void book(Set<String> ids, Decision decision, boolean isConfirmed)
+  public void book(WaitingList list, Set<String> ids, Decision decision, boolean isConfirmed)
       throws SiteRefusal, LedgerException {
-    WaitingList list = list();
-    if (!list.canBook()) {
+    list.requireCurrent();
+    Choice choice = decision.choice();
+    if (!(choice == Choice.SPLIT ? list.canSplit() : list.canBook())) {
       throw new SiteRefusal(
           "NOT_FINALIZED",
-          "booking an entry needs a finalized upgrade; run \"meshpay gateway finalize\", or at a site \"meshpay site finalize\"");
+          (list.canBook() ? "splitting" : "booking")
+              + " an entry needs a finalized upgrade; run \"meshpay gateway finalize\", or at a site \"meshpay site finalize\"");
     }
-    Choice choice = decision.choice();
-    boolean hasSubject = choice == Choice.TOP_UP || choice.namesTransfer();
+    boolean hasSubject =
+        choice == Choice.TOP_UP || choice == Choice.SPLIT || choice.namesTransfer();
     require(
         hasSubject != decision.subject().isEmpty(),
-        "give an address for a top-up, a transfer for a payout, and otherwise neither");
+        "give an address for a top-up, a transfer for a payout, parts for a split, and otherwise none of them");
     require(
         ids.size() == 1 || (!hasSubject && choice.source() == null),
         "book such entries one by one");
@@ -144,8 +194,13 @@ public record BankBookings(
     if (entries.size() != ids.size()) {
       throw changed();
     }
+    if (choice == Choice.SPLIT) {
+      split(list, entries.getFirst(), decision);
+      return;
+    }
     for (StatementEntry entry : entries) {
-      if (entry.concernsPayout() && !choice.namesTransfer()) {
+      boolean isOrderTotal = choice == Choice.RECORDED && !entry.order().isEmpty();
+      if (entry.concernsPayout() && !choice.namesTransfer() && !isOrderTotal) {
         String risk = "entry %s names a payout or is a return".formatted(entry.id());
         require(ids.size() == 1, risk + ", so book it by itself");
         confirm(isConfirmed, risk + ", and this booking leaves that payout as it is");
@@ -162,15 +217,17 @@ public record BankBookings(
             case TOP_UP -> topUp(list, entry, decision.subject(), isConfirmed);
             case PAYOUT, FAILED_PAYOUT -> linkTransfer(list, entry, decision, isConfirmed);
             case SAFE_DEPOSIT, TERMINAL_DEPOSIT -> linkDeposit(list, entry, decision, isConfirmed);
-            case CHARGE, OVERPAYMENT, RECORDED, NOT_OURS -> "";
+            case CHARGE, OVERPAYMENT, RECORDED, NOT_OURS, SPLIT -> "";
           };
       post(entry, decision, link, 1);
       if (choice == Choice.OVERPAYMENT && entry.line().isCredit()) {
         require(
             ledger
                     .journal()
-                    .balances(entry.line().currency())
-                    .getOrDefault(Posting.OVERPAYMENTS, 0L)
+                    .movements(Posting.OVERPAYMENTS, entry.line().currency())
+                    .values()
+                    .stream()
+                    .reduce(0L, Long::sum)
                 >= 0,
             "it is more than was overpaid");
       }
@@ -179,14 +236,44 @@ public record BankBookings(
     }
   }
 
+  /** It posts nothing. The parts keep what the entry names, and so need the same confirmations. */
+  private void split(WaitingList list, StatementEntry entry, Decision typed)
+      throws SiteRefusal, LedgerException {
+    require(entry.part() == 0, "it is a part; undo the split, and split the whole entry again");
+    require(
+        !entry.has(BankLine.Kind.TOP_UP) && entry.reason() != WaitReason.INTERRUPTED,
+        "it names one address or transfer, so book it as a whole");
+    long restUnits = Math.abs(units(entry));
+    Token token = Objects.requireNonNull(committee.tokenBySymbol(entry.line().currency()));
+    List<Long> parts = new ArrayList<>();
+    try {
+      typed.parts().forEach(each -> parts.add(token.parseAmount(each)));
+    } catch (IllegalArgumentException e) {
+      require(false, "a part is invalid: " + FailureText.describe(e));
+    }
+    require(
+        parts.size() > 1 && parts.size() <= EntryParts.PARTS_MAX,
+        "give 2 to " + EntryParts.PARTS_MAX + " parts");
+    String sum = "the parts must add up to " + token.format(restUnits);
+    for (long units : parts) {
+      require(units <= restUnits, sum);
+      restUnits -= units;
+    }
+    require(restUnits == 0, sum);
+    String amounts = parts.stream().map(token::format).collect(Collectors.joining("+"));
+    Decision decision = new Decision(Choice.SPLIT, amounts, 0, typed.caller());
+    list.repository.addBooking(entry.line(), decision, "", clockMillis.getAsLong());
+    log(decision.caller(), ActionKind.BOOK_ENTRIES, 0, Choice.SPLIT.text());
+  }
+
   /**
    * Undoes an entry's booking.
    *
    * @param number the booking that the caller has seen; null for whichever is in force
    */
-  public void undo(String id, @Nullable Long number, String caller)
+  public void undo(WaitingList list, String id, @Nullable Long number, String caller)
       throws SiteRefusal, LedgerException {
-    WaitingList list = list();
+    list.requireCurrent();
     StatementEntry entry =
         list.entries().stream()
             .filter(each -> each.id().equals(id))
@@ -195,6 +282,10 @@ public record BankBookings(
     BankBooking booking = entry.booking();
     if (booking == null || (number != null && number != booking.number())) {
       throw changed();
+    }
+    if (entry.parts.stream().anyMatch(each -> each.booking() != null)) {
+      throw new SiteRefusal(
+          "BOOKING_MISMATCH", "cannot undo the split while a part is booked; undo that first");
     }
     Decision decision = booking.decision();
     if (decision.choice().namesTransfer()) {
@@ -248,11 +339,15 @@ public record BankBookings(
             "it was already credited to " + each.account() + "; book it with that address");
         confirm(isConfirmed, "it was already credited to " + each.account());
       }
+      confirm(
+          isConfirmed || !hasOtherTopUp(list, entry, credit),
+          "the entry has had a top-up while it was split differently, or not at all");
       List<String> lost =
           list.history
-              .twins(entry)
+              .twins(entry.whole())
               .filter(StatementEntry::awaitsLostTopUp)
               .map(StatementEntry::id)
+              .distinct()
               .toList();
       require(
           lost.isEmpty(),
@@ -278,6 +373,25 @@ public record BankBookings(
     return key;
   }
 
+  /**
+   * Whether an undone or lost top-up has issued some of the same money under another key. Those of
+   * the present parts cannot have, because these add up.
+   */
+  private boolean hasOtherTopUp(
+      WaitingList list, StatementEntry entry, Function<String, Credit> credit)
+      throws LedgerException {
+    StatementEntry whole = entry.whole();
+    return entry
+            .family()
+            .filter(each -> !whole.leaves().contains(each))
+            .flatMap(each -> each.bookings.stream())
+            .anyMatch(each -> each.decision().choice() == Choice.TOP_UP)
+        || list.credits.hasLostPart(whole)
+        || (entry.part() > 0
+            && !ledger.preview(whole.creditKeys.stream().map(credit).toList()).stream()
+                .allMatch(CreditBooking::isNew));
+  }
+
   /** Returns the transfer's state before any booking, so that they can be undone in any order. */
   private String linkTransfer(
       WaitingList list, StatementEntry entry, Decision decision, boolean isConfirmed)
@@ -292,15 +406,23 @@ public record BankBookings(
         "its amount must differ from the transfer's by exactly the charge");
     // Equal amounts hide a mix-up from the balance. A transfer by hand may quote an earlier one.
     String named = PayoutEndToEndId.find(entry.any(each -> each.references().endToEndId()));
-    for (Transfer other : named.equals(transfer.id()) ? List.<Transfer>of() : transfers()) {
-      boolean isSibling = other.attempt().withdrawalId() == transfer.attempt().withdrawalId();
-      require(
-          !other.id().equals(named) || (isSibling && transfer.attempt().number() == 0),
-          "the bank says that it belongs to transfer " + named);
-      if (isSibling && line.isCredit() && transfer.attempt().isLive()) {
-        confirm(
-            isConfirmed || !ledger.payouts().isMarkedFailed(other.attempt()),
-            "it may be the return of " + other.id() + ", which was marked as failed");
+    long withdrawalId = transfer.attempt().withdrawalId();
+    if (!named.equals(transfer.id())) {
+      Transfer other = find(named);
+      if (other != null
+          && (other.attempt().withdrawalId() != withdrawalId || transfer.attempt().number() != 0)) {
+        // A debit for several payouts may name only one of them.
+        require(entry.part() > 0, "the bank says that it belongs to transfer " + named);
+        confirm(isConfirmed, "the whole entry names transfer " + named);
+      }
+      for (Payout sibling : ledger.payouts().of(withdrawalId).reversed()) {
+        if (line.isCredit()
+            && transfer.attempt().isLive()
+            && ledger.payouts().isMarkedFailed(sibling)) {
+          confirm(
+              isConfirmed,
+              "it may be the return of " + describe(sibling).id() + ", which was marked as failed");
+        }
       }
     }
     String party = entry.any(BankLine::partyAccount);
@@ -320,7 +442,7 @@ public record BankBookings(
                 transfer.attempt(),
                 new BankEntry(line.isCredit(), 0, entry.id(), List.of(reference), day)),
         "another entry already shows that for this transfer");
-    return list.repository.bookings().stream()
+    return list.bookings.stream()
         .filter(each -> !each.isUndone() && each.decision().subject().equals(transfer.id()))
         .map(BankBooking::link)
         .findFirst()
@@ -395,7 +517,8 @@ public record BankBookings(
   }
 
   private long loggedUnits(StatementEntry entry, Decision decision) throws SiteRefusal {
-    boolean isPosted = decision.choice() != Choice.NOT_OURS && decision.choice() != Choice.RECORDED;
+    boolean isPosted =
+        !Set.of(Choice.NOT_OURS, Choice.RECORDED, Choice.SPLIT).contains(decision.choice());
     return isPosted ? Math.abs(units(entry) + decision.chargeUnits()) : 0;
   }
 

@@ -46,11 +46,15 @@ final class CreditIndex {
   private final Committee committee;
   private final Set<String> keys = new HashSet<>();
 
+  /** The manual keys that have been looked up. */
+  private final Set<String> consulted = new HashSet<>();
+
   private final Set<CreditBooking> claimed = new HashSet<>();
   private final Map<String, List<CreditBooking>> byKey = new HashMap<>();
   private final Map<String, List<CreditBooking>> legacyByAddress = new HashMap<>();
   private final Map<String, List<CreditBooking>> recoveredByAddress = new HashMap<>();
   private final Set<UUID> recoveredOrders;
+  private final Set<Long> recoveredUnits = new HashSet<>();
 
   CreditIndex(PrimaryLedger ledger, BankLineRepository repository, Committee committee)
       throws LedgerException {
@@ -72,6 +76,7 @@ final class CreditIndex {
     for (RecoveryRepository.Unmatched each : recovery.unmatched()) {
       CreditBooking booking = new CreditBooking(each.credit(), each.paidMillis(), false);
       add(recoveredByAddress, each.credit().account(), booking);
+      recoveredUnits.add(each.credit().amount());
     }
   }
 
@@ -103,8 +108,20 @@ final class CreditIndex {
   }
 
   private boolean hasKey(String key) {
-    claimed.addAll(byKey.getOrDefault(key, List.of()));
+    claimed.addAll(lookUp(key));
     return keys.contains(key);
+  }
+
+  private List<CreditBooking> lookUp(String key) {
+    if (key.startsWith(MANUAL)) {
+      consulted.add(key);
+    }
+    return byKey.getOrDefault(key, List.of());
+  }
+
+  /** Whether a new credit could have changed an answer. The desk's steady top-ups cannot. */
+  boolean dependsOn(String key) {
+    return key.startsWith(BANK) || consulted.contains(key);
   }
 
   /** Returns the manual credits, and those of earlier versions, that belong to bank payments. */
@@ -129,7 +146,7 @@ final class CreditIndex {
     }
     candidates.add(MANUAL + line.reference());
     for (String key : candidates) {
-      for (CreditBooking each : byKey.getOrDefault(key, List.of())) {
+      for (CreditBooking each : lookUp(key)) {
         if (fits(each, line) && !isBefore(each, line, 1) && claimed.add(each)) {
           return true;
         }
@@ -162,9 +179,36 @@ final class CreditIndex {
     return !recoveredOrders.isEmpty();
   }
 
+  boolean hasRecovered(String address) {
+    return recoveredByAddress.containsKey(address);
+  }
+
   /** Whether the mesh has paid this key, and a restore has lost its request. */
   boolean isRecovered(String key) {
     return hasRecovered() && recoveredOrders.contains(CreditOrderId.of(key));
+  }
+
+  /** Whether a restore has lost the top-up of a part that the entry does not have now. */
+  boolean hasLostPart(StatementEntry whole) {
+    Token token = committee.tokenBySymbol(whole.line().currency());
+    Long total = token == null ? null : whole.units(token);
+    if (token == null
+        || total == null
+        || !(whole.has(BankLine.Kind.UNASSIGNED) || whole.has(BankLine.Kind.BATCH))) {
+      return false;
+    }
+    for (long units : recoveredUnits) {
+      for (int number = 1; number <= Math.min(EntryParts.PARTS_MAX, total / units); number++) {
+        String suffix = EntryParts.suffix(BigDecimal.valueOf(units, token.decimals()), number);
+        for (String key : whole.creditKeys) {
+          if (isRecovered(key + suffix)
+              && whole.parts.stream().noneMatch(each -> each.creditKeys.contains(key + suffix))) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   private boolean fits(CreditBooking booking, BankLine line) {

@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLineRepository.UnfinishedImport;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -61,7 +62,7 @@ final class GatewayBank extends GatewaySubcommand {
       names = "--as",
       paramLabel = "KIND",
       description =
-          "What they are: top-up, failed-payout, payout, safe-deposit, terminal-deposit, charge, overpayment, recorded or not-ours.")
+          "What they are: top-up, failed-payout, payout, safe-deposit, terminal-deposit, charge, overpayment, recorded, not-ours or split.")
   private String kind = "";
 
   @Option(names = "--to", paramLabel = "ADDRESS", description = "The address of a top-up.")
@@ -69,6 +70,12 @@ final class GatewayBank extends GatewaySubcommand {
 
   @Option(names = "--transfer", paramLabel = "ID", description = "The transfer of a payout.")
   private String transfer = "";
+
+  @Option(
+      names = "--parts",
+      paramLabel = "AMOUNTS",
+      description = "The amounts of a split, such as 100+30. Each part then waits as an entry.")
+  private String parts = "";
 
   @Option(
       names = "--charge",
@@ -107,9 +114,9 @@ final class GatewayBank extends GatewaySubcommand {
       throw usageError("give only one of --book, --undo, --failed and --not-failed");
     }
     if (book == null
-        && Stream.of("--as", "--to", "--transfer", "--charge", "--confirm")
+        && Stream.of("--as", "--to", "--transfer", "--parts", "--charge", "--confirm")
             .anyMatch(this::isGiven)) {
-      throw usageError("--as, --to, --transfer, --charge and --confirm require --book");
+      throw usageError("--as, --to, --transfer, --parts, --charge and --confirm require --book");
     }
     ledgerOptions.requireExisting();
     if (kind.equals(Choice.TOP_UP.text())) {
@@ -132,7 +139,7 @@ final class GatewayBank extends GatewaySubcommand {
       throws CommandFailure, IOException, LedgerException {
     BankBookings bookings = new BankBookings(ledger, committee, "", System::currentTimeMillis);
     try {
-      if (ledger.transactions().atomically(() -> apply(bookings))) {
+      if (apply(bookings)) {
         RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
       }
       return bookings;
@@ -145,27 +152,35 @@ final class GatewayBank extends GatewaySubcommand {
   }
 
   /** Returns whether a change was asked for. */
-  private boolean apply(BankBookings bookings) throws SiteRefusal, LedgerException {
+  private boolean apply(BankBookings bookings) throws SiteRefusal, LedgerException, IOException {
+    return Stream.of(book, undo, failed, notFailed).anyMatch(Objects::nonNull)
+        && bookings.withList(
+            list -> bookings.ledger().transactions().atomically(() -> apply(bookings, list)));
+  }
+
+  private boolean apply(BankBookings bookings, WaitingList list)
+      throws SiteRefusal, LedgerException {
     String caller = ActionTable.commandLineUser();
     String marked = failed == null ? notFailed : failed;
     if (book != null) {
       long chargeUnits = 0;
-      for (StatementEntry each : bookings.list().waiting()) {
+      for (StatementEntry each : list.waiting()) {
         Token token = bookings.committee().tokenBySymbol(each.line().currency());
         if (charge != null && token != null && book.contains(each.id())) {
           chargeUnits = token.parseAmount(charge);
         }
       }
       bookings.book(
+          list,
           book,
-          new Decision(Choice.parse(kind), address + transfer, chargeUnits, caller),
+          new Decision(Choice.parse(kind), address + transfer + parts, chargeUnits, caller),
           isConfirmed);
     } else if (undo != null) {
-      bookings.undo(undo, null, caller);
+      bookings.undo(list, undo, null, caller);
     } else if (marked != null) {
       bookings.mark(marked, failed != null, caller);
     }
-    return book != null || undo != null || marked != null;
+    return true;
   }
 
   /** Returns whether nothing is left to do. */
@@ -190,11 +205,19 @@ final class GatewayBank extends GatewaySubcommand {
             .put("reference", line.reference())
             .put("text", each.text())
             .put("reason", Objects.toString(reason, null))
-            .put("bookedAs", booked);
+            .put("bookedAs", booked)
+            .put("partOf", each.part() == 0 ? null : each.whole().id())
+            .put("order", each.order().isEmpty() ? null : each.order());
         lines.add(each.id() + (line.isCredit() ? "  +" : "  -") + each.describe());
         Stream.of(each.text(), line.references().endToEndId())
             .filter(text -> !text.isEmpty())
             .forEach(text -> lines.add("  " + text));
+        if (each.part() > 0) {
+          lines.add("  Part %d of %s".formatted(each.part(), each.whole().id()));
+        }
+        if (!each.order().isEmpty()) {
+          lines.add("  It names your bank order " + each.order());
+        }
         lines.add(reason == null ? "  Booked as " + booked : "  Waits: " + reason.text);
       }
     }
@@ -211,6 +234,15 @@ final class GatewayBank extends GatewaySubcommand {
           .put("to", to)
           .put("state", each.state().name());
       lines.add("%s  %s %s to %s: %s".formatted(each.id(), amount, token, to, each.state()));
+    }
+    UnfinishedImport unfinished = list.unfinished();
+    if (unfinished != null) {
+      json.putObject("unfinishedImport")
+          .put("stored", unfinished.stored())
+          .put("total", unfinished.total());
+      lines.add(
+          "An import has stored %,d of %,d entries, and none counts yet. Unless it is still running, import its files again."
+              .formatted(unfinished.stored(), unfinished.total()));
     }
     boolean isClean = true;
     for (Token token : bookings.committee().tokens()) {

@@ -16,6 +16,7 @@ import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.InMemoryLedger;
+import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
@@ -80,8 +81,21 @@ abstract class BankFixture {
 
   /** Orders the payout of the one withdrawal, of 25.00, and returns the transfer's id. */
   String order() throws Exception {
+    return order(0);
+  }
+
+  String order(int sequenceNumber) throws Exception {
     WithdrawalRecord withdrawal =
-        new WithdrawalRecord(ANNA, 0, "USD", 2_500, "Anna " + OTHER, false, BEN, "signed", "r");
+        new WithdrawalRecord(
+            ANNA,
+            sequenceNumber,
+            "USD",
+            2_500,
+            "Anna " + OTHER,
+            false,
+            BEN,
+            "signed" + (sequenceNumber == 0 ? "" : sequenceNumber),
+            "r");
     ledger.withdrawals().markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal).id());
     Objects.requireNonNull(
         orders()
@@ -111,15 +125,24 @@ abstract class BankFixture {
 
   void book(String reference, Choice choice, String subject, int charge, boolean isConfirmed)
       throws Exception {
-    ledger
+    book(
+        Set.of(id(reference)),
+        new BankBooking.Decision(choice, subject, charge * 100L, "olga"),
+        isConfirmed);
+  }
+
+  void book(Set<String> ids, BankBooking.Decision decision, boolean isConfirmed) throws Exception {
+    bookings().withList(list -> book(list, ids, decision, isConfirmed));
+  }
+
+  boolean book(
+      WaitingList list, Set<String> ids, BankBooking.Decision decision, boolean isConfirmed)
+      throws SiteRefusal, LedgerException {
+    return ledger
         .transactions()
         .atomically(
             () -> {
-              bookings()
-                  .book(
-                      Set.of(id(reference)),
-                      new BankBooking.Decision(choice, subject, charge * 100L, "olga"),
-                      isConfirmed);
+              bookings().book(list, ids, decision, isConfirmed);
               return true;
             });
   }
@@ -128,8 +151,29 @@ abstract class BankFixture {
     book(reference, choice, "", 0, false);
   }
 
+  void split(String reference, String amounts) throws Exception {
+    book(reference, Choice.SPLIT, amounts, 0, false);
+  }
+
+  String partId(String reference, int number) throws Exception {
+    String whole = id(reference);
+    return bookings().list().entries().stream()
+        .filter(each -> each.whole().id().equals(whole) && each.part() == number)
+        .findFirst()
+        .orElseThrow()
+        .id();
+  }
+
+  void bookPart(String reference, int number, Choice choice, String subject, boolean isConfirmed)
+      throws Exception {
+    book(
+        Set.of(partId(reference, number)),
+        new BankBooking.Decision(choice, subject, 0, "olga"),
+        isConfirmed);
+  }
+
   void undo(String reference) throws Exception {
-    bookings().undo(id(reference), null, "otto");
+    bookings().undo(bookings().list(), id(reference), null, "otto");
   }
 
   void mark(String transfer, boolean hasFailed) throws Exception {
