@@ -37,6 +37,7 @@ authority:
   # The public Service. On GKE, an authority's needs loadBalancerClass: networking.gke.io/l4-regional-external.
   service: {type: LoadBalancer, loadBalancerClass: "", annotations: {}}
   # The budget of a single pod covers all such pods of the namespace, so only one release in it may create it.
+  # To adopt a second, renamed authority there, give its release that `name` and set this to false.
   disruptionBudget: true
   # To a second volume of each pod. With several pods, decide before you install.
   backup: {enabled: true, schedule: "17 * * * *", size: 20Gi, className: ""}

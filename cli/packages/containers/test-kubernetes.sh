@@ -291,7 +291,10 @@ step_maintain() {
   [ -n "$(find carol/copied -name '*.journal')" ] || fail 'the copied backup has no journal'
   credit 7
   figures=$(gateway status --json | jq --compact-output '[.. | objects | .circulating?, .issued? | values]')
+  as alice kubectl cp meshpay-gateway-0:/backup backup
   as alice block kubernetes 'gateway restore'
+  as alice kubectl cp -c maintenance values.yaml meshpay-gateway-0:gateway/
+  as alice kubectl exec meshpay-gateway-0 -c maintenance -- rm gateway/values.yaml
   credit 7
   gateway restore --finish
   [[ $figures == *12* && $(gateway status --json | jq --compact-output '[.. | objects | .circulating?, .issued? | values]') = "$figures" ]] ||

@@ -28,6 +28,7 @@ spec:
                   for host; do
                     output=$(wget -q -O - "http://$host:7499/cgi-bin/backup.cgi" 2>&1)
                     echo "$host: $output"
+                    case $output in *"can't connect"*) echo 'Its pod is not running. If it is suspended, resume it.' ;; esac
                     case $output in *'The backup is complete.') ;; *) status=1 ;; esac
                   done
                   exit $status

@@ -8,7 +8,8 @@ public final class MissingHeaderException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 
   /** Describes a line that has all titles but one. */
-  MissingHeaderException(List<String> unknownTitles, List<ListColumn> alternatives, String example) {
+  MissingHeaderException(
+      List<String> unknownTitles, List<ListColumn> alternatives, String example) {
     super(
         "the header row has no column for the %s; give %s one of the titles %s, as in \"%s\""
             .formatted(
@@ -18,7 +19,8 @@ public final class MissingHeaderException extends IllegalArgumentException {
                 unknownTitles.isEmpty() ? "a new column" : String.join(" or ", unknownTitles),
                 alternatives.stream()
                     .flatMap(each -> each.titles().stream())
-                    .collect(Collectors.joining(", ")), example));
+                    .collect(Collectors.joining(", ")),
+                example));
   }
 
   MissingHeaderException(String where, String example) {

@@ -127,17 +127,18 @@ record ReportChecks(
 
   private Finding terminal() {
     List<String> open =
-        cashiers(
-            each ->
-                each.terminal() instanceof TerminalTotals totals
-                    && totals.countedUnits() == null
-                    && totals.expectedUnits() != 0);
+        cashiers(ReportChecks::lacksTerminalTotal);
     return open.isEmpty()
         ? counted("terminal total", Posting.TERMINAL_DIFFERENCES)
         : new Finding(
             NOT_CHECKED,
             "enter the terminal's own totals for the shifts of " + String.join(", ", open),
             false);
+  }
+
+  private static boolean lacksTerminalTotal(ShiftTotals shift) {
+    TerminalTotals totals = shift.terminal();
+    return totals != null && totals.countedUnits() == null && totals.expectedUnits() != 0;
   }
 
   private List<String> cashiers(Predicate<ShiftTotals> hasShift) {
