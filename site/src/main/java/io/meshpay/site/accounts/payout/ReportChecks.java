@@ -126,8 +126,7 @@ record ReportChecks(
   }
 
   private Finding terminal() {
-    List<String> open =
-        cashiers(ReportChecks::lacksTerminalTotal);
+    List<String> open = cashiers(ReportChecks::lacksTerminalTotal);
     return open.isEmpty()
         ? counted("terminal total", Posting.TERMINAL_DIFFERENCES)
         : new Finding(
