@@ -131,7 +131,10 @@ final class ClusterClient {
             ? fallBack(batch, answer.error(), isFromRouter)
             : List.of();
     if (instead.isEmpty() && !isFinal(request, answer)) {
-      return;
+      if (!crowdsItselfOut(request, answer)) {
+        return;
+      }
+      instead = request.parts();
     }
     unanswered.remove(request);
     unanswered.addAll(instead);
@@ -142,6 +145,19 @@ final class ClusterClient {
     if (unanswered.isEmpty()) {
       startNextRound();
     }
+  }
+
+  /**
+   * A shard asks another about one payee for each payer and sequence number. Repeating an order
+   * that is refused for good, which no real client does, would starve its payer's conflicting
+   * order.
+   */
+  private static boolean crowdsItselfOut(ScriptedRequest request, ClusterAnswer answer) {
+    List<ClientRequest> parts = request.parts();
+    return parts.stream().map(ClientRequest::account).distinct().count() < parts.size()
+        && answer.parts().stream()
+            .anyMatch(
+                each -> each instanceof ErrorMessage e && e.code() == ErrorCode.ACCOUNTS_FULL);
   }
 
   /** Returns the requests that replace a declined batch, if any. */
