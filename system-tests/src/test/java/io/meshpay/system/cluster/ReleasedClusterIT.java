@@ -146,7 +146,7 @@ final class ReleasedClusterIT {
     assertTrue(added.run("cluster status").err().contains("machine-4 is STANDBY"));
     CommandRun without =
         first.run("committee change approve", "--plan", change.resolve("plan.json"), "--dry-run");
-    assertTrue(without.out().contains("machine-4 is prepared, and retires"), without::toString);
+    assertTrue(without.err().contains("machine-4 is prepared, and retires"), without::toString);
     first.approve(change, "--add-machines=machine-4");
     Commands.json(0, "committee change apply", "--dir", change, "--yes");
 
