@@ -59,6 +59,10 @@ final class Cashier {
     counted.put(Posting.terminal(name, shift), terminalUnits);
   }
 
+  long terminalUnits() {
+    return terminalUnits;
+  }
+
   /** Returns the cash that the journal can know of. */
   long recordedUnits() {
     return drawerUnits - unrecordedUnits;

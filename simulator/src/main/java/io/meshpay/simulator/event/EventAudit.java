@@ -151,6 +151,13 @@ record EventAudit(EventWorld world) {
   /** Checks that a restored ledger is called balanced only if it has the real figures again. */
   void checkRestoredVerdict() {
     JsonNode report = world.site.query(Call.console("organiser", "final-report")).required();
+    if (report
+        .required("checks")
+        .valueStream()
+        .filter(each -> List.of("mesh", "tills").contains(each.required("id").asString()))
+        .allMatch(each -> each.required("result").asString().equals("agrees"))) {
+      checkRestoredTakings(report);
+    }
     if (!report.required("problems").isEmpty()) {
       return;
     }
@@ -169,6 +176,9 @@ record EventAudit(EventWorld world) {
           reported.getOrDefault("holdings/bank", 0L),
           world.count.held.getOrDefault(Channel.BANK.account(), 0L));
     }
+  }
+
+  private void checkRestoredTakings(JsonNode report) {
     checkTakings(report);
     // Everything was settled before the restore, so a deposit that is due again is a wrong one.
     requireEqual("the deposits that are due", units(report, "stallDepositsUnits"), 0);

@@ -23,7 +23,9 @@ record Holdings(EventWorld world) {
 
   /** Gives up the remainder at the terminal's provider, whose deposits the model chooses freely. */
   void closeTerminal() {
-    long units = world.count.held.getOrDefault(Channel.TERMINAL.account(), 0L);
+    long units =
+        world.count.held.getOrDefault(Channel.TERMINAL.account(), 0L)
+            + world.cashiers.stream().mapToLong(Cashier::terminalUnits).sum();
     if (units != 0) {
       writeOff("terminal", units);
       world.count.add(Channel.TERMINAL.account(), -units);
