@@ -57,7 +57,7 @@ function useDetails(): (entry: Action) => string {
       case 'count-safe':
         return '';
       case 'write-off':
-        return details.slice(details.lastIndexOf('\n') + 1);
+        return details.split(' ').slice(2).join(' ');
       case 'move-cash':
         return lookUp({ float, toSafe, fromSafe }, details) ?? details;
       case 'move-to-bank':

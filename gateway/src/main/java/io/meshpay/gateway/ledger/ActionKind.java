@@ -92,7 +92,7 @@ public enum ActionKind {
   MOVE_TO_BANK("move-to-bank:{key}", "{source}"),
   MOVE_FROM_BANK("move-to-bank:{key}", "{source}"),
   COUNT_SAFE("count-safe:{key}", "{own} {expected}", " "),
-  WRITE_OFF("write-off:{key}", "{holding}\n{surplus}\n{reason}", "\n"),
+  WRITE_OFF("write-off:{key}", "{holding} {surplus} {reason}", " "),
   UNDO_WRITE_OFF("undo-write-off:{key}", "{reason}"),
   /** An action that a web node of version 1.0 has recorded under any other name. */
   OTHER("{action}:{key}", "{text}");

@@ -97,6 +97,10 @@ final class StoredRowsTest {
       undo-booking | | undo-booking:UUID | charge | charge
       move-to-bank | k | move-to-bank:k | safe | safe
       move-from-bank | k | move-to-bank:k | terminal | terminal
+      till-reported | 9f1c;fcde | till-reported:9f1c:fcde | Till | Till
+      count-safe | k | count-safe:k | 5000;-120 | 5000 -120
+      write-off | k | write-off:k | safe;surplus;not found | safe surplus not found
+      undo-write-off | k | undo-write-off:k | not found | not found
       other | print;k | print:k | text | text
       """;
 

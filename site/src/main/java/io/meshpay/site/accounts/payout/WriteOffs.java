@@ -108,7 +108,7 @@ record WriteOffs(Custody site) {
         action.key().substring(WRITE_OFF.keyPrefix().length()),
         Holding.valueOf(details.getFirst().toUpperCase(Locale.ROOT)),
         details.get(1).isEmpty() ? action.units() : -action.units(),
-        details.getLast(),
+        String.join(" ", details.subList(2, details.size())),
         action.caller(),
         action.atMillis());
   }
