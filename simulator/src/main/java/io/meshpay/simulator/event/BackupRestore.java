@@ -22,6 +22,7 @@ final class BackupRestore {
   private final SplittableRandom random;
   private final boolean isPlanned;
   private @Nullable DeskDisk backup;
+  private boolean hasWrongBooking;
 
   BackupRestore(EventWorld world) {
     this.world = world;
@@ -33,7 +34,14 @@ final class BackupRestore {
   void backUp() {
     if (isPlanned && (backup == null || SeededRandom.oneIn(4, random))) {
       backup = world.gateway.backUp();
+      hasWrongBooking =
+          world.bank.entries.values().stream().anyMatch(BackupRestore::isBookedWrongly);
     }
+  }
+
+  private static boolean isBookedWrongly(ModelEntry entry) {
+    return (entry.bookedAs != null && entry.bookedAs != entry.meaning)
+        || entry.parts.stream().anyMatch(BackupRestore::isBookedWrongly);
   }
 
   void run() {
@@ -53,10 +61,10 @@ final class BackupRestore {
     Collections.shuffle(steps, random);
     steps.add(holdings::countSafe);
     steps.add(holdings::writeOffAll);
-    audit.checkRestoredVerdict();
+    audit.checkRestoredVerdict(hasWrongBooking);
     for (Runnable each : steps) {
       each.run();
-      audit.checkRestoredVerdict();
+      audit.checkRestoredVerdict(hasWrongBooking);
     }
   }
 

@@ -148,8 +148,12 @@ record EventAudit(EventWorld world) {
     }
   }
 
-  /** Checks that a restored ledger is called balanced only if it has the real figures again. */
-  void checkRestoredVerdict() {
+  /**
+   * Checks that a restored ledger is called balanced only if it has the real figures again.
+   *
+   * @param hasWrongBooking whether the backup has one, which no statement can disprove
+   */
+  void checkRestoredVerdict(boolean hasWrongBooking) {
     JsonNode report = world.site.query(Call.console("organiser", "final-report")).required();
     if (report
         .required("checks")
@@ -170,7 +174,7 @@ record EventAudit(EventWorld world) {
         "the open drawers of a balanced report",
         reported.getOrDefault("holdings/drawers", 0L),
         world.cashiers.stream().mapToLong(Cashier::recordedUnits).sum());
-    if (report.requiredAt("/bank/status").asString().equals("AGREES")) {
+    if (!hasWrongBooking && report.requiredAt("/bank/status").asString().equals("AGREES")) {
       requireEqual(
           "the bank account of a balanced report",
           reported.getOrDefault("holdings/bank", 0L),
