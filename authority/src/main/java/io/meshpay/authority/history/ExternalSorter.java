@@ -14,6 +14,7 @@ import java.io.EOFException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -199,8 +200,9 @@ final class ExternalSorter {
 
   private static int checksum(long key, byte[] record) {
     CRC32C checksum = new CRC32C();
+    checksum.update(ByteBuffer.allocate(12).putLong(key).putInt(record.length).flip());
     checksum.update(record);
-    return (int) checksum.getValue() ^ Long.hashCode(key);
+    return (int) checksum.getValue();
   }
 
   private void merge(List<Run> inputs, Sink sink) throws IOException {
