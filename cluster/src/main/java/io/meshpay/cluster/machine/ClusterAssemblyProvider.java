@@ -41,6 +41,9 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
     MachinePorts ports =
         new MachinePorts(machine, MachinePorts.readTls(machine), context.shutdownSteps());
     RunLog runs = readRuns(machine, identity);
+    if (machine.self().isAdded() || membership.role() == Membership.Role.STANDBY) {
+      ClassPreloader.start(); // Later, it would compete with the opening of the first epoch.
+    }
     return new IdleAssembly(
         context,
         machine,

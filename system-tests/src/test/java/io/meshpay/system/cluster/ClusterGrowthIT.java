@@ -29,18 +29,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Changes the machines of authority-1 with the commands of the manual, while wallets pay. The
- * fourth member never starts, so no payment and no change succeeds without the cluster.
+ * Changes the machines of authority-1 with the commands of the manual, while wallets pay. Unless a
+ * test starts the fourth member, no payment and no change succeeds without the cluster.
  */
 final class ClusterGrowthIT {
   private static final int WALLETS = 4;
@@ -55,6 +56,7 @@ final class ClusterGrowthIT {
   private final AtomicBoolean isPaying = new AtomicBoolean(true);
   private final AtomicInteger rounds = new AtomicInteger();
   private final AtomicLong roundNanosMax = new AtomicLong();
+  private int members = 3;
   private boolean usesProcesses;
   private int changes;
 
@@ -92,10 +94,12 @@ final class ClusterGrowthIT {
     assertHistoryAndAudit();
   }
 
+  /** With four members, it measures the pause that the payers of a healthy committee see. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @CsvSource({"4, false", "3, false", "3, true"})
   @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
-  void growsShrinksAndIsReplacedByANewCluster(boolean killsAMachine) throws Exception {
+  void growsShrinksAndIsReplacedByANewCluster(int members, boolean killsAMachine) throws Exception {
+    this.members = members;
     usesProcesses = true;
     site =
         TestSite.committee(folder.resolve("c"))
@@ -105,7 +109,7 @@ final class ClusterGrowthIT {
             .create();
     machines.addAll(site.convertToCluster(1, new ClusterShape(1, 1, 1)));
     site.authorities().forEach(Server::asProcess);
-    site.start(site.machines(1, 2, 3));
+    site.start(voters());
     whilePaying(
         () -> {
           grow(2, "--add-machines=machine-2,machine-3", "--replicas=3");
@@ -133,8 +137,16 @@ final class ClusterGrowthIT {
           apply(shrinking, List.of(machines.get(1), machines.get(3), machines.get(5)));
         });
     assertHistoryAndAudit();
-    site.start(Stream.concat(site.machines(2, 3).stream(), machines.stream()).toList());
+    site.start(voters());
     whilePaying(this::replaceByNewCluster);
+  }
+
+  private List<Server> otherMembers() {
+    return IntStream.rangeClosed(2, members).mapToObj(site::authority).toList();
+  }
+
+  private List<Server> voters() {
+    return Stream.concat(otherMembers().stream(), machines.stream()).toList();
   }
 
   private void grow(int count, String... options) throws Exception {
@@ -203,8 +215,11 @@ final class ClusterGrowthIT {
 
   private Path plan(Object... options) {
     Path change = folder.resolve("change-" + ++changes);
-    site.planChange(change, options, changes == 1 ? List.of("--remove=authority-4") : List.of());
-    site.machines(2, 3).forEach(each -> each.approve(change));
+    site.planChange(
+        change,
+        options,
+        changes == 1 && members == 3 ? List.of("--remove=authority-4") : List.of());
+    otherMembers().forEach(each -> each.approve(change));
     return change;
   }
 
@@ -275,10 +290,9 @@ final class ClusterGrowthIT {
       isPaying.set(false);
       payments.get();
     }
-    List<Server> voting = Stream.concat(site.machines(2, 3).stream(), machines.stream()).toList();
     Poll.until(
         () ->
-            voting.stream()
+            voters().stream()
                 .map(each -> each.status().path("stateDigest").asString())
                 .distinct()
                 .toList(),
