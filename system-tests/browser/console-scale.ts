@@ -1,55 +1,14 @@
-// Prints how fast the console is with 50,000 visitors and 1,000,000 payments. See scripts.config.ts
-// for the command; it needs the sqlite3 program. Those top-ups and payments are written directly
-// into the ledger of "demo --web", so the authorities lack them and the console says that the money
-// does not add up. The timed sales are real: a wallet page pays a till page.
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+// Prints how fast the console's pages are with the ledger of large-ledger.ts. See scripts.config.ts
+// for the command. The timed sales are real: a wallet page pays a till page.
 import { availableParallelism, cpus, loadavg } from 'node:os';
-import { dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { salesTile } from './console-page.js';
+import { EXAMPLE_SALES, PAYMENTS, seedLedger } from './large-ledger.js';
 import { demoTest as test } from './site.js';
 import { charge } from './till-page.js';
 import { button, goHome, openWallet, payButton } from './wallet-page.js';
 
-const VISITORS = 50_000;
-const PAYMENTS = 1_000_000;
-const EXAMPLE_SALES = 100;
-const PRODUCTS = 200;
-const BATCH = 50_000;
 const SAMPLES = 5;
-
-const numbers = (first: number, last: number): string =>
-  `WITH RECURSIVE n(i) AS (SELECT ${first} UNION ALL SELECT i + 1 FROM n WHERE i < ${last})`;
-
-/** Copies the example sales into the three days before them, in short transactions. */
-function seed(ledger: string): void {
-  const batches = Array.from(
-    { length: PAYMENTS / BATCH },
-    (_, batch) => `${numbers(batch * BATCH, (batch + 1) * BATCH - 1)}
-      INSERT INTO stall_payment (stall, payment_id, kind, units, number, transfer, at_millis, business_day, hour_millis, order_id)
-      SELECT stall, lower(hex(randomblob(32))), kind, units, i, transfer, at_millis - 86400000 * (i % 3),
-        date(business_day, -(i % 3) || ' days'), hour_millis - 86400000 * (i % 3), lower(hex(randomblob(18)))
-      FROM n JOIN stall_payment ON id = 1 + i % ${EXAMPLE_SALES};`,
-  );
-  const input = `
-    PRAGMA busy_timeout = 60000; PRAGMA cache_size = -400000;
-    ${batches.join('\n')}
-    BEGIN IMMEDIATE;
-    ${numbers(1, VISITORS)} INSERT INTO credit (request_id, account, token, amount, name, booked_millis)
-      SELECT 'bank: seed ' || i, 'mp1' || lower(hex(randomblob(29))), token, amount, '', booked_millis
-      FROM n JOIN credit ON id = 1;
-    INSERT INTO deposit SELECT id, 'seed', id, (SELECT receipt FROM deposit LIMIT 1), booked_millis
-      FROM credit WHERE request_id LIKE 'bank: seed %';
-    ${numbers(0, 3 * PRODUCTS - 1)} INSERT INTO stall_item
-      SELECT stall, date(business_day, -(i % 3) || ' days'), 'PRODUCT', 'Product ' || (i / 3), 0, 1, 0
-      FROM n JOIN (SELECT DISTINCT stall, business_day FROM stall_hour);
-    DELETE FROM stall_hour;
-    INSERT INTO stall_hour SELECT stall, business_day, hour_millis, kind, COUNT(*), SUM(units)
-      FROM stall_payment GROUP BY 1, 2, 3, 4;
-    COMMIT;`;
-  execFileSync('sqlite3', ['-bail', ledger], { input });
-}
 
 async function timed(what: string, sample: () => Promise<number>): Promise<void> {
   const millis: number[] = [];
@@ -66,9 +25,7 @@ test('a large event', async ({ browser, demo }) => {
   const [organiser, till, wallet] = await Promise.all([newPage(), newPage(), newPage()]);
   await organiser.goto(demo.console);
   await expect(salesTile(organiser)).toHaveText(`${EXAMPLE_SALES}`);
-  const settings = join(demo.directory, 'gateway-1/gateway.toml');
-  const ledger = /^place = "(.+)"/m.exec(readFileSync(settings, 'utf8'))?.[1] ?? '';
-  seed(join(dirname(settings), ledger));
+  await seedLedger(demo);
   await organiser.getByLabel('Business day').selectOption('all');
   await expect.poll(() => sales(organiser)).toBe(PAYMENTS + EXAMPLE_SALES);
   const machine = `${availableParallelism()} cores of ${cpus()[0]?.model}`;

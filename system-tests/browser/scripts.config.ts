@@ -1,6 +1,7 @@
 // Runs the scripts that are not part of the test suite. In system-tests/:
 //   npx playwright test -c browser/scripts.config.ts benchmark
 //   npx playwright test -c browser/scripts.config.ts console-scale
+//   npx playwright test -c browser/scripts.config.ts console-actions
 // docs/images/make.sh runs screenshots.ts and console-picture.ts.
 // cli/packages/test-upgrade.sh runs upgrade.ts, and test-strangers.sh runs strangers.ts.
 import { defineConfig } from '@playwright/test';
@@ -14,6 +15,7 @@ export default defineConfig<SiteOptions>({
   reporter: 'list',
   testMatch: [
     'benchmark.ts',
+    'console-actions.ts',
     'console-picture.ts',
     'console-scale.ts',
     'record-storage.ts',

@@ -477,7 +477,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
 });
 
 /** The links that `meshpay demo --web` prints, and the directory of its services. */
-type Demo = Record<
+export type Demo = Record<
   'till' | 'wallet' | 'desk' | 'console' | 'custodialTill' | 'card' | 'pin' | 'directory',
   string
 >;

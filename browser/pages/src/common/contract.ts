@@ -149,7 +149,7 @@ export declare namespace BankRequest {
     address: string;
     reason?: string;
     risky: boolean;
-    concernsPayout: boolean;
+    needsOwnBooking: boolean;
     booking?: BankRequest.Booking;
     part?: BankRequest.Part;
     order?: BankRequest.NamedOrder;

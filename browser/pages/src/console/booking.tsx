@@ -181,9 +181,9 @@ export function BookEntry(props: {
   const chargeUnits = isDeposit ? typedCharge : transfer && chargeOf(transfer, units);
   const recorded = props.deposits.filter(({ source }) => kind === `${source}-deposit`);
   const isLinked = recorded.some((each) => each.units === units + (chargeUnits ?? 0n));
-  const isOrderTotal = kind === 'recorded' && entry.order !== undefined;
+  const isOrderTotal = kind === 'recorded' && entry.order !== undefined && units < 0n;
   const ignoresPayout =
-    entry.concernsPayout && kind !== undefined && !isTransfer && !isSplit && !isOrderTotal;
+    entry.needsOwnBooking && kind !== undefined && !isTransfer && !isSplit && !isOrderTotal;
   const isRisky =
     ignoresPayout ||
     (isDeposit
@@ -241,7 +241,7 @@ export function BookEntry(props: {
     >
       <EntryFacts entry={entry} />
       <Notice kind={entry.risky ? 'warning' : 'info'}>
-        {entry.order && !entry.part && !entry.risky ? t.namesOrder : reason}
+        {entry.order && units < 0n && !entry.part && !entry.risky ? t.namesOrder : reason}
       </Notice>
       <KindChoice kinds={kindsFor(entry, props.canSplit)} value={kind} onChange={setKind} />
       {isTopUp && (
@@ -281,7 +281,7 @@ export function BookEntry(props: {
 
 /** Clears the entries of an account that the event shares with other business. */
 export function BookSeveral(props: { entries: readonly BankEntry[] }): VNode {
-  const entries = props.entries.filter((each) => !each.concernsPayout);
+  const entries = props.entries.filter((each) => !each.needsOwnBooking);
   const t = useText();
   const names = useBookingName();
   const amountOf = useEntryAmount();

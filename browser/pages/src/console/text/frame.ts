@@ -363,6 +363,8 @@ export const useRefusalReason = defineText(
     CREW_NOT_EMPTY: 'First take back what is left on the crew cards, including the spares.',
     AMOUNT_CHANGED: 'The amount has just changed. Look at it again.',
     NOT_FINALIZED: 'Your technician must finalize the upgrade first.',
+    IMPORT_UNFINISHED:
+      'An unfinished import may show these transfers as paid. Import that statement again first.',
     ORDER_CLOSED: 'This bank file is already paid or replaced.',
     STALL_RECOVERED: 'First enter this stall’s fee and bank account under Stalls.',
     UNAVAILABLE: 'Its account could not be checked just now. Try again.',
@@ -411,6 +413,8 @@ export const useRefusalReason = defineText(
     CREW_NOT_EMPTY: 'Holen Sie zuerst den Rest von den Crew-Karten zurück, auch von Ersatzkarten.',
     AMOUNT_CHANGED: 'Der Betrag hat sich gerade geändert. Prüfen Sie ihn erneut.',
     NOT_FINALIZED: 'Ihre Technik muss zuerst das Upgrade abschließen.',
+    IMPORT_UNFINISHED:
+      'Ein unfertiger Import zeigt diese Überweisungen vielleicht als bezahlt. Importieren Sie den Auszug zuerst noch einmal.',
     ORDER_CLOSED: 'Diese Bankdatei ist bereits ausgeführt oder ersetzt.',
     STALL_RECOVERED: 'Tragen Sie zuerst unter Stände Gebühr und Bankkonto dieses Stands ein.',
     UNAVAILABLE: 'Das Konto ließ sich gerade nicht prüfen. Versuchen Sie es erneut.',

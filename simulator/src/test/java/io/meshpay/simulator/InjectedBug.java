@@ -320,11 +320,7 @@ enum InjectedBug {
       InjectedBugSearch.EVENT, new Patch("", Payouts.class, "link", "linkOnlyDebits")),
   A_RETURN_IS_BOOKED_AWAY_IN_BULK(
       InjectedBugSearch.EVENT,
-      new Patch(
-          "io.meshpay.gateway.bank.BankBookings",
-          "io.meshpay.gateway.bank.StatementEntry",
-          "concernsPayout",
-          "no")),
+      new Patch("", "io.meshpay.gateway.bank.StatementEntry", "needsOwnBooking", "no")),
   THE_FINAL_REPORT_IGNORES_THE_BANK(
       InjectedBugSearch.EVENT,
       new Patch("", "io.meshpay.gateway.bank.BankBalance", "isProblem", "no")),

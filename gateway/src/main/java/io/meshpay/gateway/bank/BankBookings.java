@@ -199,11 +199,12 @@ public record BankBookings(
       return;
     }
     for (StatementEntry entry : entries) {
-      boolean isOrderTotal = choice == Choice.RECORDED && !entry.order().isEmpty();
-      if (entry.concernsPayout() && !choice.namesTransfer() && !isOrderTotal) {
-        String risk = "entry %s names a payout or is a return".formatted(entry.id());
+      if (entry.isIgnoredBy(choice)) {
+        String risk =
+            "entry %s names a payout, is a return, or waits for its import to be repeated"
+                .formatted(entry.id());
         require(ids.size() == 1, risk + ", so book it by itself");
-        confirm(isConfirmed, risk + ", and this booking leaves that payout as it is");
+        confirm(isConfirmed, risk + ", and this booking ignores that");
       }
     }
     for (StatementEntry entry : entries) {

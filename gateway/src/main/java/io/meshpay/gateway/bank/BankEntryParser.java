@@ -182,7 +182,7 @@ final class BankEntryParser {
             .findFirst()
             .orElse("");
     String text = text(entry, details, true);
-    if (!isCredit && !isPayout) {
+    if (!isPayout) {
       text = withOrder(text, entry, details);
     }
     BankLine line =

@@ -40,6 +40,10 @@ public record BankOrders(
     Function<String, @Nullable Token> tokens,
     LongSupplier clockMillis,
     ZoneId zone) {
+  /** Why nothing may be rejected while {@link WaitingList#mayHideDebits}. */
+  public static final String IMPORT_UNFINISHED =
+      "an unfinished import may show these transfers as paid; import that statement again first";
+
   /** The rest waits for the next order. */
   private static final int PAYMENTS_MAX = 10_000;
 

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,12 +33,21 @@ final class ReversalMatcher {
   private final Map<PaymentGroup, List<BankLine>> possible = new HashMap<>();
   private final List<BankLine> unpaired = new ArrayList<>();
 
+  /** The positions of the incoming groups, by each value that can be evidence. */
+  private final Map<String, List<Integer>> byClue = new HashMap<>();
+
   ReversalMatcher(BankHistory history) {
     List<PaymentGroup> incoming =
         Stream.of(Kind.TOP_UP, Kind.UNASSIGNED)
             .flatMap(kind -> history.groups(kind).stream())
             .toList();
-    history.groups(Kind.REVERSAL).stream()
+    List<PaymentGroup> reversals = history.groups(Kind.REVERSAL);
+    for (int i = 0; i < incoming.size() && !reversals.isEmpty(); i++) {
+      for (String clue : clues(incoming.get(i).lines())) {
+        byClue.computeIfAbsent(clue, _ -> new ArrayList<>()).add(i);
+      }
+    }
+    reversals.stream()
         .filter(each -> !history.hasEarlierDuplicate(each))
         .sorted(Comparator.comparing(PaymentGroup::day))
         .forEach(group -> group.payments().forEach(each -> pair(group, each, incoming, history)));
@@ -69,11 +81,16 @@ final class ReversalMatcher {
                                 || BankLineComparison.shareReference(each, payment))))
             .toList();
     BankLine reversal = views.stream().filter(history::isCurrent).findFirst().orElse(payment);
-    List<PaymentGroup> candidates =
-        incoming.stream()
-            .filter(each -> of(each).size() < each.payments().size())
-            .filter(each -> views.stream().allMatch(view -> isCandidate(each, view)))
-            .toList();
+    Stream<PaymentGroup> related =
+        clues(views).stream()
+            .flatMap(clue -> byClue.getOrDefault(clue, List.of()).stream())
+            .distinct()
+            .sorted()
+            .map(incoming::get);
+    List<PaymentGroup> candidates = candidates(related, views);
+    if (candidates.stream().allMatch(each -> evidence(each, views) == 0)) {
+      candidates = candidates(incoming.stream(), views);
+    }
     int best = candidates.stream().mapToInt(each -> evidence(each, views)).max().orElse(0);
     List<PaymentGroup> likely =
         candidates.stream()
@@ -96,6 +113,31 @@ final class ReversalMatcher {
       unpaired.add(reversal);
       likely.forEach(each -> possible.computeIfAbsent(each, _ -> new ArrayList<>()).add(reversal));
     }
+  }
+
+  private List<PaymentGroup> candidates(Stream<PaymentGroup> groups, List<BankLine> views) {
+    return groups
+        .filter(each -> of(each).size() < each.payments().size())
+        .filter(each -> views.stream().allMatch(view -> isCandidate(each, view)))
+        .toList();
+  }
+
+  /** Returns the values that {@link #evidence} compares. */
+  private static Set<String> clues(List<BankLine> lines) {
+    return lines.stream()
+        .flatMap(
+            line ->
+                Stream.of(
+                    line.references().endToEndId(),
+                    line.references().transactionId(),
+                    line.references().uetr(),
+                    line.references().entry(),
+                    line.references().transaction(),
+                    line.subject(),
+                    line.partyAccount()))
+        .filter(each -> !each.isEmpty())
+        .map(each -> each.toUpperCase(Locale.ROOT))
+        .collect(Collectors.toSet());
   }
 
   private static boolean isCandidate(PaymentGroup group, BankLine reversal) {

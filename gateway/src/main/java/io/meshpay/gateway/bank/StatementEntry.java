@@ -75,7 +75,7 @@ public final class StatementEntry {
     return whole.parts.indexOf(this) + 1;
   }
 
-  /** Returns the id of our bank order that a debit names instead of a transfer; may be empty. */
+  /** Returns the id of our bank order that it names instead of a transfer; may be empty. */
   public String order() {
     return whole.order;
   }
@@ -132,14 +132,29 @@ public final class StatementEntry {
   }
 
   /**
-   * Whether it names one of our transfers or bank orders, or is a return, and so may decide who is
-   * still owed.
+   * Whether it may decide who is still owed: it names one of our transfers or bank orders, is a
+   * return, or is left over from an interrupted import.
    */
-  public boolean concernsPayout() {
+  public boolean needsOwnBooking() {
     return has(Kind.PAYOUT)
+        || has(Kind.REVERSAL)
+        || reason() == WaitReason.INTERRUPTED
         || (line().isCredit() && lines.stream().anyMatch(BankLine::isReversal))
         || namesPayout()
         || !order().isEmpty();
+  }
+
+  /** Whether such a booking would ignore what the entry says about who is owed. */
+  boolean isIgnoredBy(Choice choice) {
+    boolean isFitting =
+        switch (choice) {
+          case PAYOUT, FAILED_PAYOUT, SPLIT -> true;
+          case RECORDED -> !order().isEmpty() && !line().isCredit();
+          case OVERPAYMENT -> has(Kind.REVERSAL) && !namesPayout();
+          case TOP_UP -> has(Kind.TOP_UP) && reason() == WaitReason.INTERRUPTED;
+          case CHARGE, NOT_OURS, SAFE_DEPOSIT, TERMINAL_DEPOSIT -> false;
+        };
+    return needsOwnBooking() && !isFitting;
   }
 
   boolean namesPayout() {

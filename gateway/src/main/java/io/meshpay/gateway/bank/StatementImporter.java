@@ -6,6 +6,7 @@ import io.meshpay.gateway.ledger.BankLineRepository.UnfinishedImport;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
+import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.TransactionRunner;
@@ -76,6 +77,7 @@ final class StatementImporter {
       try {
         Reconciliation result = new Reconciliation();
         Attempt attempt = new Attempt(statement.match(ledger, result), result.keyedCredits());
+        requireWithinTotal(CreditLimits.large(result.keyedCredits()));
         boolean isDone;
         do {
           isDone =
@@ -88,6 +90,13 @@ final class StatementImporter {
       } catch (WaitingList.StaleException e) {
         e.allowRetry(attempts);
       }
+    }
+  }
+
+  /** Published lines cannot be taken back, so no later step may be refused. */
+  private void requireWithinTotal(List<Credit> large) throws LedgerException {
+    if (!large.isEmpty()) {
+      var _ = transactions.preview(() -> ledger.book(large, Channel.BANK));
     }
   }
 
@@ -113,7 +122,7 @@ final class StatementImporter {
     }
 
     boolean step() throws LedgerException {
-      if (!isPublished && !list.unstored.isEmpty() && storeHidden()) {
+      if (!isPublished && storeHidden()) {
         return false;
       }
       list.requireCurrent();

@@ -123,8 +123,8 @@ public final class WaitingList {
     payouts = new PayoutMatcher(ledger, committee, history, debtors, result);
     payouts.match();
     history.groups(Kind.UNASSIGNED).forEach(each -> matchReversals(each, reversals));
-    wholes.forEach(this::explain);
     wholes.forEach(each -> findOrder(each, debtors.keySet()));
+    wholes.forEach(this::explain);
     for (Token each : committee.tokens()) {
       linkDeposits(each);
     }
@@ -142,7 +142,7 @@ public final class WaitingList {
   }
 
   private static void findOrder(StatementEntry entry, Set<String> orders) {
-    if (!entry.line().isCredit() && !entry.has(Kind.PAYOUT)) {
+    if (!entry.has(Kind.PAYOUT)) {
       String text = entry.text() + " " + entry.any(each -> each.references().endToEndId());
       entry.order =
           ORDER_ID
@@ -165,6 +165,13 @@ public final class WaitingList {
   /** Returns the import whose entries are not in the list yet, or null. */
   public BankLineRepository.@Nullable UnfinishedImport unfinished() {
     return unfinished;
+  }
+
+  /** Returns whether an interrupted import may hold the debits of transfers that look open. */
+  public boolean mayHideDebits() {
+    return unfinished != null
+        || entries.stream()
+            .anyMatch(each -> each.reason() == WaitReason.INTERRUPTED && each.has(Kind.PAYOUT));
   }
 
   /** Returns all entries, each followed by its parts if it is split. */
@@ -260,7 +267,9 @@ public final class WaitingList {
     if (entry.lines.stream().anyMatch(BankLine::isReversal)) {
       return WaitReason.UNKNOWN_RETURN;
     }
-    return entry.namesPayout() ? WaitReason.UNPROVEN_RETURN : WaitReason.UNKNOWN_CREDIT;
+    return entry.namesPayout() || !entry.order.isEmpty()
+        ? WaitReason.UNPROVEN_RETURN
+        : WaitReason.UNKNOWN_CREDIT;
   }
 
   /** Whether the entry is a total whose payments another format lists. */

@@ -7,6 +7,7 @@ import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.export.ExportOptions;
+import io.meshpay.gateway.bank.BankBookings;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.CreditTransfer;
@@ -104,6 +105,12 @@ final class GatewayWithdrawals extends GatewaySubcommand {
           new BankOrders(
               ledger, members::tokenBySymbol, System::currentTimeMillis, ZoneId.systemDefault());
       String done = manual.apply(orders, members);
+      if (order.again != null
+          && new BankBookings(ledger, members, "", System::currentTimeMillis)
+              .list()
+              .mayHideDebits()) {
+        throw CommandFailure.usage("--again: " + BankOrders.IMPORT_UNFINISHED);
+      }
       CreditTransfer written = order.write(orders);
       List<Due> due = orders.due();
       List<Due> payable =

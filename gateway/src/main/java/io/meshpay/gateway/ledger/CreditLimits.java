@@ -5,6 +5,7 @@ import io.meshpay.protocol.committee.Committee;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,11 @@ public final class CreditLimits {
       return "the address belongs to a gateway, which cannot be credited; use the payer's address";
     }
     return credit.amount() > TOTAL_MAX ? TOO_LARGE : null;
+  }
+
+  /** Returns the credits that are checked against the limit of the total. */
+  public static List<Credit> large(List<Credit> credits) {
+    return credits.stream().filter(each -> each.amount() > UNCHECKED_MAX).toList();
   }
 
   /** Refuses a new credit that would take the total of its token past the limit. */

@@ -4,6 +4,7 @@ import static io.meshpay.gateway.bank.CamtFixtures.RETURN;
 import static io.meshpay.gateway.bank.CamtFixtures.credit;
 import static io.meshpay.gateway.bank.CamtFixtures.debit;
 import static io.meshpay.gateway.bank.CamtFixtures.file;
+import static io.meshpay.gateway.bank.CamtFixtures.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.gateway.bank.BankBalance.Status;
@@ -150,5 +151,20 @@ final class SplitEntryTest extends BankFixture {
     markExecuted();
     book("D", Choice.RECORDED);
     assertBank(Status.AGREES, -25);
+
+    read(file(54, credit(11, 25, "R", details.replace("%s", order))));
+    assertEquals(order, bookings().list().waiting().getFirst().order());
+    assertRefused("NEEDS_CONFIRMATION", () -> book("R", Choice.NOT_OURS));
+    assertRefused("NEEDS_CONFIRMATION", () -> book("R", Choice.RECORDED));
+  }
+
+  @Test
+  void theReversalOfACreditedTopUpIsNotBookedAwayUnasked() throws Exception {
+    read(file(54, credit(10, 20, "T", transaction(ANNA))));
+    read(file(54, debit(11, 20, "X", transaction(ANNA, RETURN))));
+    assertWaiting(WaitReason.REVERSAL);
+    assertRefused("NEEDS_CONFIRMATION", () -> book("X", Choice.NOT_OURS));
+    book("X", Choice.OVERPAYMENT);
+    assertEquals(20, dollars(Posting.OVERPAYMENTS));
   }
 }

@@ -18,6 +18,7 @@ import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
@@ -141,8 +142,50 @@ final class StatementImporterTest extends BankFixture {
 
   @Test
   void anEntryThatIsBookedDuringTheImportIsNotCreditedToo() throws Exception {
-    importWith(longStatement(), 3, () -> book("E" + (TOP_UPS - 1), Choice.NOT_OURS));
+    importWith(longStatement(), 3, () -> book("E" + (TOP_UPS - 1), Choice.NOT_OURS, "", 0, true));
     assertEquals(TOP_UPS - 1, credited(ANNA));
+  }
+
+  @Test
+  void whatAnImportHasLeftIsNotBookedAwayUnasked() throws Exception {
+    interrupt(longStatement(), 3);
+    String last = "E" + (TOP_UPS - 1);
+    Set<String> both = Set.of(id(last), id("E" + TOP_UPS));
+    Decision notOurs = new Decision(Choice.NOT_OURS, "", 0, "olga");
+    assertRefused("BOOKING_MISMATCH", () -> book(both, notOurs, true));
+    assertRefused("NEEDS_CONFIRMATION", () -> book(last, Choice.NOT_OURS));
+    assertFalse(bookings().list().mayHideDebits());
+
+    book(last, Choice.TOP_UP, ANNA, 0, false);
+    importWhole(longStatement());
+    assertEquals(TOP_UPS, credited(ANNA));
+  }
+
+  @Test
+  void repeatingAnEarlierStatementAbandonsAnUnfinishedImport() throws Exception {
+    String right = file(54, credit(20, 7, "B", transaction(BEN)));
+    importWhole(right);
+    interrupt(longStatement(), 2);
+    assertTrue(bookings().list().mayHideDebits());
+
+    assertTrue(importWhole(right).warnings().getFirst().contains("discarded"));
+    assertFalse(bookings().list().mayHideDebits());
+    assertEquals(1, bookings().list().entries().size());
+  }
+
+  @Test
+  void topUpsThatTogetherExceedTheLimitLeaveNothingBehind() throws Exception {
+    String huge = "%d.00<".formatted(Long.MAX_VALUE / 300);
+    String file =
+        file(
+            54,
+            IntStream.rangeClosed(0, 300)
+                .mapToObj(i -> credit(10, i % 300 == 0 ? 777 : 1, "E" + i, transaction(ANNA)))
+                .map(each -> each.contains("E300") ? each.replace(ANNA, BEN) : each)
+                .collect(Collectors.joining())
+                .replaceAll(">777[.0]*<", ">" + huge));
+    assertThrows(CreditRefusedException.class, () -> importWhole(file));
+    assertEquals(List.of(), bookings().list().entries());
   }
 
   @Test
@@ -166,7 +209,7 @@ final class StatementImporterTest extends BankFixture {
         bookings().transfers().stream()
             .map(BankBookings.Transfer::state)
             .collect(Collectors.toSet()));
-    assertFalse(bookings().list().waiting().isEmpty());
+    assertTrue(bookings().list().mayHideDebits());
     importWhole(file);
     assertEquals(transfers.size(), orders().next(orders().due()).size());
     assertWaiting();

@@ -122,7 +122,7 @@ final class Bookkeeping {
     chosen.removeIf(each -> !listed.containsKey(each.reference) || each.bookedAs != null);
     Function<ModelEntry, JsonNode> shown = each -> requireNonNull(listed.get(each.reference));
     if (!bookAway(chosen.stream().map(shown).toList())) {
-      chosen.removeIf(each -> shown.apply(each).required("concernsPayout").asBoolean());
+      chosen.removeIf(each -> shown.apply(each).required("needsOwnBooking").asBoolean());
       if (!bookAway(chosen.stream().map(shown).toList())) {
         throw Invariant.LIVENESS.violation("cannot book as not ours: " + chosen);
       }

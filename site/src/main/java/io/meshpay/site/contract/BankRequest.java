@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Refusals of these and of the payout operations: {@code UNKNOWN_STALL}, {@code UNKNOWN_PAYOUT},
  * {@code UNKNOWN_ORDER}, {@code NOT_PAYABLE}, {@code NOT_HELD}, {@code STILL_HELD}, {@code
- * ORDER_CLOSED}, {@code NO_BANK_ACCOUNT}, {@code NOT_A_STATEMENT}, {@code ENTRY_CHANGED}, {@code
- * TRANSFER_CHANGED}, {@code BOOKING_MISMATCH}, {@code NEEDS_CONFIRMATION}, {@code NOT_FINALIZED},
- * {@code WRONG_PROOF} and {@code RESTORE_UNCONFIRMED}.
+ * ORDER_CLOSED}, {@code IMPORT_UNFINISHED}, {@code NO_BANK_ACCOUNT}, {@code NOT_A_STATEMENT},
+ * {@code ENTRY_CHANGED}, {@code TRANSFER_CHANGED}, {@code BOOKING_MISMATCH}, {@code
+ * NEEDS_CONFIRMATION}, {@code NOT_FINALIZED}, {@code WRONG_PROOF} and {@code RESTORE_UNCONFIRMED}.
  */
 @Request.Api("console")
 public sealed interface BankRequest {
@@ -100,8 +100,9 @@ public sealed interface BankRequest {
    *
    * @param units negative for a debit; absent in another currency
    * @param risky whether paying for it needs a confirmation
-   * @param concernsPayout whether it names a payout or is a return. It is then booked by itself,
-   *     and as anything but a payout only with a confirmation
+   * @param needsOwnBooking whether it names a payout, is a return, or is left over from an
+   *     interrupted import. It is then booked by itself, and as anything but a payout only with a
+   *     confirmation
    * @param order the bank order that a debit names instead of a transfer
    */
   record Entry(
@@ -120,7 +121,7 @@ public sealed interface BankRequest {
       String address,
       @Nullable String reason,
       boolean risky,
-      boolean concernsPayout,
+      boolean needsOwnBooking,
       @Nullable Booking booking,
       @Nullable Part part,
       @Nullable NamedOrder order) {}

@@ -189,7 +189,7 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
         entry.any(each -> each.kind() == Kind.TOP_UP ? each.subject() : ""),
         Objects.toString(reason, null),
         reason != null && reason.isRisky,
-        entry.concernsPayout(),
+        entry.needsOwnBooking(),
         booking == null ? null : describe(booking),
         entry.part() == 0 || wholeUnits == null
             ? null

@@ -216,10 +216,16 @@ public final class PayoutOperations {
     if (order == null) {
       String key = Objects.requireNonNull(request.key());
       Requests.Key once = Requests.Key.of(key, caller, "bank-file", request);
-      order =
-          decide(once, BankFiles.Made.class, () -> bank.create(key, caller, request))
-              .reply()
-              .order();
+      boolean mayBePaid =
+          request.again() != null && BankOperations.bookings(site).list().mayHideDebits();
+      Decision<BankFiles.Made, SiteRefusal> decision =
+          () -> {
+            if (mayBePaid) {
+              throw new SiteRefusal("IMPORT_UNFINISHED", BankOrders.IMPORT_UNFINISHED);
+            }
+            return bank.create(key, caller, request);
+          };
+      order = decide(once, BankFiles.Made.class, decision).reply().order();
     }
     requireTrustedLedger();
     return order == null ? new WrittenOrder(null, null) : bank.fetch(order);

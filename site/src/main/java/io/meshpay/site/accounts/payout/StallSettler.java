@@ -69,10 +69,6 @@ record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits
   private Optional<PayoutPeriod> settle(String stallId, CustodialAccount account, Requests.Key key)
       throws SiteRefusal, LedgerException, IOException {
     refunds.beforeSettling(stallId, account);
-    CustodialStall stall = site.state().stall(stallId);
-    if (stall.status() != CustodialStall.Status.RECOVERED) {
-      deposits.settle(stall, account);
-    }
     StallStatement before = read(stallId, account, /* isSettling= */ true);
     Requests.Outcome<Decided> outcome =
         site.ledger().requests().decide(key, Decided.class, () -> decideOnce(before, account, key));

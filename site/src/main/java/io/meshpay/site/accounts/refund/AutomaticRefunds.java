@@ -113,17 +113,30 @@ public final class AutomaticRefunds {
     }
   }
 
-  /** Refunds every surplus payment that the balance of an open account contains. */
+  /**
+   * Leaves only the stall's own money in the balance of an open account: it refunds every surplus
+   * payment, and settles the deposits.
+   */
   public void beforeSettling(String stallId, CustodialAccount account)
       throws SiteRefusal, LedgerException, IOException {
     CustodialStall stall = site.state().stall(stallId);
     for (int round = 0; round < ROUNDS_BEFORE_SETTLING_MAX; round++) {
-      // An index that never agrees is an alarm in the console, and must not lock the stall's money.
-      if (payDue(stall, account) || sales.differenceUnits(stall.forSales()) != 0) {
-        return;
+      if (payDue(stall, account) || isDisputed(stall)) {
+        if (stall.status() != CustodialStall.Status.RECOVERED) {
+          deposits.settle(stall, account);
+        }
+        // Moving deposits reads the balance again, which may then contain a new surplus payment.
+        if (queue.of(stallId, 1).isEmpty() || isDisputed(stall)) {
+          return;
+        }
       }
     }
     throw new IOException("the stall's automatic refunds are not finished yet; settle it again");
+  }
+
+  /** An index that never agrees is an alarm in the console, and must not lock the stall's money. */
+  private boolean isDisputed(CustodialStall stall) {
+    return sales.differenceUnits(stall.forSales()) != 0;
   }
 
   /** Returns true if the index is complete and nothing was due. */
