@@ -6,7 +6,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { seedLedger } from './large-ledger.js';
+import { post, seedLedger } from './large-ledger.js';
 import { demoTest as test, type Demo } from './site.js';
 
 const IBAN = 'DE89370400440532013000';
@@ -14,11 +14,17 @@ const TICKETS = 100_000;
 const REVERSALS = 1_000;
 const PROBE_MILLIS = 10;
 
+// The demo's servers otherwise have a small heap, and no optimising compiler. A gateway on a machine
+// with 4 GB has this heap.
+process.env['_JAVA_OPTIONS'] = '-Xmx1g -XX:TieredStopAtLevel=4';
+
 const key = (): string => randomBytes(16).toString('hex');
 
-async function post(link: string, path: string, body: object): Promise<Response> {
-  const headers = { Authorization: `Bearer ${link.split('=')[1]}` };
-  return fetch(new URL(path, link), { method: 'POST', headers, body: JSON.stringify(body) });
+async function sendBasket(demo: Demo): Promise<number> {
+  const body = { orderId: randomUUID(), lines: [], returns: [], keypadUnits: '1', tipUnits: '0' };
+  const response = await post(demo.custodialTill, '/api/till/basket', body);
+  await response.text();
+  return response.status;
 }
 
 /** Returns the longest time that a till's basket has taken, which needs one transaction. */
@@ -26,9 +32,7 @@ async function probe(demo: Demo, isDone: () => boolean): Promise<number> {
   let longestMillis = 0;
   do {
     const start = performance.now();
-    const basket = { lines: [], returns: [], keypadUnits: '100', tipUnits: '0' };
-    const body = { orderId: randomUUID(), ...basket };
-    expect(await (await post(demo.custodialTill, '/api/till/basket', body)).text()).toBe('{}');
+    await expect.poll(() => sendBasket(demo), { intervals: [100], timeout: 60_000 }).toBe(200);
     longestMillis = Math.max(longestMillis, performance.now() - start);
     await sleep(PROBE_MILLIS);
   } while (!isDone());
@@ -77,6 +81,7 @@ test('every action of the console', async ({ demo }) => {
     measure(demo, name, { key: key(), ...body });
 
   await seedLedger(demo);
+  await probe(demo, () => true);
   console.log('action               ms  a till waits');
   const account = { name: 'Demo', iban: IBAN, bic: '', street: '', postcode: '', town: 'Berlin' };
   await change('set-bank-account', { account });
@@ -107,16 +112,17 @@ test('every action of the console', async ({ demo }) => {
   await change('add-cashier', cashier);
   await change('limit-cashier', { ...cashier, limitUnits: '20000' });
   await change('move-cash', { cashier: cashier.name, direction: 'float', units: '5000' });
-  await change('count-drawer', { cashier: cashier.name, shift: 1, countedUnits: '5000' });
+  await change('count-drawer', { cashier: cashier.name, shift: '1', countedUnits: '5000' });
   await change('revoke-cashier', { name: cashier.name });
-  await change('count-safe', { units: '100', ownUnits: '0' });
   await change('move-to-bank', { source: 'safe', units: '100' });
-  await change('write-off', { holding: 'safe', units: '100', reason: 'Missing' });
+  await change('count-safe', { units: '100', ownUnits: '0' });
+  await change('write-off', { holding: 'safe', units: '100', surplus: true, reason: 'Found' });
 
+  const paymentsMax = 1_000; // As the console asks while sales are open.
   type Written = { order: { order: string } };
-  const first = (await change<Written>('bank-file')).order.order;
+  const first = (await change<Written>('bank-file', { paymentsMax })).order.order;
   await query('bank-transfers', { order: first });
-  const { order } = (await change<Written>('bank-file', { again: first })).order;
+  const { order } = (await change<Written>('bank-file', { again: first, paymentsMax })).order;
   await query('bank-paid', { order });
   const { transfers } = await query<{ transfers: { transfer: string }[] }>('transfers');
   await change('mark-transfer', { transfer: transfers[0]?.transfer, failed: true });
@@ -133,4 +139,6 @@ test('every action of the console', async ({ demo }) => {
   await change('end-sales');
   await change('end-returns');
   await query('unclaimed');
+  const last = (await change<Written>('bank-file')).order.order;
+  await query('bank-paid', { order: last });
 });

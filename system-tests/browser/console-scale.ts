@@ -3,7 +3,7 @@
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { expect, type Page } from '@playwright/test';
 import { salesTile } from './console-page.js';
-import { EXAMPLE_SALES, PAYMENTS, seedLedger } from './large-ledger.js';
+import { EXAMPLE_SALES, PAYMENTS, post, seedLedger } from './large-ledger.js';
 import { demoTest as test } from './site.js';
 import { charge } from './till-page.js';
 import { button, goHome, openWallet, payButton } from './wallet-page.js';
@@ -67,12 +67,9 @@ test('a large event', async ({ browser, demo }) => {
   });
 
   const start = performance.now();
-  const headers = { Authorization: `Bearer ${demo.console.split('=')[1]}` };
   let rows = -1;
   for (let after: string | null | undefined; after !== null;) {
-    const body = JSON.stringify({ kind: 'sales', after });
-    const url = new URL('/api/console/export', demo.console);
-    const response = await fetch(url, { method: 'POST', headers, body });
+    const response = await post(demo.console, '/api/console/export', { kind: 'sales', after });
     expect(response.status).toBe(200);
     const part = (await response.json()) as { text: string; next: string | null };
     rows += part.text.split('\r\n').length - 1;

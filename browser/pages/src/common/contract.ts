@@ -655,6 +655,7 @@ export declare namespace PayoutRequest {
     again?: string;
     withdrawals?: string[];
     later?: boolean;
+    paymentsMax?: number;
   }
   interface BankOrderSummary {
     order: string;

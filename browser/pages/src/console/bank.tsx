@@ -20,6 +20,13 @@ const ENTRIES_POLL_MILLIS = 60_000;
 /** So many withdrawal numbers fit into a request. */
 const CHOSEN_MAX = 300;
 
+/** Making a longer file would hold up the tills for seconds. */
+const PAYMENTS_MAX_DURING_SALES = 1_000;
+
+function usePaymentsMax(): number | undefined {
+  return useSession().stalls.value?.salesEnded ? undefined : PAYMENTS_MAX_DURING_SALES;
+}
+
 /** The bank files, which pay stalls and visitors alike. */
 export function BankPanel({
   payouts: { forBank, bankOrders, account },
@@ -33,15 +40,17 @@ export function BankPanel({
   const reconcile = useReconcileText();
   const { api, open } = useSession();
   const waiting = useLive(api, 'bank-entries', ENTRIES_POLL_MILLIS).value?.waitingCount ?? 0;
+  const paymentsMax = usePaymentsMax();
   const reminder = waiting > 0 && <Notice kind="warning">{reconcile.waitingCount(waiting)}</Notice>;
   const create = (
     <CommandForm
       title={t.createFile}
       label={t.createFile}
-      command={{ operation: 'bank-file', body: {} }}
+      command={{ operation: 'bank-file', body: { paymentsMax } }}
     >
       <p>{t.forBank(forBank.payments, money(forBank.units))}</p>
       <Notice>{t.createFileHelp}</Notice>
+      {paymentsMax && forBank.payments > paymentsMax && <Notice>{t.shortFile(paymentsMax)}</Notice>}
       {reminder}
     </CommandForm>
   );
@@ -120,6 +129,7 @@ function ReplaceTransfers({ order }: { order: string }): VNode {
   const open = useLive(useSession().api, 'bank-transfers', POLL_MILLIS, { order });
   const [chosen, setChosen] = useState<readonly string[] | 'all'>([]);
   const [isLater, setLater] = useState(false);
+  const paymentsMax = usePaymentsMax();
   const numbers = open.value?.transfers.map(({ withdrawal }) => withdrawal) ?? [];
   const withdrawals = numbers.filter((each) => chosen === 'all' || chosen.includes(each));
   const isAll = withdrawals.length === numbers.length;
@@ -134,6 +144,7 @@ function ReplaceTransfers({ order }: { order: string }): VNode {
     again: order,
     withdrawals: isAll ? undefined : withdrawals,
     later: isLater || undefined,
+    paymentsMax,
   };
   return (
     <CommandForm

@@ -59,6 +59,8 @@ export const useText = defineText(
     createFile: 'Create the bank file',
     createFileHelp:
       'The file pays the settled stalls, and the visitors who have withdrawn to a bank account.',
+    shortFile: (count: number) =>
+      `While sales are open, a file has at most ${count} payments. Create another for the rest.`,
     created: 'Created',
     transfers: 'Transfers',
     fileClosed: 'Closed',
@@ -148,6 +150,8 @@ export const useText = defineText(
     createFile: 'Bankdatei erstellen',
     createFileHelp:
       'Die Datei bezahlt die abgerechneten Stände und die Gäste, die auf ein Bankkonto ausgezahlt haben.',
+    shortFile: (count) =>
+      `Während des Verkaufs hat eine Datei höchstens ${count} Zahlungen. Erstellen Sie für den Rest eine weitere.`,
     created: 'Erstellt',
     transfers: 'Überweisungen',
     fileClosed: 'Erledigt',

@@ -24,9 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +48,10 @@ public record BankOrders(
       "an unfinished import may show these transfers as paid; import that statement again first";
 
   /** The rest waits for the next order. */
-  private static final int PAYMENTS_MAX = 10_000;
+  public static final int PAYMENTS_MAX = 10_000;
+
+  /** So many transfers hold the ledger for a small part of a second. */
+  private static final int STEP_TRANSFERS = 200;
 
   private static final int UNPAID_MAX = 100_000;
 
@@ -58,8 +64,13 @@ public record BankOrders(
    * @param withdrawal with the recipient who would be paid now
    * @param payee null unless it is a stall's
    * @param obstacle why no bank order can pay it; null if one can once it is payable
+   * @param hasFailed whether it has had attempts, and all have failed
    */
-  public record Due(BookedWithdrawal withdrawal, @Nullable Payee payee, @Nullable String obstacle) {
+  public record Due(
+      BookedWithdrawal withdrawal,
+      @Nullable Payee payee,
+      @Nullable String obstacle,
+      boolean hasFailed) {
     /** Returns whether it is meant to be paid in cash. */
     public boolean isCash() {
       return payee == null
@@ -82,17 +93,29 @@ public record BankOrders(
 
   /** Returns the withdrawals that are not paid, oldest first. */
   public List<Due> due() throws LedgerException {
+    return due(ledger.withdrawals().unpaid(UNPAID_MAX));
+  }
+
+  private List<Due> due(List<BookedWithdrawal> withdrawals) throws LedgerException {
     Map<String, Payee> payees = new Payees(ledger.transactions()).all();
+    Set<Long> failed = ledger.payouts().withOnlyFailedAttempts();
+    Predicate<BookedWithdrawal> hasRedirect = new PayoutRedirects(ledger).redirected();
     List<Due> due = new ArrayList<>();
-    for (BookedWithdrawal each : ledger.withdrawals().unpaid(UNPAID_MAX)) {
-      due.add(due(each, payees.get(each.withdrawal().account())));
+    for (BookedWithdrawal each : withdrawals) {
+      Payee payee = payees.get(each.withdrawal().account());
+      due.add(due(each, payee, failed.contains(each.id()), hasRedirect.test(each)));
     }
     return due;
   }
 
   /** Like {@link #due()}, for one withdrawal. */
   public Due due(BookedWithdrawal withdrawal) throws LedgerException {
-    return due(withdrawal, new Payees(ledger.transactions()).of(withdrawal.withdrawal().account()));
+    List<Payout> attempts = ledger.payouts().of(withdrawal.id());
+    return due(
+        withdrawal,
+        new Payees(ledger.transactions()).of(withdrawal.withdrawal().account()),
+        !attempts.isEmpty() && attempts.stream().noneMatch(Payout::isLive),
+        /* mayHaveRedirect= */ true);
   }
 
   /** A payout follows its stall's payee, or its redirects, until it is paid or in a bank order. */
@@ -100,23 +123,33 @@ public record BankOrders(
     return booked.isUnpaid() && booked.reference().isEmpty();
   }
 
-  private Due due(BookedWithdrawal booked, @Nullable Payee payee) throws LedgerException {
+  private Due due(
+      BookedWithdrawal booked, @Nullable Payee payee, boolean hasFailed, boolean mayHaveRedirect)
+      throws LedgerException {
     boolean isRedirected = isRedirected(booked);
     if (payee != null && isRedirected && payee.isSuspended()) {
       return new Due(
           booked,
           payee,
-          "its payee awaits confirmation in the console, or the gateway's first start");
+          "its payee awaits confirmation in the console, or the gateway's first start",
+          hasFailed);
     }
     PayoutRedirects redirects = new PayoutRedirects(ledger);
-    String recipient = payee == null ? redirects.recipient(booked) : payee.recipient();
+    String redirect = payee == null && mayHaveRedirect ? redirects.recipient(booked) : null;
+    String recipient = payee == null ? redirect : payee.recipient();
     BookedWithdrawal current =
         recipient != null && isRedirected ? booked.withRecipient(recipient) : booked;
-    if (payee == null && redirects.failedAttempt(booked) != null && redirects.areOffered()) {
-      return new Due(current, null, RETURNED);
+    if (payee == null
+        && hasFailed
+        && redirects.failedAttempt(booked) != null
+        && redirects.areOffered()) {
+      return new Due(current, null, RETURNED, hasFailed);
     }
     return new Due(
-        current, payee, Payment.obstacle(current, tokens.apply(current.withdrawal().token())));
+        current,
+        payee,
+        Payment.obstacle(current, tokens.apply(current.withdrawal().token())),
+        hasFailed);
   }
 
   /** Returns what the next order would pay. */
@@ -127,6 +160,21 @@ public record BankOrders(
         .map(each -> Payment.of(each, tokens.apply(each.withdrawal().token())))
         .limit(PAYMENTS_MAX)
         .toList();
+  }
+
+  /** Like {@link #next(List)}, but reads little more than the first payments. */
+  public List<Payment> next(int paymentsMax) throws LedgerException {
+    List<Payment> payments = new ArrayList<>();
+    for (long after = 0; payments.size() < paymentsMax; ) {
+      List<BookedWithdrawal> page =
+          ledger.withdrawals().unordered(after, paymentsMax + STEP_TRANSFERS);
+      if (page.isEmpty()) {
+        break;
+      }
+      payments.addAll(next(due(page)));
+      after = page.getLast().id();
+    }
+    return payments.subList(0, Math.min(paymentsMax, payments.size()));
   }
 
   /** Returns the sum of the amounts, whatever their currencies, and at most the largest long. */
@@ -143,14 +191,20 @@ public record BankOrders(
    * @return null if there is nothing to pay
    */
   public @Nullable Written create(String key, String caller, Debtor debtor) throws LedgerException {
-    return ledger.transactions().atomically(() -> store(key, caller, debtor)).orElse(null);
+    return ledger
+        .transactions()
+        .atomically(
+            () -> {
+              List<Payment> payments = next(PAYMENTS_MAX);
+              return Optional.ofNullable(
+                  payments.isEmpty() ? null : store(key, caller, debtor, payments));
+            })
+        .orElse(null);
   }
 
-  private Optional<Written> store(String key, String caller, Debtor debtor) throws LedgerException {
-    List<Payment> payments = next(due());
-    if (payments.isEmpty()) {
-      return Optional.empty();
-    }
+  /** Orders payments that {@link #next} has returned in the caller's transaction. */
+  public Written store(String key, String caller, Debtor debtor, List<Payment> payments)
+      throws LedgerException {
     BankOrderRepository orders = new BankOrderRepository(ledger);
     long nowMillis = clockMillis.getAsLong();
     LocalDateTime time = LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMillis), zone);
@@ -167,7 +221,7 @@ public record BankOrders(
     BankOrder order = new BankOrder(id, nowMillis, caller, payments.size(), units(payments));
     orders.add(key, order, new String(transfer.write(), StandardCharsets.UTF_8));
     log(ActionKind.BANK_FILE, caller, order.units(), id, key);
-    return Optional.of(new Written(order, transfer));
+    return new Written(order, transfer);
   }
 
   /**
@@ -191,13 +245,22 @@ public record BankOrders(
     return failed;
   }
 
-  /** Records that the bank has executed the open transfers of an order. */
+  /**
+   * Records that the bank has executed the open transfers of an order. It works in steps, and a
+   * repeat completes it after an interruption.
+   */
   public void confirm(BankOrder order, String caller) throws LedgerException {
-    ledger.transactions().run(() -> confirmOpen(order, caller));
+    for (List<Payout> step :
+        ledger.payouts().openIn(order.id()).stream()
+            .gather(Gatherers.windowFixed(STEP_TRANSFERS))
+            .toList()) {
+      ledger.transactions().run(() -> confirm(order, step, caller));
+    }
   }
 
-  private void confirmOpen(BankOrder order, String caller) throws LedgerException {
-    for (Payout each : ledger.payouts().openIn(order.id())) {
+  private void confirm(BankOrder order, List<Payout> transfers, String caller)
+      throws LedgerException {
+    for (Payout each : transfers) {
       WithdrawalRecord withdrawal =
           Objects.requireNonNull(ledger.withdrawals().find(each.withdrawalId())).withdrawal();
       if (ledger.payouts().confirm(each, PayoutEndToEndId.of(withdrawal, each.number()))) {

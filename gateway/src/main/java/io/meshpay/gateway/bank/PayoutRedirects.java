@@ -11,6 +11,9 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,18 @@ public record PayoutRedirects(PrimaryLedger ledger) {
     WithdrawalRecord named = of.withdrawal();
     SiteAction latest = actions().lastWithKey(REDIRECT_PAYOUT, named.account(), named.number());
     return latest == null ? null : latest.details();
+  }
+
+  /** Returns a test for the withdrawals that have a redirect now. */
+  Predicate<BookedWithdrawal> redirected() throws LedgerException {
+    Set<String> prefixes =
+        actions().all("", REDIRECT_PAYOUT).stream()
+            .map(each -> each.key().substring(0, each.key().lastIndexOf(':') + 1))
+            .collect(Collectors.toSet());
+    return each ->
+        !prefixes.isEmpty()
+            && prefixes.contains(
+                REDIRECT_PAYOUT.keyPrefix(each.withdrawal().account(), each.withdrawal().number()));
   }
 
   /** Returns the name of the returned transfer that waits for a redirect, or null. */

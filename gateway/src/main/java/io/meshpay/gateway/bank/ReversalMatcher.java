@@ -9,7 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,8 +34,13 @@ final class ReversalMatcher {
   private final Map<PaymentGroup, List<BankLine>> possible = new HashMap<>();
   private final List<BankLine> unpaired = new ArrayList<>();
 
-  /** The positions of the incoming groups, by each value that can be evidence. */
-  private final Map<String, List<Integer>> byClue = new HashMap<>();
+  /** The incoming lines, by each value that can be evidence. */
+  private final Map<String, List<Incoming>> byClue = new HashMap<>();
+
+  /** The order in which the groups were read decides a tie. */
+  private final Map<PaymentGroup, Integer> positions = new HashMap<>();
+
+  private record Incoming(PaymentGroup group, BankLine line) {}
 
   ReversalMatcher(BankHistory history) {
     List<PaymentGroup> incoming =
@@ -42,9 +48,12 @@ final class ReversalMatcher {
             .flatMap(kind -> history.groups(kind).stream())
             .toList();
     List<PaymentGroup> reversals = history.groups(Kind.REVERSAL);
-    for (int i = 0; i < incoming.size() && !reversals.isEmpty(); i++) {
-      for (String clue : clues(incoming.get(i).lines())) {
-        byClue.computeIfAbsent(clue, _ -> new ArrayList<>()).add(i);
+    for (PaymentGroup group : reversals.isEmpty() ? List.<PaymentGroup>of() : incoming) {
+      positions.put(group, positions.size());
+      for (BankLine line : group.lines()) {
+        Incoming indexed = new Incoming(group, line);
+        clues(line)
+            .forEach(clue -> byClue.computeIfAbsent(clue, _ -> new ArrayList<>()).add(indexed));
       }
     }
     reversals.stream()
@@ -81,20 +90,33 @@ final class ReversalMatcher {
                                 || BankLineComparison.shareReference(each, payment))))
             .toList();
     BankLine reversal = views.stream().filter(history::isCurrent).findFirst().orElse(payment);
-    Stream<PaymentGroup> related =
-        clues(views).stream()
-            .flatMap(clue -> byClue.getOrDefault(clue, List.of()).stream())
+    // Only these lines can be evidence, and a group may have thousands.
+    Map<PaymentGroup, List<BankLine>> related =
+        views.stream()
+            .flatMap(ReversalMatcher::clues)
             .distinct()
-            .sorted()
-            .map(incoming::get);
-    List<PaymentGroup> candidates = candidates(related, views);
-    if (candidates.stream().allMatch(each -> evidence(each, views) == 0)) {
-      candidates = candidates(incoming.stream(), views);
-    }
-    int best = candidates.stream().mapToInt(each -> evidence(each, views)).max().orElse(0);
+            .flatMap(clue -> byClue.getOrDefault(clue, List.of()).stream())
+            .collect(
+                Collectors.groupingBy(
+                    Incoming::group, Collectors.mapping(Incoming::line, Collectors.toList())));
+    Function<PaymentGroup, List<BankLine>> lines = each -> related.getOrDefault(each, List.of());
+    Predicate<PaymentGroup> fits =
+        each ->
+            of(each).size() < each.payments().size()
+                && views.stream().allMatch(view -> isCandidate(each, lines.apply(each), view));
+    int best =
+        related.keySet().stream()
+            .filter(fits)
+            .mapToInt(each -> evidence(lines.apply(each), views))
+            .max()
+            .orElse(0);
     List<PaymentGroup> likely =
-        candidates.stream()
-            .filter(each -> evidence(each, views) == best)
+        (best == 0
+                ? incoming.stream()
+                : related.keySet().stream()
+                    .sorted(Comparator.comparing(each -> positions.getOrDefault(each, 0))))
+            .filter(fits)
+            .filter(each -> evidence(lines.apply(each), views) == best)
             .filter(
                 each ->
                     best > 0
@@ -115,32 +137,23 @@ final class ReversalMatcher {
     }
   }
 
-  private List<PaymentGroup> candidates(Stream<PaymentGroup> groups, List<BankLine> views) {
-    return groups
-        .filter(each -> of(each).size() < each.payments().size())
-        .filter(each -> views.stream().allMatch(view -> isCandidate(each, view)))
-        .toList();
-  }
-
   /** Returns the values that {@link #evidence} compares. */
-  private static Set<String> clues(List<BankLine> lines) {
-    return lines.stream()
-        .flatMap(
-            line ->
-                Stream.of(
-                    line.references().endToEndId(),
-                    line.references().transactionId(),
-                    line.references().uetr(),
-                    line.references().entry(),
-                    line.references().transaction(),
-                    line.subject(),
-                    line.partyAccount()))
+  private static Stream<String> clues(BankLine line) {
+    BankLine.References references = line.references();
+    return Stream.of(
+            references.endToEndId(),
+            references.transactionId(),
+            references.uetr(),
+            references.entry(),
+            references.transaction(),
+            line.subject(),
+            line.partyAccount())
         .filter(each -> !each.isEmpty())
-        .map(each -> each.toUpperCase(Locale.ROOT))
-        .collect(Collectors.toSet());
+        .map(each -> each.toUpperCase(Locale.ROOT));
   }
 
-  private static boolean isCandidate(PaymentGroup group, BankLine reversal) {
+  private static boolean isCandidate(
+      PaymentGroup group, List<BankLine> related, BankLine reversal) {
     BankLine credit = group.first();
     if (!credit.currency().equals(reversal.currency())
         || !BankLineComparison.mayShareAccount(credit, reversal)
@@ -150,12 +163,12 @@ final class ReversalMatcher {
     }
     // A bank may deduct a fee from a recall. Then only a reference links the two.
     return credit.amount().compareTo(reversal.amount()) == 0
-        || group.lines().stream()
+        || related.stream()
             .anyMatch(each -> BankLineComparison.shareEndToEndReference(each, reversal));
   }
 
-  private static int evidence(PaymentGroup group, List<BankLine> views) {
-    return group.lines().stream()
+  private static int evidence(List<BankLine> related, List<BankLine> views) {
+    return related.stream()
         .flatMapToInt(credit -> views.stream().mapToInt(each -> evidence(credit, each)))
         .max()
         .orElse(0);

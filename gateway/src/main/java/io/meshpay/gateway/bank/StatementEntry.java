@@ -40,6 +40,9 @@ public final class StatementEntry {
   /** Whether a restore has lost a manual top-up of it, or of a payment that equals it. */
   boolean hasLostTopUp;
 
+  /** Whether it reverses a payment that nobody has been credited for, such as a ticket's price. */
+  boolean reversesNoTopUp;
+
   @Nullable WaitReason reason;
 
   /** Explains the reason on the command line; may be empty. */
@@ -137,7 +140,7 @@ public final class StatementEntry {
    */
   public boolean needsOwnBooking() {
     return has(Kind.PAYOUT)
-        || has(Kind.REVERSAL)
+        || (has(Kind.REVERSAL) && !reversesNoTopUp)
         || reason() == WaitReason.INTERRUPTED
         || (line().isCredit() && lines.stream().anyMatch(BankLine::isReversal))
         || namesPayout()

@@ -231,7 +231,13 @@ public final class WaitingList {
                 .allMatch(each -> each.amount().compareTo(group.first().amount()) == 0)
             && both.stream()
                 .noneMatch(each -> each.isMatched || each.wasBooked() || isAutomatic(each));
+    boolean mayBeCredited =
+        both.stream()
+            .flatMap(StatementEntry::family)
+            .anyMatch(
+                each -> each.isMatched || isAutomatic(each) || each.isBookedAs(Choice.TOP_UP));
     for (StatementEntry each : both) {
+      each.reversesNoTopUp = !mayBeCredited;
       each.isMatched |= isCancelled;
       if (each.line().isCredit()
           && !isAutomatic(each)

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores and loads the lines, balances and bookings of all imported bank statements in the ledger
- * database. A ledger file has one connection, so long results are read in pages.
+ * database. Long results are read in pages.
  */
 public final class BankLineRepository {
   private static final int PAGE_ROWS = 1_000;

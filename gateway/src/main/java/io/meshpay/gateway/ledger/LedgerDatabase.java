@@ -115,7 +115,7 @@ public final class LedgerDatabase {
   public static PrimaryLedger openFile(
       Path file, LongSupplier clockMillis, @Nullable MeterRegistry registry, FormatLevel ifNew)
       throws IOException, LedgerException {
-    return openFile(file, clockMillis, registry, ownLevelOr(ifNew));
+    return openFile(file, clockMillis, registry, ownLevelOr(ifNew), /* isShared= */ true);
   }
 
   /**
@@ -127,14 +127,16 @@ public final class LedgerDatabase {
         file,
         System::currentTimeMillis,
         null,
-        _ -> MigrationVersion.fromVersion(Integer.toString(schemaVersion)));
+        _ -> MigrationVersion.fromVersion(Integer.toString(schemaVersion)),
+        /* isShared= */ false);
   }
 
   private static PrimaryLedger openFile(
       Path file,
       LongSupplier clockMillis,
       @Nullable MeterRegistry registry,
-      IntFunction<MigrationVersion> target)
+      IntFunction<MigrationVersion> target,
+      boolean isShared)
       throws IOException, LedgerException {
     if (!Files.exists(file)) {
       // The ledger contains personal data, so only its owner may read it.
@@ -154,8 +156,32 @@ public final class LedgerDatabase {
     config.setJdbcUrl(StatementCachingDriver.urlOf(file));
     config.setDataSourceProperties(sqlite.toProperties());
     config.setMaximumPoolSize(1);
+    HikariDataSource readers = isShared ? readers(file) : null;
     return open(
-        config, "INTEGER PRIMARY KEY", null, file.toString(), clockMillis, registry, target);
+        config,
+        readers,
+        "INTEGER PRIMARY KEY",
+        null,
+        file.toString(),
+        clockMillis,
+        registry,
+        target);
+  }
+
+  /**
+   * Returns a pool that starts at its first use. In WAL mode, readers and the writer do not block
+   * each other, and readers see a commit only after its fsync (https://www.sqlite.org/wal.html).
+   */
+  private static HikariDataSource readers(Path file) {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(StatementCachingDriver.urlOf(file));
+    pool.setConnectionInitSql("PRAGMA query_only = ON");
+    pool.addDataSourceProperty(SQLiteConfig.Pragma.BUSY_TIMEOUT.pragmaName, "" + CONNECT_MILLIS);
+    pool.setMinimumIdle(1);
+    pool.setMaximumPoolSize(CONNECTIONS_MAX);
+    pool.setConnectionTimeout(CONNECT_MILLIS);
+    pool.setPoolName("books-readers");
+    return pool;
   }
 
   /**
@@ -210,6 +236,7 @@ public final class LedgerDatabase {
     String name = options < 0 ? url : url.substring(0, options);
     return open(
         config,
+        null,
         "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
         WRITER_LOCK,
         name,
@@ -237,7 +264,13 @@ public final class LedgerDatabase {
       }
       throw notFinalized(e);
     }
-    openFile(file, System::currentTimeMillis, null, _ -> MigrationVersion.LATEST).close();
+    openFile(
+            file,
+            System::currentTimeMillis,
+            null,
+            _ -> MigrationVersion.LATEST,
+            /* isShared= */ false)
+        .close();
     return true;
   }
 
@@ -268,6 +301,7 @@ public final class LedgerDatabase {
 
   private static PrimaryLedger open(
       HikariConfig config,
+      @Nullable HikariDataSource readers,
       String identity,
       @Nullable String lock,
       String name,
@@ -300,8 +334,14 @@ public final class LedgerDatabase {
                       : new Callback[] {new CreditIds.InitialValue(), new TriggerReplacement()})
               .placeholders(Map.of("identity", identity));
       settings.target(target.apply(knownVersion(settings.load(), name))).load().migrate();
+      HikariDataSource writers = database;
       return new PrimaryLedger(
-          new TransactionRunner(database, lock, onFailure), database::close, clockMillis);
+          new TransactionRunner(database, readers, lock, onFailure),
+          () -> {
+            close(readers);
+            close(writers);
+          },
+          clockMillis);
     } catch (FlywayException | PoolInitializationException e) {
       close(database);
       throw new LedgerException(

@@ -35,7 +35,7 @@ public final class LedgerSchema {
   /** Returns the level of a ledger, which does not change while it is open. */
   public static FormatLevel levelOf(PrimaryLedger ledger) throws LedgerException {
     // The schema is not replicated row by row, so this need not wait for the log. It must join an
-    // open transaction, though, which holds the only connection to a ledger file.
+    // open transaction, though, which holds the writing connection to a ledger file.
     TransactionRunner own = ledger.transactions();
     TransactionRunner reader = own.isInTransaction() ? own : own.behind(CommitBarrier.NONE);
     return levelOf(reader.read(LedgerSchema::version));

@@ -77,6 +77,13 @@ public final class Payouts {
         bankOrder);
   }
 
+  /** Returns the ids of the withdrawals that have had attempts, all of which have failed. */
+  public Set<Long> withOnlyFailedAttempts() throws LedgerException {
+    String sql =
+        "SELECT withdrawal_id FROM payout WHERE state = 'FAILED' EXCEPT SELECT withdrawal_id FROM payout WHERE state <> 'FAILED'";
+    return Set.copyOf(transactions.query(sql, row -> row.getLong(1)));
+  }
+
   /** Returns all attempts to pay by bank, oldest first. */
   public List<Payout> transfers() throws LedgerException {
     return BankLineRepository.paged(

@@ -70,35 +70,40 @@ public final class TransactionRunner {
 
   private final CommitBarrier barrier;
   private final DatabaseCircuitBreaker database;
+  private final DatabaseCircuitBreaker readers;
   private final @Nullable String lock;
   private final Runnable onFailure;
 
   /**
+   * @param readers runs single statements outside of transactions, so that a long one holds up no
+   *     writer; null if {@code database} has enough connections
    * @param lock the statement that serializes writers until a transaction ends; null if the
    *     database does that itself
    * @param onFailure called for each failed transaction
    */
-  TransactionRunner(DataSource database, @Nullable String lock, Runnable onFailure) {
-    this(
-        new DatabaseCircuitBreaker(database, System::nanoTime),
-        lock,
-        onFailure,
-        CommitBarrier.NONE);
-  }
-
-  private TransactionRunner(
-      DatabaseCircuitBreaker database,
+  TransactionRunner(
+      DataSource database,
+      @Nullable DataSource readers,
       @Nullable String lock,
-      Runnable onFailure,
-      CommitBarrier barrier) {
-    this.database = database;
+      Runnable onFailure) {
+    this.database = new DatabaseCircuitBreaker(database, System::nanoTime);
+    this.readers =
+        readers == null ? this.database : new DatabaseCircuitBreaker(readers, System::nanoTime);
     this.lock = lock;
     this.onFailure = onFailure;
+    barrier = CommitBarrier.NONE;
+  }
+
+  private TransactionRunner(TransactionRunner other, CommitBarrier barrier) {
+    database = other.database;
+    readers = other.readers;
+    lock = other.lock;
+    onFailure = other.onFailure;
     this.barrier = barrier;
   }
 
   TransactionRunner behind(CommitBarrier other) {
-    return new TransactionRunner(database, lock, onFailure, other);
+    return new TransactionRunner(this, other);
   }
 
   /**
@@ -184,7 +189,7 @@ public final class TransactionRunner {
   /** {@linkplain #read Reads} with one statement. */
   public <T> List<T> query(String sql, Sql.RowMapper<T> mapper, @Nullable Object... parameters)
       throws LedgerException {
-    return read(connection -> Sql.query(connection, sql, mapper, parameters));
+    return readOnce(connection -> Sql.query(connection, sql, mapper, parameters));
   }
 
   /** Returns the first row of a query, or null if it has none. */
@@ -195,7 +200,7 @@ public final class TransactionRunner {
 
   /** Returns the value of a query with one row and column, such as a sum; 0 for NULL. */
   public long number(String sql, Object... parameters) throws LedgerException {
-    return read(connection -> Sql.queryLong(connection, sql, parameters));
+    return readOnce(connection -> Sql.queryLong(connection, sql, parameters));
   }
 
   /** Returns whether a query has any row. */
@@ -214,7 +219,7 @@ public final class TransactionRunner {
   public <T> T read(Work<T> work) throws LedgerException {
     Transaction open = OPEN.get().get(this);
     if (open == null) {
-      return readAlone(work, false);
+      return readAlone(database, work, false);
     }
     try {
       return work.run(open.connection);
@@ -229,13 +234,19 @@ public final class TransactionRunner {
    * reachable again.
    */
   <T> T probe(Work<T> work) throws LedgerException {
-    return readAlone(work, true);
+    return readAlone(database, work, true);
   }
 
-  private <T> T readAlone(Work<T> work, boolean isProbe) throws LedgerException {
+  /** Like {@link #read}, for one statement, which sees one committed state on any connection. */
+  <T> T readOnce(Work<T> statement) throws LedgerException {
+    return isInTransaction() ? read(statement) : readAlone(readers, statement, false);
+  }
+
+  private <T> T readAlone(DatabaseCircuitBreaker source, Work<T> work, boolean isProbe)
+      throws LedgerException {
     T result;
     long change;
-    try (Connection connection = database.connect(isProbe)) {
+    try (Connection connection = source.connect(isProbe)) {
       result = work.run(connection);
       change = barrier.newestChange(connection);
     } catch (SQLException e) {

@@ -171,6 +171,11 @@ public final class WithdrawalRepository {
     return list("told_millis IS NULL AND hold <> 'CONTRADICTED'", withdrawalsMax);
   }
 
+  /** Returns the payable withdrawals after an id that are in no bank order, oldest first. */
+  public List<BookedWithdrawal> unordered(long afterId, int withdrawalsMax) throws LedgerException {
+    return list(PAYABLE + " AND COALESCE(reference, '') = '' AND id > ?", withdrawalsMax, afterId);
+  }
+
   /** Returns the withdrawal with this ledger id; null if there is none. */
   public @Nullable BookedWithdrawal find(long id) throws LedgerException {
     return list("id = ?", 1, id).stream().findFirst().orElse(null);
@@ -178,7 +183,8 @@ public final class WithdrawalRepository {
 
   private List<BookedWithdrawal> list(String condition, int withdrawalsMax, Object... values)
       throws LedgerException {
-    return transactions.read(connection -> select(connection, condition, withdrawalsMax, values));
+    return transactions.readOnce(
+        connection -> select(connection, condition, withdrawalsMax, values));
   }
 
   private static List<BookedWithdrawal> select(

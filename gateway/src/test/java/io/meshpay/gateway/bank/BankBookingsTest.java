@@ -569,4 +569,20 @@ final class BankBookingsTest extends BankFixture {
     mark(first, false);
     assertEquals(25, dollars(Posting.OVERPAYMENTS));
   }
+
+  @Test
+  void anOrderTakesTheOldestPaymentsBehindThoseThatNoBankCanPay() throws Exception {
+    for (int number = 0; number < 500; number++) {
+      String recipient = number < 250 ? "cash" : "Anna " + OTHER;
+      var withdrawal =
+          new WithdrawalRecord(ANNA, number, "USD", 100, recipient, false, BEN, "c" + number, "r");
+      ledger.withdrawals().markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal).id());
+    }
+    assertEquals(orders().next(orders().due()).subList(0, 2), orders().next(2));
+
+    order(500);
+    markExecuted();
+    assertEquals(250, orders().due().size());
+    assertEquals(-275, dollars(Channel.BANK.account()));
+  }
 }

@@ -3,6 +3,7 @@ package io.meshpay.gateway.bank;
 import static io.meshpay.gateway.bank.CamtFixtures.RETURN;
 import static io.meshpay.gateway.bank.CamtFixtures.credit;
 import static io.meshpay.gateway.bank.CamtFixtures.debit;
+import static io.meshpay.gateway.bank.CamtFixtures.endToEndId;
 import static io.meshpay.gateway.bank.CamtFixtures.file;
 import static io.meshpay.gateway.bank.CamtFixtures.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -166,5 +167,20 @@ final class SplitEntryTest extends BankFixture {
     assertRefused("NEEDS_CONFIRMATION", () -> book("X", Choice.NOT_OURS));
     book("X", Choice.OVERPAYMENT);
     assertEquals(20, dollars(Posting.OVERPAYMENTS));
+  }
+
+  @Test
+  void aTicketsReversalNeedsItsOwnBookingOnlyIfATicketWasCredited() throws Exception {
+    read(
+        file(
+            53,
+            credit(10, 20, "A", transaction("Ticket", endToEndId("1"))),
+            credit(10, 20, "B", transaction("Ticket", endToEndId("2"))),
+            debit(11, 20, "X", transaction("Ticket", endToEndId("1"), RETURN))));
+    book("X", Choice.NOT_OURS);
+    undo("X");
+
+    book("A", Choice.TOP_UP, ANNA, 0, true);
+    assertRefused("NEEDS_CONFIRMATION", () -> book("X", Choice.NOT_OURS));
   }
 }

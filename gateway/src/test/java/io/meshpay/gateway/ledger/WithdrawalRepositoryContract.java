@@ -120,7 +120,7 @@ interface WithdrawalRepositoryContract {
     assertThrows(IllegalStateException.class, () -> order(pending.id(), "order 1"));
     assertFalse(ledger().payouts().record(pending.id(), cash("")));
     assertEquals(Release.NOT_HELD, repository.release(pending.id()));
-    assertFalse(new BankOrders.Due(pending, null, null).isOrderable());
+    assertFalse(new BankOrders.Due(pending, null, null, false).isOrderable());
     assertEquals(List.of(pending), repository.unpaid(10));
   }
 

@@ -70,7 +70,8 @@ public final class InMemoryLedger implements AutoCloseable {
               beforeTransaction.run();
               return InMemoryDatabase.proxy(Connection.class, new Loan(atCommit));
             });
-    return new PrimaryLedger(new TransactionRunner(pool, null, () -> {}), () -> {}, clockMillis);
+    return new PrimaryLedger(
+        new TransactionRunner(pool, null, null, () -> {}), () -> {}, clockMillis);
   }
 
   /** A connection from the pool, with the methods that the ledger uses. */

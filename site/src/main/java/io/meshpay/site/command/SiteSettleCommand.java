@@ -81,7 +81,7 @@ final class SiteSettleCommand extends JsonCommand {
     PayoutOverview before = payouts();
     Token token = GatewayConsole.token(before.heading());
     if (order != null) {
-      writeBankFile(token, new BankFile(null, order, null, null, null));
+      writeBankFile(token, new BankFile(null, order, null, null, null, null));
     } else if (isDryRun) {
       showStalls(token, preview(before));
       lines.add("This was a dry run, so nothing was paid.");
@@ -92,7 +92,7 @@ final class SiteSettleCommand extends JsonCommand {
               .call(new PayoutRequest.Settle(GatewayConsole.newKey(), stall), Settlements.class)
               .stalls());
       BankOrderSummary written =
-          writeBankFile(token, new BankFile(GatewayConsole.newKey(), null, null, null, null));
+          writeBankFile(token, new BankFile(GatewayConsole.newKey(), null, null, null, null, null));
       showWhatRemains(token, payouts(), written);
     }
     String status = isDryRun ? "dry_run" : order == null ? "settled" : "written";

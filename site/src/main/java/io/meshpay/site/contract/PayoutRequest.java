@@ -50,6 +50,7 @@ public sealed interface PayoutRequest {
    * @param withdrawals the numbers of those transfers' withdrawals, if the bank has rejected only
    *     some
    * @param later true makes no new order, so that those transfers can be paid in another way
+   * @param paymentsMax limits the new order, which holds up sales while it is made
    */
   @Request.Slow
   record BankFile(
@@ -57,9 +58,11 @@ public sealed interface PayoutRequest {
       @Nullable String order,
       @Nullable String again,
       @Nullable List<String> withdrawals,
-      @Nullable Boolean later)
+      @Nullable Boolean later,
+      @Nullable Integer paymentsMax)
       implements Request<WrittenOrder>, PayoutRequest {
     public BankFile {
+      SiteJson.requireRange("paymentsMax", paymentsMax, 1, Integer.MAX_VALUE);
       if (key == null && order == null) {
         throw new IllegalArgumentException("key is required");
       }

@@ -3,6 +3,7 @@ package io.meshpay.site.accounts.payout;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
+import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.bank.DebtorDetails;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BankOrderRepository;
@@ -70,11 +71,13 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
             "some of these transfers are paid, on hold or already replaced; load the order again");
       }
     }
-    BankOrders.Written written =
-        Boolean.TRUE.equals(request.later()) || writer.next(due()).isEmpty()
-            ? null
-            : writer.create(key, caller, debtor());
-    return new Made(written == null ? null : written.order().id());
+    int paymentsMax = Objects.requireNonNullElse(request.paymentsMax(), BankOrders.PAYMENTS_MAX);
+    List<Payment> payments =
+        Boolean.TRUE.equals(request.later())
+            ? List.of()
+            : writer.next(Math.min(paymentsMax, BankOrders.PAYMENTS_MAX));
+    return new Made(
+        payments.isEmpty() ? null : writer.store(key, caller, debtor(), payments).order().id());
   }
 
   private Debtor debtor() throws SiteRefusal {
@@ -177,7 +180,7 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
     List<ManualPayment> manual = new ArrayList<>();
     for (Due each : due) {
       BookedWithdrawal booked = each.withdrawal();
-      boolean hasFailed = VisitorPayouts.hasFailed(each, writer);
+      boolean hasFailed = VisitorPayouts.hasFailed(each);
       boolean isListed =
           each.isCash()
               ? each.payee() == null && site.state().hasSalesEnded()
@@ -197,7 +200,7 @@ record BankFiles(Custody site, BankOrders writer, BankOrderRepository orders) {
                 booked.isPayable() ? obstacle : "it is " + booked.state().text(),
                 booked.withdrawal().account(),
                 booked.withdrawal().number(),
-                VisitorPayouts.proofOf(each, writer)));
+                VisitorPayouts.proofOf(each)));
       }
     }
     return manual;

@@ -84,7 +84,7 @@ record ReportChecks(
         && precedesRestore(imported == null ? 0 : imported.id())) {
       return new Finding(
           NOT_CHECKED,
-          "a restore may have lost bank statements; in the console, import the newest one and all others since the backup",
+          "a restore may have lost bank statements; in the console, import the newest one and all others since the backup, and repeat the bookings and corrections that you made since then",
           true);
     }
     return totals == null

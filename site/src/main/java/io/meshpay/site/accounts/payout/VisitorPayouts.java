@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 record VisitorPayouts(Custody site, BankOrders orders) {
 
   /** Returns what must be shown for a withdrawal; null if it cannot be paid in this way. */
-  static @Nullable Proof proofOf(Due due, BankOrders orders) throws LedgerException {
+  static @Nullable Proof proofOf(Due due) {
     BookedWithdrawal booked = due.withdrawal();
     if (due.payee() != null || !booked.isPayable() || !booked.reference().isEmpty()) {
       return null;
     }
     WithdrawalRecord withdrawal = booked.withdrawal();
     if (!withdrawal.isForDesk()) {
-      return due.isOrderable() && !hasFailed(due, orders) ? null : Proof.RECIPIENT;
+      return due.isOrderable() && !hasFailed(due) ? null : Proof.RECIPIENT;
     }
     if (withdrawal.isCorrection()) {
       return null; // Only its cashier knows whether money is due, and in which form.
@@ -46,10 +46,8 @@ record VisitorPayouts(Custody site, BankOrders orders) {
   }
 
   /** A transfer that has failed may fail again, although the next bank file has it. */
-  static boolean hasFailed(Due due, BankOrders orders) throws LedgerException {
-    return due.payee() == null
-        && due.isOrderable()
-        && !orders.ledger().payouts().of(due.withdrawal().id()).isEmpty();
+  static boolean hasFailed(Due due) {
+    return due.payee() == null && due.isOrderable() && due.hasFailed();
   }
 
   /** Reserves the payout, so that nobody else pays it. Call it in a transaction. */
@@ -60,7 +58,7 @@ record VisitorPayouts(Custody site, BankOrders orders) {
     if (booked == null || !booked.withdrawal().token().equals(site.token().symbol())) {
       throw new SiteRefusal("UNKNOWN_PAYOUT", "the ledger has no such withdrawal");
     }
-    Proof needed = proofOf(orders.due(booked), orders);
+    Proof needed = proofOf(orders.due(booked));
     if (needed != null
         && !isProven(
             needed, booked.withdrawal(), Objects.requireNonNullElse(request.proof(), ""))) {

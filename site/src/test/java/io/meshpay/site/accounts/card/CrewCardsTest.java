@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.site.Request;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.accounts.desk.CashRecipients;
@@ -238,5 +241,69 @@ final class CrewCardsTest extends SiteFixture {
     assertRefused("RESTORE_UNCONFIRMED", ORGANISER, new FundCrew(key(), 1, 1, 1));
     startUnfinalized();
     assertRefused("NOT_FINALIZED", ORGANISER, new FundCrew(key(), 1, 1, 1));
+  }
+
+  @Test
+  void nothingIsFundedFromALedgerThatMayLackCredits() throws Exception {
+    onLedgerCheck =
+        () -> {
+          throw new IOException("still checking");
+        };
+    assertFails(IOException.class, () -> call(ORGANISER, new FundCrew(key(), 1, 1, 1)));
+  }
+
+  @Test
+  void aConfirmedFundingIsRepeatedEvenAfterSalesHaveEnded() throws Exception {
+    call(ORGANISER, new StallRequest.EndSales(key(), true));
+    onCreditBooked = () -> {};
+    loseLedger();
+
+    assertEquals(new CrewChange(2, 20_00), call(ORGANISER, funding));
+  }
+
+  @Test
+  void aSpareIsFundedWithoutTheCardThatItReplaces() throws Exception {
+    call(ORGANISER, new CardReplace(CREW.serial(), SPARE.digits()));
+
+    assertEquals(new CrewChange(1, 1_00), call(ORGANISER, new FundCrew(key(), 3, 3, 1_00)));
+  }
+
+  @Test
+  void aStartIdentifiesTheRecoveredFundingsAndBooksNoOthers() throws Exception {
+    loseLedger();
+    Credit recovered = new Credit("recovered", Address.format(CREW.account()), "USD", 10_00, "");
+    ledger().book(List.of(recovered), Channel.RECOVERED, Channel.RECOVERED.account());
+    ledger()
+        .transactions()
+        .update(
+            "INSERT INTO recovered_credit (credit_id, order_id) SELECT id, ? FROM credit",
+            CreditOrderId.of("fund-crew:" + funding.key() + ":" + CREW.serial()).toString());
+    start();
+
+    assertEquals(10_00, accountBalance(Posting.CREW));
+    assertEquals(0, accountBalance(Channel.RECOVERED.account()));
+  }
+
+  @Test
+  void takingBackIsLoggedAndNeedsAConfirmedAndFinalizedSite() throws Exception {
+    EmptyCrew unused = new EmptyCrew(key(), 3, 3);
+    assertEquals(new CrewChange(0, 0), call(ORGANISER, unused));
+    assertEquals(1, custody().actions().table().all("", ActionKind.EMPTY_CREW).size());
+
+    custody().actions().suspectRollback();
+    assertRefused("RESTORE_UNCONFIRMED", ORGANISER, new EmptyCrew(key(), 3, 3));
+    startUnfinalized();
+    assertRefused("NOT_FINALIZED", ORGANISER, new EmptyCrew(key(), 3, 3));
+  }
+
+  @Test
+  void aRepeatAfterARestoreLeavesLaterMoneyOnTheCard() throws Exception {
+    EmptyCrew request = new EmptyCrew(key(), 1, 1);
+    call(ORGANISER, request);
+    mesh.add(CREW.account(), 3_00);
+    loseLedger();
+
+    assertEquals(new CrewChange(1, 10_00), call(ORGANISER, request));
+    assertEquals(3_00, mesh.balance(CREW.account()));
   }
 }

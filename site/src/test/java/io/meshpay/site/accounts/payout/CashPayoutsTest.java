@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.bank.ManualPayouts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.site.accounts.SiteFixture;
 import java.util.List;
@@ -69,5 +72,23 @@ final class CashPayoutsTest extends SiteFixture {
     assertNotPayable("paid", paid);
     assertEquals(List.of(unpaid), ledger().withdrawals().payable(9));
     assertEquals(-5_00, accountBalance(Channel.SAFE.account()));
+  }
+
+  @Test
+  void aPayoutIsLostIfTheRestoredLedgerHasOrderedItsTransfer() throws Exception {
+    assertTrue(pay(settle(0), key()));
+    assertTrue(pay(settle(1), key()));
+    loseLedger();
+    settle(0);
+    ledger().payouts().order(settle(1), "order", ORGANISER);
+    ledger().payouts().order(settle(2), "order", ORGANISER);
+    for (Payout each : ledger().payouts().openIn("order")) {
+      assertTrue(ledger().payouts().confirm(each, "paid"));
+    }
+    start();
+
+    assertEquals(
+        List.of(ManualPayouts.cashActionKey(BAR, settle(1))),
+        new CashPayouts(custody(), ledger()).lost().stream().map(SiteAction::key).toList());
   }
 }

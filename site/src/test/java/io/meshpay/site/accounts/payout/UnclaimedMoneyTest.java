@@ -187,7 +187,8 @@ final class UnclaimedMoneyTest extends SiteFixture {
   @Test
   void moneyThatACrewCardCannotGiveBackStillCountsAsTheCrews() throws Exception {
     fundCrew(2);
-    call(ORGANISER, new EmptyCrew(key(), 1, 1));
+    EmptyCrew confirmed = new EmptyCrew(key(), 1, 1);
+    call(ORGANISER, confirmed);
     PublicKey first = CardCode.crew(KEYS, 1).account();
     mesh.add(first, 50);
     CrewCards crew = restoreWithoutHistory();
@@ -195,6 +196,7 @@ final class UnclaimedMoneyTest extends SiteFixture {
     assertEquals(new CrewChange(1, 1_00), call(ORGANISER, new EmptyCrew(key(), 1, 2)));
     String message = assertRefused("PAYMENTS_MISSING", ORGANISER, new EmptyCrew(key(), 1, 2));
     assertTrue(message.contains(": 80000001."), message);
+    assertEquals(new CrewChange(0, 0), call(ORGANISER, confirmed));
     assertEquals(50, mesh.balance(first));
     assertEquals(new CrewCards.CrewMoney(false, 50), crew.readMoney());
   }
@@ -246,5 +248,15 @@ final class UnclaimedMoneyTest extends SiteFixture {
     assertRefused("RESTORE_UNCONFIRMED", ORGANISER, booking(7_00));
     startUnfinalized();
     assertRefused("NOT_FINALIZED", ORGANISER, booking(7_00));
+  }
+
+  @Test
+  void withoutADeadlineTheEndOfSalesSuffices() throws Exception {
+    refundTerms = TillRequest.RefundTerms.NONE;
+    nowMillis--;
+    start();
+
+    call(ORGANISER, booking(7_00));
+    assertEquals(-7_00, accountBalance(Posting.UNCLAIMED));
   }
 }

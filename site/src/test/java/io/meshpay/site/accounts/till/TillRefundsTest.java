@@ -1,13 +1,19 @@
 package io.meshpay.site.accounts.till;
 
+import static io.meshpay.gateway.ledger.ActionKind.AUTO_REFUND;
+import static io.meshpay.gateway.ledger.ActionKind.REFUND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.request.RefundId;
+import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.SiteJson;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.site.accounts.FakeMesh;
 import io.meshpay.site.accounts.SiteFixture;
+import io.meshpay.site.accounts.sales.index.NamedItems;
 import io.meshpay.site.accounts.sales.index.SaleId;
 import io.meshpay.site.contract.PayoutRequest;
 import io.meshpay.site.contract.SalesRequest;
@@ -21,6 +27,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 final class TillRefundsTest extends SiteFixture {
@@ -181,6 +189,7 @@ final class TillRefundsTest extends SiteFixture {
     restore(backup);
     assertShares(4_00, 6_00);
 
+    assertTrue(call(BAR, refund(1, 5_00)).repeated());
     Refund report = new Refund(CARD.account(), 0, null, 5_00, 1, "", null, teas(1));
     assertTrue(call(BAR, report).repeated());
     assertTrue(call(BAR, report).repeated());
@@ -360,5 +369,46 @@ final class TillRefundsTest extends SiteFixture {
     call(BAR, new TillRequest.Return(sale(2_00), List.of(), cup, 0L, 0L, null, WALLET, null, null));
 
     assertEquals(6_00, call(BAR, new TillRequest.Login()).returnRemainingUnits());
+  }
+
+  @Test
+  void anEmptyPinIsAGuessUnlessItReportsItems() throws Exception {
+    sellTeas(3, 0);
+    Refund report = new Refund(CARD.account(), 0, null, 5_00, 1, "", null, teas(1));
+    Refund guess = new Refund(CARD.account(), 0, null, 5_00, 1, "", null, null);
+
+    assertNotEquals(
+        assertRefused("WRONG_PIN", BAR, report), assertRefused("WRONG_PIN", BAR, guess));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"automatic", "not finalized"})
+  void aRepeatAddsNoItemsToOtherRecoveredRefunds(String refund) throws Exception {
+    sellTeas(3, 0);
+    byte[] backup = backUp();
+    call(BAR, refund(1, 5_00, teas(1)));
+    UUID orderId = mesh.orders().getLast().orderId();
+    restore(backup);
+    if (refund.equals("automatic")) {
+      custody()
+          .actions()
+          .record(AUTO_REFUND.key(orderId), SiteAction.GATEWAY, AUTO_REFUND, BAR, 5_00, "1");
+    } else {
+      startUnfinalized();
+    }
+
+    assertTrue(call(BAR, refund(1, 5_00, teas(1))).repeated());
+    assertEquals(List.of(), NamedItems.entries(ledger().transactions(), orderId));
+  }
+
+  @Test
+  void withoutARestoreARefundOfUnknownOriginStaysAsItWas() throws Exception {
+    sellTeas(3, 0);
+    UUID orderId = RefundId.of(mesh.orders().getLast(), 1);
+    custody().actions().record(REFUND.key(orderId), SiteAction.GATEWAY, REFUND, BAR, 5_00, false);
+    call(BAR, refund(1, 5_00));
+
+    assertTrue(call(BAR, refund(1, 5_00, teas(1))).repeated());
+    assertEquals(List.of(), NamedItems.entries(ledger().transactions(), orderId));
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.site.accounts.withdrawal;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -129,6 +130,7 @@ final class VisitorWithdrawalsTest extends SiteFixture {
     assertEquals(Stage.WAITING, progress().stage());
     restore(backUp());
     assertEquals(1, ledger().withdrawals().holdUnpaid());
+    assertEquals(new Progress(NUMBER, Stage.UNKNOWN, false, null), progress());
     assertRefused("NOT_RETURNED", signed(OWNER, account("lost", SECOND)));
     assertEquals(Release.RELEASED, ledger().withdrawals().release(id));
     assertEquals(new Progress(NUMBER, Stage.RETURNED, false, "lost"), progress());
@@ -337,5 +339,25 @@ final class VisitorWithdrawalsTest extends SiteFixture {
     JsonNode reply = post(ORGANISER, new Operation(request.getClass()).path(), body);
     assertFalse((body + reply).contains("Visitor"));
     return reply;
+  }
+
+  @Test
+  void aRestoreDoesNotOpenAKnownAccountToChange() throws Exception {
+    withdraw(WALLET);
+    restore(backUp());
+
+    assertEquals(new Progress(NUMBER, Stage.WAITING, false, null), progress());
+  }
+
+  @Test
+  void aTransferDecidesInsteadOfItsLostAccount() throws Exception {
+    id = bookWithdrawal(WALLET, NUMBER, "USD", 5_00, account("", CLOSED).commitment()).id();
+    restore(backUp());
+    ledger().payouts().order(requireNonNull(ledger().withdrawals().find(id)), "order", ORGANISER);
+    assertEquals(new Progress(NUMBER, Stage.WAITING, false, null), progress());
+
+    book(false, id);
+    book(true, id);
+    assertEquals(new Progress(NUMBER, Stage.RETURNED, false, "1"), progress());
   }
 }
