@@ -252,4 +252,19 @@ final class BankBalanceTest extends BankFixture {
         statement(11, 2, 12, 5, topUp(11, 3)));
     assertBank(Status.AGREES, 5);
   }
+
+  @Test
+  void theLatestStatementSupersedesAnIntradayReportThatGroupsItsEntriesDifferently()
+      throws Exception {
+    String intraday = statement(11, 0, 11, 5, credit(11, 5, "I")).replace("CLBD", "ITBD");
+    read(intraday.replace("BkToCstmrStmt", "BkToCstmrAcctRpt").replace("Stmt>", "Rpt>"));
+    for (int day = 4; day <= 10; day++) {
+      read(statement(day, 0, day, 0));
+    }
+    read(statement(11, 0, 11, 9, credit(11, 9, "S")));
+    book("I", Choice.RECORDED);
+    book("S", Choice.NOT_OURS);
+
+    assertBank(Status.AGREES, 0);
+  }
 }

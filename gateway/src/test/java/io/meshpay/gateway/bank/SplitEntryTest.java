@@ -7,8 +7,11 @@ import static io.meshpay.gateway.bank.CamtFixtures.endToEndId;
 import static io.meshpay.gateway.bank.CamtFixtures.file;
 import static io.meshpay.gateway.bank.CamtFixtures.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.meshpay.gateway.bank.BankBalance.Status;
+import io.meshpay.gateway.ledger.ActionKind;
+import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.BankOrderRepository;
@@ -46,7 +49,17 @@ final class SplitEntryTest extends BankFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "130", "100+29.99", "100+30.01", "130+0", "140+-10"})
+  @ValueSource(
+      strings = {
+        "",
+        "130",
+        "100+29.99",
+        "100+30.01",
+        "130+0",
+        "140+-10",
+        "100+30+x",
+        "92233720368547758.07+92233720368547758.07+130.02"
+      })
   void thePartsMustAddUp(String amounts) throws Exception {
     read(file(53, credit(10, 130, "T")));
     assertRefused("BOOKING_MISMATCH", () -> split("T", amounts));
@@ -82,6 +95,10 @@ final class SplitEntryTest extends BankFixture {
     split("T", "10+20+100");
     bookPart("T", 3, Choice.TOP_UP, ANNA, false);
     assertEquals(List.of(100L, 0L), List.of(credited(ANNA), dollars(Posting.OVERPAYMENTS)));
+    undoPart("T", 3);
+    undo("T");
+    book("T", Choice.TOP_UP, BEN, 0, true);
+    assertEquals(130, credited(BEN));
   }
 
   @Test
@@ -134,6 +151,7 @@ final class SplitEntryTest extends BankFixture {
     ledger = LedgerDatabase.openFile(folder.resolve("old"), () -> NOW, null, FormatLevel.V1_2);
     read(file(53, credit(10, 130, "T")));
     assertRefused("NOT_FINALIZED", () -> split("T", "100+30"));
+    book("T", Choice.NOT_OURS);
   }
 
   @ParameterizedTest
@@ -141,6 +159,7 @@ final class SplitEntryTest extends BankFixture {
       strings = {
         "<Btch><PmtInfId>%s-USD</PmtInfId></Btch>",
         "<TxDtls><Refs><MsgId>%s</MsgId></Refs></TxDtls>",
+        "<TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs></TxDtls>",
         "<TxDtls><AddtlTxInf>SEPA %s</AddtlTxInf></TxDtls>"
       })
   void aDebitThatNamesOnlyOurOrderShowsIt(String details) throws Exception {
@@ -157,6 +176,7 @@ final class SplitEntryTest extends BankFixture {
     assertEquals(order, bookings().list().waiting().getFirst().order());
     assertRefused("NEEDS_CONFIRMATION", () -> book("R", Choice.NOT_OURS));
     assertRefused("NEEDS_CONFIRMATION", () -> book("R", Choice.RECORDED));
+    assertWaiting(details.contains("Btch") ? WaitReason.BATCH : WaitReason.UNPROVEN_RETURN);
   }
 
   @Test
@@ -182,5 +202,59 @@ final class SplitEntryTest extends BankFixture {
 
     book("A", Choice.TOP_UP, ANNA, 0, true);
     assertRefused("NEEDS_CONFIRMATION", () -> book("X", Choice.NOT_OURS));
+  }
+
+  @Test
+  void aSplitHasAtMostAHundredPartsAndIsLogged() throws Exception {
+    read(file(53, credit(10, 130, "T")));
+    assertRefused("BOOKING_MISMATCH", () -> split("T", "1+".repeat(100) + "30"));
+
+    split("T", "1+".repeat(99) + "31");
+    assertEquals(100, bookings().list().waiting().size());
+    assertEquals(1, new ActionTable(ledger.transactions()).all("", ActionKind.BOOK_ENTRIES).size());
+  }
+
+  @Test
+  void aTopUpWithAnAddressIsNotSplit() throws Exception {
+    read(
+        file(
+            54,
+            credit(10, 20, "T", transaction(ANNA, endToEndId("1"))),
+            debit(11, 18, "X", transaction(ANNA, endToEndId("1"), RETURN))));
+    assertRefused("BOOKING_MISMATCH", () -> split("T", "18+2"));
+  }
+
+  @Test
+  void aDebitThatNamesOneTransferPaysAnotherOnlyWithAConfirmation() throws Exception {
+    String first = order(0);
+    String second = order(1);
+    String order = new BankOrderRepository(ledger).newest(1).getFirst().id();
+    read(file(53, debit(10, 50, "D", transaction(order, endToEndId(first)))));
+    assertFalse(bookings().list().mayHideDebits());
+    assertRefused("NEEDS_CONFIRMATION", () -> book("D", Choice.RECORDED));
+
+    split("D", "25+25");
+    assertRefused("NEEDS_CONFIRMATION", () -> bookPart("D", 2, Choice.PAYOUT, second, false));
+    bookPart("D", 2, Choice.PAYOUT, second, true);
+    assertEquals(-25, dollars(Channel.BANK.account()));
+  }
+
+  @Test
+  void partsHaveTheRiskOfTheirEntry() throws Exception {
+    order();
+    read(onOtherAccount(file(53, credit(10, 30, "T"))));
+    split("T", "10+20");
+    assertWaiting(WaitReason.OTHER_ACCOUNT, WaitReason.OTHER_ACCOUNT);
+  }
+
+  @Test
+  void aDepositIsNotLinkedWhileAWaitingPartMayBeIt() throws Exception {
+    read(file(53, credit(10, 100, "S"), credit(10, 130, "T")));
+    split("T", "100+30");
+    recordDeposit(Channel.SAFE, 100);
+    assertEquals(1, bookings().list().openDeposits().size());
+
+    bookPart("T", 1, Choice.NOT_OURS, "", false);
+    assertEquals(List.of(), bookings().list().openDeposits());
   }
 }

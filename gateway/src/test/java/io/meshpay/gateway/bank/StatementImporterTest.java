@@ -210,7 +210,13 @@ final class StatementImporterTest extends BankFixture {
             .map(BankBookings.Transfer::state)
             .collect(Collectors.toSet()));
     assertTrue(bookings().list().mayHideDebits());
+    Set<String> left = Set.of(bookings().list().waiting().getFirst().id());
+    assertRefused(
+        "BOOKING_MISMATCH", () -> book(left, new Decision(Choice.SPLIT, "20+5", 0, "olga"), true));
+
     importWhole(file);
+    importWhole(file);
+    assertEquals(1, completions);
     assertEquals(transfers.size(), orders().next(orders().due()).size());
     assertWaiting();
   }
@@ -265,5 +271,39 @@ final class StatementImporterTest extends BankFixture {
   void theDesksTopUpsDoNotRestartABooking() throws Exception {
     read(file(54, credit(10, 20, "T")));
     assertEquals(1, attemptsDespite(() -> creditAtDesk("unrelated")));
+  }
+
+  @Test
+  void workThatIsAlwaysOvertakenGivesUp() throws Exception {
+    read(file(54, credit(10, 20, "T")));
+    book("T", Choice.NOT_OURS);
+    List<WaitingList> lists = new ArrayList<>();
+    BankBookings.Change<Boolean> overtaken =
+        list -> {
+          lists.add(list);
+          assertDoesNotThrow(() -> recordDeposit(Channel.SAFE, lists.size()));
+          bookings().undo(list, list.entries().getFirst().id(), null, "otto");
+          return true;
+        };
+
+    assertThrows(LedgerException.class, () -> bookings().withList(overtaken));
+    assertEquals(5, lists.size());
+  }
+
+  @Test
+  void theOldestLevelStoresCreditsButNoOrdinaryDebits(@TempDir Path folder) throws Exception {
+    ledger.close();
+    ledger = LedgerDatabase.openFile(folder.resolve("old"), () -> NOW, null, FormatLevel.V1_1);
+    importWhole(file(53, debit(10, 9, "D")));
+    assertEquals(0, completions);
+
+    String file = file(53, credit(11, 20, "T", transaction("Ticket")));
+    importWhole(file);
+    assertEquals("", bookings().list().entries().getFirst().text());
+    WaitingList again =
+        BankStatement.read(
+                List.of(file.getBytes(StandardCharsets.UTF_8)), null, TestBankImporter.COMMITTEE)
+            .match(ledger, new Reconciliation());
+    assertEquals("Ticket", again.entries().getFirst().text());
   }
 }

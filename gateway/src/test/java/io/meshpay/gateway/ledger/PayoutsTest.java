@@ -523,4 +523,34 @@ final class PayoutsTest {
     numberAsVersion1();
     assertTrue(payouts.bookedEntries().test(entry(false, 5, "D", DAY)));
   }
+
+  private static WithdrawalRecord donation(boolean isVoided) {
+    String recipient = KeptWithdrawal.DONATION.recipient();
+    return new WithdrawalRecord("ben", 0, "USD", UNITS, recipient, isVoided, "g", "c2", "r");
+  }
+
+  private List<Payout.State> resolveDonation(long id, boolean isVoided) throws LedgerException {
+    assertTrue(withdrawals.contradicted(id));
+    assertTrue(withdrawals.resolve(id, donation(isVoided)));
+    return payouts.of(id).stream().map(Payout::state).toList();
+  }
+
+  @Test
+  void aDonationIsKeptExactlyWhileItIsSettled() throws Exception {
+    long id = withdrawals.recordOutcome(donation(false)).id();
+    assertEquals(-UNITS, ledger.journal().balance(Posting.DONATIONS, "USD"));
+    assertEquals(List.of(Payout.State.DONE), resolveDonation(id, false));
+
+    assertEquals(List.of(Payout.State.FAILED), resolveDonation(id, true));
+    assertEquals(List.of(Payout.State.FAILED), resolveDonation(id, true));
+    assertEquals(0, ledger.journal().balance(Posting.DONATIONS, "USD"));
+  }
+
+  @Test
+  void voidingADonationLeavesAPayoutThatAnEarlierVersionHasMade() throws Exception {
+    long id = withdrawals.recordOutcome(donation(false)).id();
+    payouts.reassign(id, CASH);
+
+    assertEquals(Payout.State.DONE, resolveDonation(id, true).getLast());
+  }
 }
