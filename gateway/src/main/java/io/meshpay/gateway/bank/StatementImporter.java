@@ -169,7 +169,7 @@ final class StatementImporter {
     }
 
     private void publish() throws LedgerException {
-      UnfinishedImport own = list.unstored.isEmpty() ? null : repository.unfinished();
+      UnfinishedImport own = repository.unfinished();
       repository.add(list.unstored.subList(own == null ? 0 : own.stored(), list.unstored.size()));
       if (own != null) {
         repository.finishImport();

@@ -18,10 +18,12 @@ import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.CommitBarrier;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
+import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.file.FormatLevel;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +47,10 @@ final class StatementImporterTest extends BankFixture {
   /** The lines take two transactions before they are published, and the credits three. */
   private static final int STEPS = 5;
 
+  private static final int EVERY_STEP = -2;
+
   private int completions;
+  private int newCredits;
 
   private static String longStatement(String... last) {
     String entries =
@@ -64,7 +69,7 @@ final class StatementImporterTest extends BankFixture {
           @Override
           public void admit() throws LedgerException {
             try {
-              if (steps++ == step) {
+              if (steps++ == step || step == EVERY_STEP) {
                 event.execute();
               }
             } catch (Throwable e) {
@@ -82,7 +87,12 @@ final class StatementImporterTest extends BankFixture {
         };
     return BankStatement.read(
             List.of(file.getBytes(StandardCharsets.UTF_8)), null, TestBankImporter.COMMITTEE)
-        .book(ledger.behind(barrier), (_, hasChanges) -> completions += hasChanges ? 1 : 0);
+        .book(
+            ledger.behind(barrier),
+            (credits, hasChanges) -> {
+              completions += hasChanges ? 1 : 0;
+              newCredits += credits.size();
+            });
   }
 
   private Reconciliation importWhole(String file) throws Exception {
@@ -124,6 +134,7 @@ final class StatementImporterTest extends BankFixture {
     String reversed = longStatement(debit(11, 1, "X", transaction(ANNA, RETURN)));
     interrupt(reversed, 2);
     Reconciliation other = importWhole(file(54, credit(20, 7, "B", transaction(BEN))));
+    assertEquals(1, other.warnings().size());
     assertTrue(other.warnings().getFirst().contains("discarded"));
     assertEquals(List.of(0L, 7L), List.of(credited(ANNA), credited(BEN)));
     assertEquals(1, bookings().list().entries().size());
@@ -305,5 +316,71 @@ final class StatementImporterTest extends BankFixture {
                 List.of(file.getBytes(StandardCharsets.UTF_8)), null, TestBankImporter.COMMITTEE)
             .match(ledger, new Reconciliation());
     assertEquals("Ticket", again.entries().getFirst().text());
+  }
+
+  @Test
+  void anImportThatIsAlwaysOvertakenGivesUp() {
+    List<Integer> deposits = new ArrayList<>();
+    Executable deposit =
+        () -> {
+          deposits.add(deposits.size() + 1);
+          recordDeposit(Channel.SAFE, deposits.getLast());
+        };
+
+    assertThrows(
+        LedgerException.class,
+        () -> importWith(file(54, credit(10, 20, "T")), EVERY_STEP, deposit));
+    assertEquals(5, deposits.size());
+  }
+
+  @Test
+  void twoImportsOfOneFileDoNotDisturbEachOther() throws Exception {
+    String file = longStatement();
+    assertEquals(List.of(), importWith(file, 1, () -> importWhole(file)).warnings());
+    assertEquals(TOP_UPS, newCredits);
+  }
+
+  @Test
+  void twoLongImportsDoNotDiscardEachOtherForEver() throws Exception {
+    String other = longStatement(credit(11, 7, "B"));
+    assertThrows(
+        LedgerException.class, () -> importWith(longStatement(), 2, () -> interrupt(other, 4)));
+
+    assertEquals(List.of(), importWhole(other).warnings());
+  }
+
+  @Test
+  void newLinesAndNewBalancesAreChanges() throws Exception {
+    importWhole(file(54, credit(10, 20, "T")));
+    importWhole(statement(11, 0, 11, 0));
+    assertEquals(2, completions);
+  }
+
+  @Test
+  void aDryRunStoresNothing() throws Exception {
+    byte[] file = longStatement().getBytes(StandardCharsets.UTF_8);
+    BankStatement.read(List.of(file), null, TestBankImporter.COMMITTEE).reconcile(ledger, true);
+    assertEquals(List.of(), bookings().list().entries());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20_00, 19_00})
+  void aTopUpThatARestoreHasRecoveredIsNotNew(int recoveredUnits) throws Exception {
+    String file = file(54, credit(10, 20, "T", transaction(ANNA)));
+    importWhole(file);
+    TransactionRunner sql = ledger.transactions();
+    String key = sql.query("SELECT request_id FROM credit", row -> row.getString(1)).getFirst();
+    sql.update("UPDATE credit SET request_id = 'recovered', amount = ?", recoveredUnits);
+    sql.update(
+        "INSERT INTO recovered_credit (credit_id, order_id) SELECT id, ? FROM credit",
+        CreditOrderId.of(key).toString());
+
+    List<String> warnings = importWhole(file).warnings();
+    assertEquals(
+        recoveredUnits == 20_00
+            ? List.of()
+            : List.of("another credit has the idempotency key " + key),
+        warnings);
+    assertEquals(1, newCredits);
   }
 }
