@@ -24,8 +24,7 @@ export const useText = defineText(
     removeTitle: 'Remove the product',
     removeHelp: (name: string) =>
       `The tills stop offering “${name}”. Its earlier sales stay in the figures.`,
-    removeDeposit:
-      'If no other product of the site has its deposit, no till can pay that deposit back.',
+    removeDeposit: 'The tills keep paying its deposit back until all its cups have been returned.',
     added: (products: string) => `New: ${products}`,
     removed: (products: string) => `Before: ${products}`,
     byProduct: 'Sales by product',
@@ -67,8 +66,7 @@ export const useText = defineText(
     removeTitle: 'Artikel entfernen',
     removeHelp: (name) =>
       `Die Kassen bieten „${name}“ nicht mehr an. Bisherige Verkäufe bleiben in den Zahlen.`,
-    removeDeposit:
-      'Hat kein anderer Artikel der Veranstaltung dieses Pfand, kann keine Kasse es mehr zurückzahlen.',
+    removeDeposit: 'Die Kassen zahlen sein Pfand weiter aus, bis alle Becher zurück sind.',
     added: (products) => `Neu: ${products}`,
     removed: (products) => `Vorher: ${products}`,
     byProduct: 'Umsatz nach Artikel',

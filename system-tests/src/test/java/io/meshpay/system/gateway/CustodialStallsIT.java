@@ -282,10 +282,10 @@ final class CustodialStallsIT {
         site.assertRefused(
             "NOT_A_VISITOR", RETURN, LOGIN, cups(1, 200, "address", Address.format(own)));
       }
-      Map<String, ?> espresso =
-          Map.of("name", "Espresso", "priceUnits", "250", "depositUnits", "200");
-      site.console("edit-product", Map.of("stallId", STALL, "before", espresso));
-      site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 200, "card", card.digits()));
+      Map<String, ?> unsold = Map.of("name", "Mocha", "priceUnits", "250", "depositUnits", "100");
+      site.console("edit-product", Map.of("stallId", STALL, "after", unsold));
+      site.console("edit-product", Map.of("stallId", STALL, "before", unsold));
+      site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 100, "card", card.digits()));
     }
     try (CustodySession site = open("restored")) {
       JsonNode repeat = site.call(RETURN, LOGIN, request);

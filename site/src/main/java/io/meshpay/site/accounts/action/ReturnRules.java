@@ -3,7 +3,6 @@ package io.meshpay.site.accounts.action;
 import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,10 +58,8 @@ public record ReturnRules(
     return new ReturnRules(endMillis, lists, all, highestLimits);
   }
 
-  /** Returns the deposits that any stall takes back now, smallest first. */
-  public List<Long> accepted() {
-    return hasEnded()
-        ? List.of()
-        : listed.values().stream().flatMap(Set::stream).distinct().sorted().toList();
+  /** Returns the deposits that are on any stall's current price list. */
+  public Set<Long> listedNow() {
+    return listed.values().stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
   }
 }

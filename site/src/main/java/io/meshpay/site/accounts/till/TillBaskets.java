@@ -20,6 +20,8 @@ import io.meshpay.site.accounts.sales.index.StallPayment;
 import io.meshpay.site.contract.TillRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,21 @@ record TillBaskets(Custody site, PriceLists prices, CupDeposits deposits) {
     }
     record(till, basket.saleId(), basket);
     return new Request.Done();
+  }
+
+  /**
+   * Returns the deposits that every stall takes back now, smallest first. One that is no longer
+   * listed counts only while its cups are out, so that an organiser can withdraw a mistyped one.
+   */
+  static SortedSet<Long> returnable(Custody site, ReturnRules rules) throws LedgerException {
+    SortedSet<Long> deposits = new TreeSet<>();
+    if (!rules.hasEnded()) {
+      deposits.addAll(rules.listedNow());
+      if (!deposits.containsAll(rules.everListed())) {
+        deposits.addAll(new BasketIndex(site.ledger().transactions()).outstandingDeposits());
+      }
+    }
+    return deposits;
   }
 
   private void requireListed(Till till, ReportedBasket basket) throws SiteRefusal, LedgerException {
@@ -122,8 +139,7 @@ record TillBaskets(Custody site, PriceLists prices, CupDeposits deposits) {
     if (rules.hasEnded()) {
       throw new SiteRefusal("RETURNS_ENDED", "the organiser has ended the return of deposits");
     }
-    // An organiser must be able to withdraw a deposit, so earlier revisions do not count here.
-    basket.requireDepositsIn(rules.accepted());
+    basket.requireDepositsIn(returnable(site, rules));
     requireListed(till, basket);
     long remainingUnits = site.refundLimit().remainingReturnUnits(till.stall());
     if (-SaleItem.depositUnits(basket.items()) > remainingUnits) {

@@ -78,7 +78,9 @@ public final class TillOperations {
         site.refundLimit().remainingUnits(stall),
         state.hasSalesEnded(),
         soldOut.of(stall.id()),
-        state.returns().accepted().stream().map(TillRequest.Deposit::new).toList(),
+        TillBaskets.returnable(site, state.returns()).stream()
+            .map(TillRequest.Deposit::new)
+            .toList(),
         site.refundLimit().remainingReturnUnits(stall),
         state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0),
         new RepeatedReports(site).due(till),

@@ -104,6 +104,48 @@ final class TillRefundsTest extends SiteFixture {
     sell(5_00);
   }
 
+  private void changeTeaDeposit(long beforeUnits, long afterUnits) throws Exception {
+    call(
+        ORGANISER,
+        new StallRequest.EditProduct(
+            null,
+            BAR,
+            new StallRequest.Product("Tea", 3_00, beforeUnits),
+            new StallRequest.Product("Tea", 3_00, afterUnits),
+            null));
+  }
+
+  private List<Long> depositsAtTheGrill() throws Exception {
+    return call(GRILL, new TillRequest.Login()).deposits().stream()
+        .map(TillRequest.Deposit::units)
+        .toList();
+  }
+
+  private TillRequest.Return cupBack(long units) {
+    List<TillRequest.ReturnedDeposit> cup = List.of(new TillRequest.ReturnedDeposit(units, 1));
+    return new TillRequest.Return(
+        UUID.randomUUID(), List.of(), cup, 0L, 0L, null, WALLET, null, null);
+  }
+
+  @Test
+  void anEarlierDepositIsPaidBackOnlyWhileItsCupsAreOut() throws Exception {
+    listTea();
+    sellTea();
+    sellTea();
+    indexSales();
+    changeTeaDeposit(2_00, 10_00);
+    changeTeaDeposit(10_00, 1_00);
+    assertEquals(List.of(1_00L, 2_00L), depositsAtTheGrill());
+    assertRefused("UNKNOWN_DEPOSIT", BAR, cupBack(10_00));
+
+    call(BAR, refund(1, 5_00));
+    indexSales();
+    assertEquals(2_00, call(BAR, cupBack(2_00)).units());
+    indexSales();
+    assertEquals(List.of(1_00L), depositsAtTheGrill());
+    assertRefused("UNKNOWN_DEPOSIT", BAR, cupBack(2_00));
+  }
+
   @Test
   void aRefundCannotSpendTheCupDepositOfAnotherSale() throws Exception {
     listTea();

@@ -357,6 +357,15 @@ public record BasketIndex(TransactionRunner transactions) {
     return sums;
   }
 
+  /** Returns the deposits of which all stalls together have taken more than they have paid back. */
+  public List<Long> outstandingDeposits() throws LedgerException {
+    return transactions.query(
+        """
+        SELECT price_units FROM stall_item WHERE kind IN ('DEPOSIT', 'RETURNED_DEPOSIT') AND price_units > 0
+        GROUP BY price_units HAVING SUM(units) > 0""",
+        row -> row.getLong(1));
+  }
+
   /** Like {@link #sums}, for one stall. */
   public List<SaleItem> of(String stall, @Nullable LocalDate day) throws LedgerException {
     return sums(stall, day).getOrDefault(stall, List.of());
