@@ -35,7 +35,7 @@ export const useText = defineText(
     reconnected: 'The connection has come back by itself.',
     // ClientModeImpl in AOSP disables auto-join for a network without internet, unless that was accepted for good.
     rejoin:
-      'Android rejoins this Wi-Fi by itself only if you tick “Don’t ask again for this network” when it asks whether to stay connected. If you missed that, forget the network, join it again, and tap the notification.',
+      'Android rejoins this Wi-Fi by itself only if you tick “Don’t ask again for this network” when it asks whether to stay connected. On a Samsung phone, choose “Always connect”. If you missed that, forget the network, join it again, and tap the notification.',
   },
   {
     title: 'Dieses Handy testen',
@@ -72,6 +72,6 @@ export const useText = defineText(
     interrupted: 'Die Verbindung ist weg. Schalten Sie das WLAN ein und warten Sie einen Moment.',
     reconnected: 'Die Verbindung ist von selbst zurückgekommen.',
     rejoin:
-      'Android kehrt nur dann von selbst in dieses WLAN zurück, wenn Sie bei der Frage nach der Verbindung „Nicht mehr fragen“ ankreuzen. Verpasst? Entfernen Sie das Netz, verbinden Sie sich neu und tippen Sie auf die Benachrichtigung.',
+      'Android kehrt nur dann von selbst in dieses WLAN zurück, wenn Sie bei der Frage nach der Verbindung „Nicht mehr fragen“ ankreuzen. Bei Samsung wählen Sie „Immer verbinden“. Verpasst? Entfernen Sie das Netz, verbinden Sie sich neu und tippen Sie auf die Benachrichtigung.',
   },
 );

@@ -8,7 +8,7 @@ export const useText = defineText(
     storageFailed:
       'The till could not use this browser’s storage, so it may miss payments. Free some space and reload the page.',
     offline:
-      'Offline. Join the event’s Wi-Fi again in the settings. If asked, stay connected without internet, and tick “Don’t ask again for this network”. If that does not help, turn off mobile data.',
+      'Offline. Join the event’s Wi-Fi again in the settings. If asked, stay connected without internet, and choose “Always connect” or “Don’t ask again for this network”. If that does not help, turn off mobile data.',
     linkIgnored: 'Link not opened',
     linkIgnoredHelp:
       'This device is already set up as a stall’s till. Nothing has changed. Open the link on another device.',
@@ -138,7 +138,7 @@ export const useText = defineText(
     storageFailed:
       'Die Kasse konnte den Speicher des Browsers nicht nutzen und übersieht womöglich Zahlungen. Geben Sie Speicherplatz frei und laden Sie die Seite neu.',
     offline:
-      'Offline. Wählen Sie das WLAN in den Einstellungen neu. Bleiben Sie auch ohne Internet verbunden, und kreuzen Sie „Für dieses Netzwerk nicht mehr fragen“ an. Hilft das nicht, schalten Sie mobile Daten aus.',
+      'Offline. Wählen Sie das WLAN in den Einstellungen neu. Bleiben Sie auch ohne Internet verbunden, und wählen Sie „Immer verbinden“ oder „Für dieses Netzwerk nicht mehr fragen“. Hilft das nicht, schalten Sie mobile Daten aus.',
     linkIgnored: 'Link nicht geöffnet',
     linkIgnoredHelp:
       'Dieses Gerät ist bereits als Kasse eines Stands eingerichtet. Nichts wurde geändert. Öffnen Sie den Link auf einem anderen Gerät.',

@@ -48,13 +48,13 @@ public record Poster(
   private static final String ADVICE =
       """
       <ul>
-      <li>This Wi-Fi has no internet. If your phone asks, choose to <b>stay connected</b>. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
+      <li>This Wi-Fi has no internet. If your phone asks, choose to <b>stay connected</b>. On Android, choose <b>“Don’t ask again”</b> or <b>“Always connect”</b>, or it will not reconnect.</li>
       <li><b>The page does not open?</b> Turn on flight mode, then turn Wi-Fi back on. Turn off VPN and private DNS.</li>
       <li>Scan with the camera app and use your <b>usual browser</b>. A private tab forgets your wallet.</li>
       <li><b>Save your recovery card</b> when you top up. Without it, money on a lost phone is gone.</li>
       </ul>
       <ul lang="de">
-      <li>Dieses WLAN hat kein Internet. Wenn Ihr Handy fragt: <b>Verbindung beibehalten</b>. Bei Android <b>„Nicht mehr fragen“</b> ankreuzen, sonst verbindet es sich nicht wieder.</li>
+      <li>Dieses WLAN hat kein Internet. Wenn Ihr Handy fragt: <b>Verbindung beibehalten</b>. Bei Android <b>„Nicht mehr fragen“</b> oder <b>„Immer verbinden“</b> wählen, sonst verbindet es sich nicht wieder.</li>
       <li><b>Die Seite lädt nicht?</b> Flugmodus einschalten, dann WLAN wieder an. VPN und privates DNS ausschalten.</li>
       <li>Scannen Sie mit der Kamera-App und nutzen Sie Ihren <b>normalen Browser</b>. Ein privater Tab vergisst Ihr Wallet.</li>
       <li><b>Speichern Sie die Sicherungskarte</b> nach dem Aufladen. Sonst ist mit dem Handy auch das Geld weg.</li>

@@ -24,7 +24,7 @@ final class Guides {
       <p class="rule">Hand over the goods only when your own till shows a green “Paid”. Never trust the customer’s screen alone.</p>
       <h2>Before you open</h2>
       <ol>
-      <li>Join the Wi-Fi <b>%2$s</b> with a charged phone or tablet. Stay connected without internet. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
+      <li>Join the Wi-Fi <b>%2$s</b> with a charged phone or tablet. Stay connected without internet. On Android, choose <b>“Don’t ask again”</b> or <b>“Always connect”</b>, or it will not reconnect.</li>
       <li>Scan your login card with the camera app, and open it in your usual browser. Check that the till shows your stall’s name.</li>
       <li>Lock the card away, and keep its PIN apart from the phone.</li>
       <li>Put up your sticker where you can see it. Check now and then that nobody has covered it with another.</li>
@@ -56,7 +56,7 @@ final class Guides {
       <p class="rule">Geben Sie Ware erst heraus, wenn Ihre eigene Kasse grün „Bezahlt“ zeigt. Verlassen Sie sich nie allein auf das Handy des Gasts.</p>
       <h2>Bevor Sie öffnen</h2>
       <ol>
-      <li>Verbinden Sie ein geladenes Handy oder Tablet mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> von selbst zurück.</li>
+      <li>Verbinden Sie ein geladenes Handy oder Tablet mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> oder <b>„Immer verbinden“</b> von selbst zurück.</li>
       <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App und öffnen Sie sie im normalen Browser. Prüfen Sie, ob die Kasse den Namen Ihres Stands zeigt.</li>
       <li>Schließen Sie die Karte weg und bewahren Sie die PIN nicht beim Handy auf.</li>
       <li>Bringen Sie Ihren Aufkleber in Sichtweite an. Prüfen Sie ab und zu, ob ihn jemand überklebt hat.</li>
@@ -92,7 +92,7 @@ final class Guides {
       <p class="rule">Take the cash before you confirm a top-up. Hand out cash only when your own screen says “Hand out the cash”.</p>
       <h2>Before your shift</h2>
       <ol>
-      <li>Join the Wi-Fi <b>%2$s</b>. Stay connected without internet. On Android, tick <b>“Don’t ask again”</b>, or it will not reconnect.</li>
+      <li>Join the Wi-Fi <b>%2$s</b>. Stay connected without internet. On Android, choose <b>“Don’t ask again”</b> or <b>“Always connect”</b>, or it will not reconnect.</li>
       <li>Scan your login card with the camera app. Then lock it away: anyone who has it can create money.</li>
       <li>Count the change in your drawer with the organiser, who records it.</li>
       </ol>
@@ -127,7 +127,7 @@ final class Guides {
       <p class="rule">Nehmen Sie das Geld an, bevor Sie eine Aufladung bestätigen. Zahlen Sie erst aus, wenn Ihr eigenes Handy „Bargeld auszahlen“ zeigt.</p>
       <h2>Vor der Schicht</h2>
       <ol>
-      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> von selbst zurück.</li>
+      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b>. Bleiben Sie ohne Internet verbunden. Android kehrt nur mit <b>„Nicht mehr fragen“</b> oder <b>„Immer verbinden“</b> von selbst zurück.</li>
       <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App. Schließen Sie sie dann weg: Wer sie hat, kann Guthaben erzeugen.</li>
       <li>Zählen Sie das Wechselgeld mit dem Veranstalter, der es einträgt.</li>
       </ol>
