@@ -143,7 +143,10 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
 
     await site.fund(account.address, '0.50');
     await expectBalance(phone, '0.50');
-    await press(phone, 'Withdraw', /^Donate/, 'Continue');
+    await press(phone, 'Withdraw', /^Donate/);
+    await expect(button(phone, 'Continue')).toBeDisabled();
+    await phone.getByText(/^Everything/).click();
+    await press(phone, 'Continue');
     await inspect(phone, 'donate');
     await press(phone, /^Donate 0\.50/);
     await expectScreen(phone, 'Thank you!');

@@ -141,7 +141,7 @@ function WithdrawalForm(
   const format = useFormat();
   const { tokens, token, setToken, amount: typed, setAmount } = useTokenChoice(view);
   const { donate } = useDonationText();
-  const [takesAll, setTakesAll] = useState(method === 'donation');
+  const [takesAll, setTakesAll] = useState(false);
   const bank = useBankFields();
   const [draft, setDraft] = useState<Draft>();
   if (draft)
