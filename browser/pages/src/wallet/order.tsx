@@ -42,6 +42,10 @@ const useText = defineText(
     repeated: 'Already paid',
     repeatedHint: 'You paid this code earlier. You were not charged again.',
     sent: 'Earlier payment',
+    refunded: 'Money returned',
+    refundedHint:
+      'This payment has come back to your balance, for example because the stall cancelled the sale. If you still want to buy, scan the stall’s new code.',
+    refund: 'Returned to you',
     received: 'Received',
     pending: 'Payment pending',
     pendingHint:
@@ -95,6 +99,10 @@ const useText = defineText(
     repeated: 'Schon bezahlt',
     repeatedHint: 'Sie haben diesen Code bereits bezahlt. Es wurde nichts erneut abgebucht.',
     sent: 'Frühere Zahlung',
+    refunded: 'Geld zurück',
+    refundedHint:
+      'Diese Zahlung ist wieder in Ihrem Guthaben, etwa weil der Stand den Verkauf abgebrochen hat. Wenn Sie noch kaufen möchten, scannen Sie den neuen Code des Stands.',
+    refund: 'Zurückerhalten',
     received: 'Erhalten',
     pending: 'Zahlung ausstehend',
     pendingHint:
@@ -149,6 +157,7 @@ const ICONS = {
   paid: 'success',
   repeated: undefined,
   sent: undefined,
+  refunded: undefined,
   received: undefined,
   pending: 'pending',
   open: 'pending',
@@ -166,12 +175,13 @@ const ICONS = {
 
 type Status = keyof typeof ICONS;
 
-/** Only a payment that was just made says "Paid", so that an old one cannot pass for it at a stall. */
+/** Only a payment that was just made and still stands says "Paid", so that no other passes for one. */
 function statusOf(
   order: ListedOrder | undefined,
   origin: OrderOrigin,
   cancelling: boolean,
   payout: Progress | undefined,
+  refunded: bigint,
 ): Status {
   if (order === undefined) return 'unknown';
   if (order.kind === 'withdrawal') {
@@ -188,6 +198,7 @@ function statusOf(
   }
   if (order.certificate === undefined) return 'pending';
   if (order.kind === 'received') return 'received';
+  if (refunded >= order.amount) return 'refunded';
   return origin === 'placed' ? 'paid' : origin === 'repeated' ? 'repeated' : 'sent';
 }
 
@@ -213,9 +224,12 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
   const { failed } = useCommonText();
   const payout = view.payouts.get(orderKey);
   const isPayoutUnknown = payout?.stage === 'unknown';
+  const refunded = entries
+    .filter(({ refundOf }) => refundOf?.key === orderKey)
+    .reduce((sum, { amount }) => sum + amount, 0n);
   const status = isDropped
     ? 'dropped'
-    : statusOf(order, origin, pending.cancelling || wantsCancel, payout);
+    : statusOf(order, origin, pending.cancelling || wantsCancel, payout, refunded);
   const icon = ICONS[status];
   const hints: Partial<Record<`${Status}Hint`, string>> = t;
   const isFrozen = view.state?.frozen === true && orderKey === pending.order?.key;
@@ -332,7 +346,7 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
           {t.collected}
         </Button>
       )}
-      {order && <OrderFacts order={order} signingKey={view.signingKey} payout={payout} />}
+      {order && <OrderFacts {...{ order, payout, refunded }} signingKey={view.signingKey} />}
     </Screen>
   );
 }
@@ -341,8 +355,9 @@ function OrderFacts(props: {
   order: ListedOrder;
   signingKey: SigningKey;
   payout?: Progress;
+  refunded: bigint;
 }): VNode {
-  const { order, signingKey, payout } = props;
+  const { order, signingKey, payout, refunded } = props;
   const t = useText();
   const format = useFormat();
   const title = useOrderTitle()(order);
@@ -351,6 +366,7 @@ function OrderFacts(props: {
     [t.number, <span class="mono">{order.id.slice(0, 8)}</span>],
   ];
   if (order.reference !== '') rows.unshift([t.reference, <Reference text={order.reference} />]);
+  if (refunded > 0n) rows.unshift([t.refund, <Money amount={refunded} token={order.token} />]);
   const signed = order.order;
   if (signed.kind === 'withdrawal' && isPayoutCommitment(signed.externalRecipient)) {
     const groups = payoutCode(signingKey, order.id).replace(/.{4}(?!$)/g, '$& ');
