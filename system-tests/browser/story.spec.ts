@@ -66,7 +66,7 @@ for (const [name, engine] of Object.entries(ENGINES)) {
       });
 
       await test.step('the till refunds the espressos', async () => {
-        await staff.click('Next sale', 'Takings', 'Payment .*Espresso.*', 'Refund');
+        await staff.click('Next sale', 'Takings', 'Payment .*Espresso.*', 'Refund', 'Whole sale');
         await staff.type('PIN', terminal.pin);
         await staff.click('Refund 5.00 USD');
         await staff.expectText(/Refunded 5\.00 USD/);

@@ -22,6 +22,13 @@ export function seedFor(test: string): number {
   return createHash('sha256').update(`${tree} ${test}`).digest().readUInt32BE() % SEED_LIMIT;
 }
 
+/** Returns a function that draws the seed's next integer from 0 to below a limit. */
+export function drawsFrom(seed: number): (limit: number) => number {
+  let counter = 0;
+  return (limit) =>
+    createHash('sha256').update(`${seed} ${counter++}`).digest().readUInt32BE() % limit;
+}
+
 /** Chooses the size of a test: `few`, unless MESHPAY_ROUNDS is `full`. */
 export function rounds<T>(few: T, full: T): T {
   const size = process.env.MESHPAY_ROUNDS || 'few';

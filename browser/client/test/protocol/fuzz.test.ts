@@ -1,5 +1,4 @@
 // Mutates valid inputs. A parser may only throw an InputError, and what it accepts must round-trip.
-import { sha256 } from '@noble/hashes/sha2.js';
 import { describe, expect, test } from 'vitest';
 import {
   type Code,
@@ -22,7 +21,6 @@ import {
   parseLink,
   parseReceipt,
   toHex,
-  utf8ToBytes,
   verifyCertificate,
   verifyOrder,
   verifyStalls,
@@ -39,7 +37,7 @@ import {
   shared,
   USD,
 } from './examples.js';
-import { rounds, seedFor } from '../seed.js';
+import { drawsFrom, rounds, seedFor } from '../seed.js';
 
 const ROUNDS = rounds(400, 1_000);
 const seed = seedFor('fuzz');
@@ -48,9 +46,7 @@ const SPECIAL_TEXT = [...'09aZ .,-+=&?#%:/"\\[]{}\0\n\u00ad\u212a😀', '\ud800'
 
 /** Yields mutants of the original. Each test has its own stream, so it can be repeated alone. */
 function* mutants<T>(original: readonly T[], special: readonly T[]): Generator<T[]> {
-  let counter = 0;
-  const below = (limit: number): number =>
-    new DataView(sha256(utf8ToBytes(`${seed} ${counter++}`)).buffer).getUint32(0) % limit;
+  const below = drawsFrom(seed);
   for (let round = 0; round < ROUNDS; round++) {
     const mutant = [...original];
     for (let edits = 1 + below(3); edits > 0; edits--) {

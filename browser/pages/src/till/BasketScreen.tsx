@@ -1,14 +1,17 @@
 import type { Token } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatNumber } from '../common/amounts.js';
 import { AmountField, Button, List, Money, Row, Screen, useLocale } from '../common/index.js';
+import { isBeingTapped } from '../common/tap-guard.js';
 import {
   type Basket,
   EMPTY_BASKET,
+  type TipRule,
   type Wording,
   addProduct,
   addReturn,
+  amend,
   totalOf,
 } from './basket.js';
 import { useSaleText } from './sale-text.js';
@@ -17,10 +20,12 @@ const TIP_PERCENT = 10n;
 
 export type EditBasket = (edit: (basket: Basket) => Basket) => void;
 
-export function useWording(token: Token): Wording {
-  const locale = useLocale();
-  return { ...useSaleText(), number: (amount) => formatNumber(amount, token.decimals, locale) };
+export function useWordings(): (token: Token) => Wording {
+  const [t, locale] = [useSaleText(), useLocale()];
+  return ({ decimals }) => ({ ...t, number: (amount) => formatNumber(amount, decimals, locale) });
 }
+
+export const useWording = (token: Token): Wording => useWordings()(token);
 
 /** Corrects the lines of the next sale, and adds a tip. */
 export function BasketScreen(props: {
@@ -33,20 +38,20 @@ export function BasketScreen(props: {
 }): VNode {
   const { basket, token, onEdit, onBack } = props;
   const t = useSaleText();
-  // The field keeps its own text, so a suggestion replaces the field.
-  const [suggestionCount, setSuggestionCount] = useState(0);
-  const setTip = (tip = 0n): void => onEdit((old) => ({ ...old, tip }));
-  const due = totalOf(basket) - basket.tip;
-  const goods = basket.lines.reduce(
-    (sum, { price, quantity }) => sum + price * BigInt(quantity),
-    basket.keypad,
-  );
-  const whole = 10n ** BigInt(token.decimals);
-  const suggestions = [
-    [t.roundUp, whole - (due % whole)],
-    [`${TIP_PERCENT}\u00a0%`, (goods * TIP_PERCENT) / 100n],
-    [t.noTip, 0n],
-  ] as const;
+  // The field keeps its own text, so a tip that was not typed there replaces the field.
+  const field = useRef({ key: 0, tip: basket.tip }).current;
+  if (field.tip !== basket.tip) Object.assign(field, { key: field.key + 1, tip: basket.tip });
+  const rules: [string, TipRule | undefined][] = [
+    [t.roundUp, { roundTo: 10n ** BigInt(token.decimals) }],
+    [`${TIP_PERCENT}\u00a0%`, { percent: TIP_PERCENT }],
+    [t.noTip, undefined],
+  ];
+
+  function typeTip(tip = 0n): void {
+    if (tip === field.tip) return;
+    field.tip = tip;
+    onEdit((old) => amend(old, { tip, tipRule: undefined }));
+  }
 
   function empty(): void {
     onEdit(() => EMPTY_BASKET);
@@ -57,22 +62,19 @@ export function BasketScreen(props: {
     <Screen title={t.basket} onBack={onBack} actions={props.children}>
       <BasketLines basket={basket} token={token} onEdit={onEdit} />
       <AmountField
-        key={suggestionCount}
+        key={field.key}
         label={t.tip}
         token={token}
         initial={basket.tip}
-        onChange={setTip}
+        onChange={typeTip}
       />
-      {due > 0n && (
+      {totalOf(basket) > basket.tip && (
         <div class="till-tools">
-          {suggestions.map(([label, tip]) => (
+          {rules.map(([label, tipRule]) => (
             <button
               key={label}
               type="button"
-              onClick={() => {
-                setTip(tip);
-                setSuggestionCount(suggestionCount + 1);
-              }}
+              onClick={() => onEdit((old) => amend(old, { tip: 0n, tipRule }))}
             >
               {label}
             </button>
@@ -136,8 +138,15 @@ interface LineProps {
 function LineRow(props: LineProps): VNode {
   const { name, onAdd } = props;
   const t = useSaleText();
+  const element = useRef<HTMLSpanElement>(null);
+  // Beside the products, the list scrolls to the line that their buttons have just changed.
+  useLayoutEffect(() => {
+    const list = element.current?.closest('.till-basket .list');
+    if (list && props.quantity > 0 && !isBeingTapped(list))
+      element.current?.closest('li')?.scrollIntoView({ block: 'nearest' });
+  }, [props.quantity]);
   const stepper = (
-    <span class="till-stepper">
+    <span class="till-stepper" ref={element}>
       <button type="button" aria-label={t.oneLess(name)} onClick={() => onAdd(-1)}>
         −
       </button>

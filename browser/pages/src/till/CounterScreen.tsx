@@ -1,4 +1,4 @@
-import { type Token, randomOrderId } from '@meshpay/client';
+import { PaymentRequest, type Token, formatLink, randomOrderId } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import {
@@ -20,15 +20,18 @@ import { type ListedProduct, verifyPriceList } from '../common/price-list.js';
 import { saleId } from '../common/sale-id.js';
 import { readPreference, writePreference } from '../common/storage/preferences.js';
 import { BasketLines, BasketScreen, type EditBasket, useWording } from './BasketScreen.js';
+import { CardBalanceScreen } from './CardBalanceScreen.js';
 import { CupButtons, ProductGrid } from './ProductGrid.js';
 import { ReturnScreen } from './ReturnScreen.js';
-import { CardBalance, Items } from './SaleScreen.js';
+import { PaidRound } from './Round.js';
+import { CardBalance, useOutcomeText } from './SaleScreen.js';
 import {
   type Basket,
   EMPTY_BASKET,
   LINES_MAX,
   addProduct,
   addReturn,
+  amend,
   describe,
   isItemised,
   netReturnOf,
@@ -36,7 +39,8 @@ import {
   totalOf,
 } from './basket.js';
 import type { Checkout } from './checkout.js';
-import type { SaleState } from './ledger.js';
+import type { DraftStore } from './draft-store.js';
+import { type SaleState, paidAfterCancellation } from './ledger.js';
 import { useLoginText } from './login-text.js';
 import { useSaleText } from './sale-text.js';
 import type { TillSession } from './session.js';
@@ -45,14 +49,6 @@ import { OPEN_SALES_MAX, type TillModel } from './till-model.js';
 
 /** Shorter than the protocol's limit, so that the QR code stays easy to scan. */
 const DESCRIPTION_CHARACTERS_MAX = 60;
-
-/** The next sale. It outlives the screen, so that a look at the takings does not empty it. */
-export interface Draft {
-  readonly basket: Basket;
-  readonly token?: Token;
-  /** Whether the keypad replaces the product buttons. */
-  readonly hasKeypad?: boolean;
-}
 
 /** Returns the products of the price list that came with the last login, if its signature is valid. */
 export function useProducts(
@@ -84,7 +80,12 @@ export function useCounterWarnings(
   const token = session && model.account.committee.tokenBySymbol(session.login.token);
   const returnLimit = BigInt(session?.login.returnRemainingUnits ?? 0);
   const openCount = model.ledger.sales.filter(({ isOpen }) => isOpen).length;
+  const outcomeOf = useOutcomeText();
   return [
+    ...paidAfterCancellation(model.ledger.sales, Date.now()).map(
+      (payment) =>
+        `${t.paidCancelled(f.money(payment.entry.amount, payment.entry.token))} ${outcomeOf(payment)}`,
+    ),
     openCount >= OPEN_SALES_MAX && t.tooManySales(OPEN_SALES_MAX),
     basket.lines.length >= LINES_MAX && t.basketFull,
     token &&
@@ -109,13 +110,13 @@ export function CounterScreen(props: {
   open: readonly SaleState[];
   /** A paid sale to show until the next one starts. */
   paid: SaleState | undefined;
-  draft: Draft;
-  onDraft: (edit: (draft: Draft) => Draft) => void;
+  drafts: DraftStore;
   onSale: (orderId: string) => void;
   onReturn: (orderId: string) => void;
   onShow: (name: 'counter' | 'sales' | 'refunds' | 'takings' | 'stall') => void;
 }): VNode {
-  const { model, session, products, open, paid, draft, onDraft, onShow } = props;
+  const { model, session, products, open, paid, drafts, onShow } = props;
+  const { draft } = drafts;
   const { basket } = draft;
   const t = { ...useText(), ...useLoginText(), ...useSaleText() };
   const f = useFormat();
@@ -128,7 +129,7 @@ export function CounterScreen(props: {
   const lastToken = model.ledger.sales.at(-1)?.sale.request.token;
   const token = (draft.token ?? lastToken ?? tokens[0]) as Token;
   const words = useWording(token);
-  const [page, setPage] = useState<'basket' | 'return'>();
+  const [page, setPage] = useState<'basket' | 'return' | 'balance'>();
   const [isMarking, setMarking] = useState(false);
   const deposits = login?.deposits?.map(({ units }) => BigInt(units)) ?? [
     ...new Set(products.map(({ deposit }) => deposit).filter((each) => each > 0n)),
@@ -146,28 +147,36 @@ export function CounterScreen(props: {
   const isClosed = hasEnded && deposits.length === 0;
   const isFull = open.length >= OPEN_SALES_MAX;
   const total = totalOf(basket);
-  const edit: EditBasket = (change) => onDraft((old) => ({ ...old, basket: change(old.basket) }));
+  const edit: EditBasket = (change) =>
+    drafts.edit((old) => ({ ...old, basket: change(old.basket) }));
 
   function showKeypad(shown: boolean): void {
     leavePaid();
     if (products.length === 0) writePreference(startPreference, shown ? 'keypad' : 'cups');
-    onDraft((old) => ({ ...old, hasKeypad: shown }));
+    drafts.edit((old) => ({ ...old, hasKeypad: shown }));
   }
 
   function add(change: (basket: Basket) => Basket): void {
     leavePaid();
-    onDraft((old) => ({ ...old, hasKeypad, basket: change(old.basket) }));
+    drafts.edit((old) => ({ ...old, hasKeypad, basket: change(old.basket) }));
   }
 
   function clear(): void {
-    onDraft(() => ({ basket: EMPTY_BASKET }));
+    drafts.clear();
     setPage(undefined);
   }
 
   async function charge(): Promise<void> {
     const items = isItemised(basket) ? basket : undefined;
     const id = login && saleId(login.terminal.id, total);
-    const orderId = await model.openSale(token, total, referenceOf(basket, words), items, id);
+    const terms = { payee: model.account.publicKey, token, amount: total };
+    const reference = referenceOf(basket, words, (reference) =>
+      formatLink(location.origin, {
+        kind: 'request',
+        request: new PaymentRequest({ ...terms, reference }),
+      }),
+    );
+    const orderId = await model.openSale(token, total, reference, items, id);
     if (items) await session?.report(orderId, items);
     clear();
     props.onSale(orderId);
@@ -190,7 +199,7 @@ export function CounterScreen(props: {
       return <Button disabled>{t.overReturnLimit}</Button>;
     if (total > 0n) {
       return (
-        <Button disabled={isFull || hasEnded} onClick={charge}>
+        <Button disabled={isFull || hasEnded} onClick={() => drafts.submit(charge)}>
           {t.charge(f.money(total, token))}
         </Button>
       );
@@ -198,7 +207,8 @@ export function CounterScreen(props: {
     if (total < 0n) {
       return <Button onClick={() => setPage('return')}>{t.payOut(f.money(-total, token))}</Button>;
     }
-    if (isItemised(basket)) return <Button onClick={setOff}>{t.nothingToPay}</Button>;
+    if (isItemised(basket))
+      return <Button onClick={() => drafts.submit(setOff)}>{t.nothingToPay}</Button>;
     if (hasOnlyCups) return <Button disabled>{t.countCups}</Button>;
     return <Button disabled>{hasKeypad ? t.enterAmount : t.chooseProducts}</Button>;
   }
@@ -213,7 +223,7 @@ export function CounterScreen(props: {
   if (page === 'return' && session) {
     return (
       <ReturnScreen
-        {...{ model, session, basket, token }}
+        {...{ model, session, drafts, token }}
         onSent={(orderId) => {
           clear();
           props.onReturn(orderId);
@@ -223,12 +233,16 @@ export function CounterScreen(props: {
     );
   }
 
+  if (page === 'balance' && session) {
+    return <CardBalanceScreen {...{ model, session, token }} onBack={() => setPage(undefined)} />;
+  }
+
   const tipButton = (
     <button type="button" onClick={() => setPage('basket')}>
       {basket.tip > 0n ? `${t.tip} ${words.number(basket.tip)}` : t.tip}
     </button>
   );
-  // The seller pours after "Paid", and a phone has no room to list a large round.
+  // The seller pours after "Paid".
   const counted = paid ? (paid.sale.basket ?? EMPTY_BASKET) : basket;
   const cups = (
     <CupButtons
@@ -244,10 +258,7 @@ export function CounterScreen(props: {
     if (paid) {
       return (
         <>
-          <div class="till-note">
-            <Icon name="check" />
-            <Items sale={paid.sale} />
-          </div>
+          <PaidRound sale={paid.sale} />
           <Button onClick={leavePaid}>{t.nextSale}</Button>
         </>
       );
@@ -317,13 +328,17 @@ export function CounterScreen(props: {
             tokens={tokens}
             value={token}
             onChange={(next) =>
-              onDraft((old) => ({ token: next, basket: { ...old.basket, tip: 0n } }))
+              drafts.edit((old) => ({
+                ...old,
+                token: next,
+                basket: amend(old.basket, { tip: 0n, tipRule: undefined }),
+              }))
             }
           />
           <Keypad
             token={token}
             initial={basket.keypad}
-            onChange={(keypad = 0n) => edit((old) => ({ ...old, keypad }))}
+            onChange={(keypad = 0n) => edit((old) => amend(old, { keypad }))}
           />
           <div class="till-tools">
             <TextField
@@ -346,20 +361,22 @@ export function CounterScreen(props: {
             if (isMarking) void session?.toggleSoldOut(product.name);
             else add((old) => addProduct(old, product));
           }}
-          onCategory={leavePaid}
+          tab={draft.tab}
+          onTab={(tab) => drafts.edit((old) => ({ ...old, tab }))}
         />
       )}
       {hasOnlyCups && cups}
-      {hasButtons && !hasEnded && (
+      {(hasButtons || session) && !hasEnded && (
         <div class="till-bar">
-          {hasKeypad ? (
+          {hasButtons && hasKeypad && (
             <Tool
               key="buttons"
               icon={hasProducts ? 'grid' : 'cup'}
               label={hasProducts ? t.products : t.cups}
               onClick={() => showKeypad(false)}
             />
-          ) : (
+          )}
+          {hasButtons && !hasKeypad && (
             <Tool
               key="keypad"
               icon="keypad"
@@ -379,7 +396,18 @@ export function CounterScreen(props: {
               }}
             />
           )}
-          {!hasOnlyCups && cups}
+          {session && (
+            <Tool
+              icon="scan"
+              label={t.balanceTool}
+              disabled={isMarking}
+              onClick={() => {
+                leavePaid();
+                setPage('balance');
+              }}
+            />
+          )}
+          {!hasOnlyCups && deposits.length > 0 && cups}
         </div>
       )}
     </Screen>

@@ -23,8 +23,10 @@ import { useLoginText } from './login-text.js';
 import {
   type RefundChoice,
   type SoldLine,
+  chooseAll,
   chooseItems,
   hasDeposit,
+  priceOf,
   unitPrice,
 } from './refund-choice.js';
 import { useRefundText } from './refund-text.js';
@@ -53,6 +55,7 @@ function ItemPicker(props: {
   counts: readonly number[];
   token: Token;
   onChange: (counts: number[]) => void;
+  onAll: () => void;
 }): VNode {
   const { sold } = props;
   const t = { ...useSaleText(), ...useRefundText() };
@@ -62,7 +65,12 @@ function ItemPicker(props: {
     props.onChange(sold.map((_, i) => count(i) + (i === index ? step : 0)));
   return (
     <>
-      <p class="muted">{t.chooseItems}</p>
+      <div class="till-tools">
+        <p class="muted">{t.chooseItems}</p>
+        <button type="button" onClick={props.onAll}>
+          {t.chooseAll}
+        </button>
+      </div>
       <List>
         {sold.map((line, i) => (
           <Row
@@ -115,12 +123,13 @@ export function GatewayRefundScreen(props: {
   // Fixed for the life of this screen, so that a retry or a second terminal cannot pay again.
   const [number] = useState(unconfirmed?.number ?? payment.nextRefundNumber);
   const sold = useSoldLines(session, payment);
-  const [choice, setChoice] = useState<RefundChoice>({
-    amount: unconfirmed?.amount ?? payment.refundable,
-    counts: [],
-    lines: unconfirmed?.lines,
-  });
-  const { amount, counts, lines } = choice;
+  const [choice, setChoice] = useState<RefundChoice | undefined>(
+    unconfirmed && { amount: unconfirmed.amount, counts: [], lines: unconfirmed.lines },
+  );
+  const [whole] = useState(payment.refundable);
+  // A seller who has yet to choose an item must not be one tap from refunding the whole round.
+  const initial: RefundChoice = { amount: sold?.length ? undefined : whole, counts: [] };
+  const { amount, counts, lines } = choice ?? initial;
   // The amount field keeps its own text, so a choice of items replaces the field.
   const [fieldKey, setFieldKey] = useState(0);
   /** Whether this till has sent a request that may have paid the refund. */
@@ -134,6 +143,11 @@ export function GatewayRefundScreen(props: {
   function choose(next: RefundChoice): void {
     setChoice(next);
     setResult(undefined);
+  }
+
+  function pick(next: RefundChoice): void {
+    choose(next);
+    setFieldKey(fieldKey + 1);
   }
 
   async function refund(): Promise<void> {
@@ -217,13 +231,16 @@ export function GatewayRefundScreen(props: {
   function advice(): ['info' | 'warning', string] {
     if (lines || amount === undefined) return ['info', hasDeposit(lines) ? t.takeCups : atMost];
     if (amount === payment.refundable)
-      return counts.length > 0 ? ['warning', t.cupsSetOff] : ['info', t.wholeSale];
+      return counts.length > 0 && priceOf(sold ?? []) > amount
+        ? ['warning', t.cupsSetOff]
+        : ['info', t.wholeSale];
     if (hasDeposit(sold)) return ['warning', t.amountOnly];
     const mayHaveDeposit = sold?.length === 0 && Boolean(session.login.deposits?.length);
     return mayHaveDeposit ? ['warning', t.amountWithoutItems] : ['info', atMost];
   }
   const [adviceKind, adviceText] = advice();
-  const label = amount === undefined ? t.enterAmount : t.refundAmount(f.money(amount, token));
+  const prompt = sold?.length ? t.chooseRefund : t.enterAmount;
+  const label = amount === undefined ? prompt : t.refundAmount(f.money(amount, token));
   return (
     <Screen
       title={unconfirmed ? t.unconfirmed : t.refundNoun}
@@ -247,10 +264,8 @@ export function GatewayRefundScreen(props: {
           {sold && sold.length > 0 && (
             <ItemPicker
               {...{ sold, counts, token }}
-              onChange={(next) => {
-                choose(chooseItems(sold, next, payment.refundable));
-                setFieldKey(fieldKey + 1);
-              }}
+              onChange={(next) => pick(chooseItems(sold, next, payment.refundable))}
+              onAll={() => pick(chooseAll(sold, payment.refundable))}
             />
           )}
           <AmountField

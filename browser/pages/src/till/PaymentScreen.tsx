@@ -13,6 +13,7 @@ import {
   useFormat,
 } from '../common/index.js';
 import { GatewayRefundScreen } from './GatewayRefundScreen.js';
+import { Round } from './Round.js';
 import type { Payment } from './ledger.js';
 import { useSaleText } from './sale-text.js';
 import { useLoginText } from './login-text.js';
@@ -47,7 +48,8 @@ export function PaymentScreen(props: PaymentProps & { session: TillSession | und
     [t.customer, <Address address={entry.order.sender} short />],
     [t.orderId, <span class="mono">{entry.id.slice(0, 8)}</span>],
   ];
-  if (sale?.request.reference) rows.unshift([t.description, sale.request.reference]);
+  if (sale?.request.reference && !sale.basket)
+    rows.unshift([t.description, sale.request.reference]);
   for (const [index, refund] of refunds.entries()) {
     const label = `${t.refundNoun} ${index + 1} (${f.time(refund.millis)})`;
     rows.push([label, <Money amount={-refund.entry.amount} token={refund.entry.token} />]);
@@ -66,6 +68,7 @@ export function PaymentScreen(props: PaymentProps & { session: TillSession | und
   return (
     <Screen title={t.payment} onBack={onBack} actions={refundButton}>
       <Money amount={entry.amount} token={entry.token} size="large" />
+      {sale?.basket && <Round sale={sale} />}
       <Facts rows={rows} />
       {refundable === 0n && <Notice kind="info">{t.fullyRefunded}</Notice>}
       {payment.isBeingRefunded && (

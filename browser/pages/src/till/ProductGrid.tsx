@@ -1,11 +1,12 @@
 // A button's count is an attribute: the tap guard blocks a second tap on a button whose text changes.
 import type { Token } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon } from '../common/index.js';
 import type { ListedProduct, Product } from '../common/price-list.js';
 import { useWording } from './BasketScreen.js';
-import type { Basket } from './basket.js';
+import { CategoryTabs } from './CategoryTabs.js';
+import { type Basket, pieceCountOf } from './basket.js';
 import { type Category, categoriesOf } from './categories.js';
 import { useSaleText } from './sale-text.js';
 
@@ -13,9 +14,14 @@ import { useSaleText } from './sale-text.js';
 const PRODUCTS_PER_SCREEN = 24;
 /** Up to so many get larger buttons. */
 const FEW_PRODUCTS = 10;
+/** In large type, a longer name takes so many lines that the last buttons leave the screen. */
+const SHORT_NAME_CHARACTERS = 20;
+
+/** How far each tab has scrolled. It outlasts the grid, which each sale's code replaces. */
+const scrolled = new Map<string | undefined, number>();
 
 const countOf = (items: readonly { quantity: number }[]): number | undefined =>
-  items.reduce((count, { quantity }) => count + quantity, 0) || undefined;
+  pieceCountOf(items) || undefined;
 
 /** One button for each product, under a tab for each category. A sold-out one keeps its place. */
 export function ProductGrid(props: {
@@ -26,45 +32,37 @@ export function ProductGrid(props: {
   /** Whether a tap marks the product as sold out, instead of selling it. */
   isMarking: boolean;
   onProduct: (product: Product) => void;
-  onCategory: () => void;
+  tab: string | undefined;
+  onTab: (key: string) => void;
 }): VNode {
   const { products, basket, isMarking } = props;
   const t = useSaleText();
   const { number } = useWording(props.token);
   const categories = categoriesOf(products);
   const all: Category = {
+    key: 'all',
     name: t.allProducts,
     products: categories.flatMap((each) => each.products),
   };
   const tabs = products.length > PRODUCTS_PER_SCREEN ? categories : [all, ...categories];
-  const [chosen, choose] = useState(0);
-  const index = chosen < tabs.length ? chosen : 0;
-  const shown = tabs[index]?.products ?? [];
+  const open = tabs.find(({ key }) => key === props.tab) ?? tabs[0];
+  const shown = open?.products ?? [];
+  const size = shown.length <= FEW_PRODUCTS && 'till-grid-large';
+  const type =
+    products.some(({ name }) => name.length > SHORT_NAME_CHARACTERS) && 'till-grid-wordy';
+  const grid = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => grid.current?.scrollTo(0, scrolled.get(open?.key) ?? 0), [open?.key]);
 
   return (
     <>
       {categories.length > 1 && (
-        <div class="till-tabs" role="tablist" aria-label={t.products}>
-          {tabs.map(({ name, colour }, i) => (
-            <button
-              key={i}
-              type="button"
-              role="tab"
-              aria-selected={i === index}
-              data-colour={colour}
-              onClick={() => {
-                choose(i);
-                props.onCategory();
-              }}
-            >
-              <bdi>{name ?? t.otherProducts}</bdi>
-            </button>
-          ))}
-        </div>
+        <CategoryTabs tabs={tabs} open={open} onOpen={({ key }) => props.onTab(key)} />
       )}
       <div
-        key={index}
-        class={`till-products till-grid${shown.length > FEW_PRODUCTS ? '' : ' till-grid-large'}`}
+        key={open?.key}
+        ref={grid}
+        onScroll={({ currentTarget }) => scrolled.set(open?.key, currentTarget.scrollTop)}
+        class={['till-products till-grid', size, type].filter(Boolean).join(' ')}
       >
         {shown.map((product) => {
           const { name, price, deposit, colour } = product;
@@ -110,6 +108,7 @@ export function CupButtons(props: {
   onCup: (deposit: bigint) => void;
 }): VNode {
   const { depositBack, number } = useWording(props.token);
+  const hasRoom = props.isLarge || props.deposits.length === 1;
   return (
     <div class={`till-products ${props.isLarge ? 'till-grid till-cups-large' : 'till-cups'}`}>
       {props.deposits.map((deposit) => (
@@ -122,7 +121,8 @@ export function CupButtons(props: {
           onClick={() => props.onCup(deposit)}
         >
           <Icon name="cup" />
-          <bdi>{depositBack}</bdi> <span translate={false}>{number(-deposit)}</span>
+          <bdi class={hasRoom ? undefined : 'visually-hidden'}>{depositBack}</bdi>{' '}
+          <span translate={false}>{number(-deposit)}</span>
         </button>
       ))}
     </div>

@@ -14,8 +14,9 @@ import {
 } from '../common/index.js';
 import { cardProblem } from './StepNotice.js';
 import type { Recipient } from './api.js';
-import { type Basket, totalOf } from './basket.js';
+import { totalOf } from './basket.js';
 import { readCode } from './checkout.js';
+import type { DraftStore } from './draft-store.js';
 import { useLoginText } from './login-text.js';
 import { useSaleText } from './sale-text.js';
 import type { ReturnIntent, ReturnResult, TillSession } from './session.js';
@@ -26,13 +27,14 @@ import type { TillModel } from './till-model.js';
 export function ReturnScreen(props: {
   model: TillModel;
   session: TillSession;
-  basket: Basket;
+  drafts: DraftStore;
   token: Token;
   /** The payout is made, or may be. */
   onSent: (orderId: string) => void;
   onBack: () => void;
 }): VNode {
-  const { model, session, basket, token } = props;
+  const { model, session, drafts, token } = props;
+  const { basket } = drafts.draft;
   const t = { ...useText(), ...useLoginText(), ...useSaleText() };
   const [orderId] = useState(randomOrderId);
   const [recipient, setRecipient] = useState<{ to: Recipient; label: VNode }>();
@@ -85,7 +87,7 @@ export function ReturnScreen(props: {
       // The basket must not be offered again while it may be being paid.
       onBack={() => isSending || props.onBack()}
       actions={
-        <Button disabled={!recipient} onClick={payOut}>
+        <Button disabled={!recipient} onClick={() => drafts.submit(payOut)}>
           {t.payOutNow}
         </Button>
       }

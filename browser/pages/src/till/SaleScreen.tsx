@@ -16,9 +16,8 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
-import { useWording } from './BasketScreen.js';
+import { Round, useSaleDescription } from './Round.js';
 import { StepNotice } from './StepNotice.js';
-import { describe } from './basket.js';
 import type { Checkout } from './checkout.js';
 import { type Payment, type Sale, type SaleState, restOf } from './ledger.js';
 import { useSaleText } from './sale-text.js';
@@ -44,7 +43,7 @@ export function SaleScreen(props: SaleProps): VNode {
   const { request, createdMillis } = state.sale;
   const close = (): Promise<void> => props.onClose(state);
   const amount = <Money amount={request.amount} token={request.token} size="large" />;
-  const description = <Items sale={state.sale} />;
+  const description = state.sale.basket ? <Round sale={state.sale} /> : <Items sale={state.sale} />;
   const surplus = (
     <List>
       {state.surplus.map(({ entry, millis, isBeingRefunded }) => (
@@ -101,7 +100,11 @@ export function SaleScreen(props: SaleProps): VNode {
             <CardBalance checkout={props.checkout} sale={state.sale} />
             <p class="muted">{t.saleAt(f.time(createdMillis))}</p>
           </Outcome>
-          <Collected id={request.orderId} {...props} />
+          <OtherPayments
+            payments={props.checkout.collectedFor(request.orderId)}
+            lead={t.collected}
+            onPayment={props.onPayment}
+          />
           {state.surplus.length > 0 && (
             <Notice kind="warning">
               {needsRefund ? t.paidRepeatedlyHelp : t.duplicateRefunded}
@@ -218,7 +221,18 @@ function WaitingScreen(props: SaleProps): VNode {
       )}
       {/* A refusal comes first, so that it is in view on a small screen. */}
       {step && status()}
-      {step?.kind !== 'otherPaid' && <Collected id={id} {...props} />}
+      {step?.kind !== 'otherPaid' && (
+        <OtherPayments
+          payments={checkout.collectedFor(id)}
+          lead={t.collected}
+          onPayment={props.onPayment}
+        />
+      )}
+      <OtherPayments
+        payments={checkout.cancelledBefore(id)}
+        lead={t.paidCancelled}
+        onPayment={props.onPayment}
+      />
       {hasCode && <QrCode text={link} label={t.paymentCode} />}
       {!step && status()}
       <CodeReader
@@ -233,26 +247,34 @@ function WaitingScreen(props: SaleProps): VNode {
   );
 }
 
-/** Names each amount that this customer's codes have paid beside the sale, and what becomes of it. */
-function Collected(props: SaleProps & { id: string }): VNode {
-  const t = { ...useText(), ...useSaleText() };
-  const f = useFormat();
-
-  function outcome({ sale, refundable, isBeingRefunded }: Payment): string {
+/** Says what becomes of a payment that does not pay the sale on display. */
+export function useOutcomeText(): (payment: Payment) => string {
+  const t = useSaleText();
+  return ({ sale, refundable, isBeingRefunded }) => {
     if (refundable === 0n) return t.collectedRefunded;
     if (isBeingRefunded) return t.collectedBeingRefunded;
     if (sale?.cancellation === 'unanswered') return t.collectedUnanswered;
     return sale?.closedWith ? t.collectedCancelled : t.collectedKept;
-  }
+  };
+}
 
+/** Names each amount that this customer has paid beside the sale, and what becomes of it. */
+function OtherPayments(props: {
+  payments: readonly Payment[];
+  lead: (amount: string) => string;
+  onPayment: (key: string) => void;
+}): VNode {
+  const t = useText();
+  const f = useFormat();
+  const outcomeOf = useOutcomeText();
   return (
     <>
-      {props.checkout.collectedFor(props.id).map((payment) => {
+      {props.payments.map((payment) => {
         const { entry, refundable, isBeingRefunded } = payment;
         return (
           <div class="stack" key={entry.key}>
             <Notice kind="warning">
-              <strong>{t.collected(f.money(entry.amount, entry.token))}</strong> {outcome(payment)}
+              <strong>{props.lead(f.money(entry.amount, entry.token))}</strong> {outcomeOf(payment)}
             </Notice>
             {refundable > 0n && !isBeingRefunded && (
               <Button kind="secondary" onClick={() => props.onPayment(entry.key)}>
@@ -266,10 +288,8 @@ function Collected(props: SaleProps & { id: string }): VNode {
   );
 }
 
-/** All items of a sale, also those for which its request has no room. */
-export function Items({ sale: { request, basket } }: { sale: Sale }): VNode | null {
-  const words = useWording(request.token);
-  const text = basket ? describe(basket, words) : request.reference;
+function Items({ sale }: { sale: Sale }): VNode | null {
+  const text = useSaleDescription()(sale);
   return text === '' ? null : <p class="center till-description">{text}</p>;
 }
 

@@ -16,6 +16,7 @@ import {
   useSite,
 } from '../common/index.js';
 import { Workbook } from '../common/workbook.js';
+import { useSaleDescription } from './Round.js';
 import { SearchField } from './SearchField.js';
 import type { Sale } from './ledger.js';
 import { type Search, searchPayments } from './search.js';
@@ -36,6 +37,7 @@ import type { Completeness, TillModel } from './till-model.js';
 
 const ROWS_PER_PAGE = 50;
 const NO_LINES: Line[] = [];
+const SOURCES = { others: 'noTill', deposits: 'depositsPaidOut' } as const;
 const TITLES = { payment: 'payment', refund: 'refundNoun', deposit: 'depositPayout' } as const;
 
 /** One business day's takings at all terminals of the stall. */
@@ -91,9 +93,12 @@ export function TakingsScreen(props: {
   const [earlier, later] = [-1, 1].map((step) => days[days.indexOf(day) + step]);
   const date = new Date(`${day}T12:00`).toLocaleDateString(locale, { dateStyle: 'medium' });
 
+  const describe = useSaleDescription();
   const fileName = `takings-${day}${completeness === 'complete' ? '' : '-incomplete'}`;
-  const exportXlsx = (): Promise<void> => new Workbook().add(toCells(lines)).save(fileName);
-  const exportCsv = (): void => download(`${fileName}.csv`, toCsv(lines), 'text/csv;charset=utf-8');
+  const exportXlsx = (): Promise<void> =>
+    new Workbook().add(toCells(lines, describe)).save(fileName);
+  const exportCsv = (): void =>
+    download(`${fileName}.csv`, toCsv(lines, describe), 'text/csv;charset=utf-8');
 
   // A refund may cover only some of its sale's items.
   function itemsOf(kind: Line['kind'], sale: Sale | undefined): string | undefined {
@@ -139,7 +144,10 @@ export function TakingsScreen(props: {
           {byTill.length > 0 && (
             <section aria-label={t.byTill}>
               <Facts
-                rows={byTill.map(({ till, lines }) => [till?.name ?? t.noTill, sumOf(lines)])}
+                rows={byTill.map(({ source, lines }) => [
+                  typeof source === 'string' ? t[SOURCES[source]] : source.name,
+                  sumOf(lines),
+                ])}
               />
             </section>
           )}

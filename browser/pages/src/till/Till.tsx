@@ -18,7 +18,7 @@ import {
   useVisible,
 } from '../common/index.js';
 import { useConnectionState } from '../common/connection.js';
-import { CounterScreen, type Draft, useCounterWarnings, useProducts } from './CounterScreen.js';
+import { CounterScreen, useCounterWarnings, useProducts } from './CounterScreen.js';
 import { FrozenScreen, UnfreezeStall } from './FrozenScreen.js';
 import { OpenSalesScreen } from './OpenSalesScreen.js';
 import { PaymentScreen } from './PaymentScreen.js';
@@ -33,6 +33,7 @@ import { EMPTY_BASKET } from './basket.js';
 import { businessDays } from './business-day.js';
 import { Checkout } from './checkout.js';
 import { enableChime, playChime } from './chime.js';
+import { DraftStore } from './draft-store.js';
 import { type SaleState, isCancelled } from './ledger.js';
 import { useLoginText } from './login-text.js';
 import { useSaleText } from './sale-text.js';
@@ -85,6 +86,8 @@ export function Till(props: TillProps): VNode {
     () => new Checkout(model, props.session, redraw),
     [model, props.session],
   );
+  const drafts = useMemo(() => new DraftStore(props.account, redraw), [props.account]);
+  useEffect(() => void drafts.load(), [drafts]);
   const isActive = [useVisible(), useOnline()].every(Boolean);
   useResume(() => void model.load());
   useEffect(() => (isActive ? model.watch() : undefined), [model, isActive]);
@@ -111,7 +114,8 @@ export function Till(props: TillProps): VNode {
   }, [isSameStall]);
 
   const reload = (): Promise<void> => model.load();
-  if (!model.isLoaded) return <LoadingScreen hasFailed={model.hasStorageFailed} onRetry={reload} />;
+  if (!model.isLoaded || !drafts.isLoaded)
+    return <LoadingScreen hasFailed={model.hasStorageFailed} onRetry={reload} />;
   if (isLinkMine && !isSameStall) {
     return (
       <Screen title={t.linkIgnored} actions={<Button onClick={clearLink}>{t.backToTill}</Button>}>
@@ -119,7 +123,7 @@ export function Till(props: TillProps): VNode {
       </Screen>
     );
   }
-  return <Screens {...props} model={model} checkout={checkout} />;
+  return <Screens {...props} {...{ model, checkout, drafts }} />;
 }
 
 export function LoadingScreen(props: { hasFailed: boolean; onRetry: () => Promise<void> }): VNode {
@@ -132,8 +136,10 @@ export function LoadingScreen(props: { hasFailed: boolean; onRetry: () => Promis
   );
 }
 
-function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): VNode {
-  const { model, checkout, signingKey, session, onStopWatching } = props;
+function Screens(
+  props: TillProps & { model: TillModel; checkout: Checkout; drafts: DraftStore },
+): VNode {
+  const { model, checkout, drafts, signingKey, session, onStopWatching } = props;
   const t = { ...useText(), ...useLoginText(), ...useSaleText() };
   const { sales, payments } = model.ledger;
   const open = sales.filter(({ isOpen }) => isOpen);
@@ -146,9 +152,8 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
   const showPayment = (key: string): void => show({ name: 'payment', key, from: view });
   const unconfirmed = session && payments.find((each) => session.unconfirmedRefundOf(each));
   const unseenReturn = session?.returns[0];
-  const [draft, setDraft] = useState<Draft>({ basket: EMPTY_BASKET });
   const products = useProducts(model, session);
-  const warnings = useCounterWarnings(model, session, draft.basket);
+  const warnings = useCounterWarnings(model, session, drafts.draft.basket);
   const isOffline = useConnectionState() === 'offline';
   const state = sales.find(
     ({ sale }) => view.name === 'sale' && sale.request.orderId === view.orderId,
@@ -197,7 +202,7 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
             keypad: amount,
             description: reference,
           };
-          setDraft({ basket, token, hasKeypad: basket.keypad > 0n });
+          drafts.edit(({ tab }) => ({ basket, token, tab, hasKeypad: basket.keypad > 0n }));
           void close(state);
         };
         return (
@@ -327,8 +332,7 @@ function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): V
           products={products}
           open={open}
           paid={paid}
-          draft={draft}
-          onDraft={setDraft}
+          drafts={drafts}
           onReturn={showReturn}
           onSale={(orderId) => show({ name: 'sale', orderId, isNew: true })}
           onShow={(name) => show({ name })}

@@ -7,8 +7,8 @@ export const LINES_MAX = 50;
 const RETURNS_MAX = 10;
 const QUANTITY_MAX = 999;
 
-/** Keeps the request's link below 425 bytes, or 69 modules, which a poor camera still reads. */
-const REFERENCE_ENCODED_BYTES_MAX = 190;
+/** A QR code of 69 modules holds this, and a poor camera still reads it. */
+export const LINK_BYTES_MAX = 425;
 /** The wallet shows what this separates on lines of their own. */
 const SEPARATOR = ' · ';
 
@@ -24,7 +24,11 @@ export interface Basket {
   readonly keypad: bigint;
   readonly description: string;
   readonly tip: bigint;
+  /** Derives the tip from the rest of the basket. Absent if the tip was typed. */
+  readonly tipRule?: TipRule;
 }
+
+export type TipRule = Readonly<{ roundTo: bigint } | { percent: bigint }>;
 
 export const EMPTY_BASKET: Basket = {
   lines: [],
@@ -53,19 +57,34 @@ export const netReturnOf = ({ lines, returns }: Basket): bigint =>
 export const isItemised = ({ lines, returns, tip }: Basket): boolean =>
   lines.length > 0 || returns.length > 0 || tip > 0n;
 
+/** Changes a basket, and with it a tip that follows a rule. */
+export function amend(basket: Basket, change: Partial<Basket>): Basket {
+  const next = { ...basket, ...change };
+  const { tipRule, lines, keypad } = next;
+  if (!tipRule) return next;
+  const due = totalOf(next) - next.tip;
+  // The rule must not wait unseen in an emptied basket for the next customer.
+  if (due <= 0n) return { ...next, tip: 0n, tipRule: undefined };
+  const tip =
+    'roundTo' in tipRule
+      ? tipRule.roundTo - (due % tipRule.roundTo)
+      : ((sum(lines, ({ price }) => price) + keypad) * tipRule.percent) / 100n;
+  return { ...next, tip };
+}
+
 /** Adds pieces of a product, or removes them. Beyond a limit, the basket stays as it is. */
 export function addProduct(basket: Basket, product: Product, count = 1): Basket {
   const { name, price, deposit } = product;
   const isSame = (line: Line): boolean =>
     line.name === name && line.price === price && line.deposit === deposit;
   const added = { name, price, deposit, quantity: count };
-  return { ...basket, lines: merge(basket.lines, added, isSame, LINES_MAX) };
+  return amend(basket, { lines: merge(basket.lines, added, isSame, LINES_MAX) });
 }
 
 export function addReturn(basket: Basket, deposit: bigint, count = 1): Basket {
   const added = { deposit, quantity: count };
   const returns = merge(basket.returns, added, (each) => each.deposit === deposit, RETURNS_MAX);
-  return { ...basket, returns };
+  return amend(basket, { returns });
 }
 
 function merge<T extends { readonly quantity: number }>(
@@ -90,49 +109,73 @@ export interface Wording {
   readonly depositBack: string;
   readonly tip: string;
   readonly otherAmount: string;
+  readonly moreItems: (count: number) => string;
   readonly number: (amount: bigint) => string;
 }
 
+type Good = Pick<Line, 'name' | 'quantity'>;
+
 /** Returns the goods, and the deposits and the tip, which a payer may not expect in the total. */
-function itemsOf(basket: Basket, words: Wording): [goods: string[], extras: string[]] {
+export function itemsOf(basket: Basket, words: Wording): { goods: Good[]; extras: string[] } {
   const priced = (label: string, amount: bigint): string[] =>
     amount === 0n ? [] : [`${label} ${words.number(amount)}`];
-  const goods = basket.lines.map(({ name, quantity }) =>
-    quantity > 1 ? `${quantity}× ${name}` : name,
-  );
-  return [
-    [...goods, ...priced(basket.description.trim() || words.otherAmount, basket.keypad)],
-    [
+  const typed = priced(basket.description.trim() || words.otherAmount, basket.keypad);
+  return {
+    goods: [...basket.lines, ...typed.map((name) => ({ name, quantity: 1 }))],
+    extras: [
       ...priced(words.deposit, depositsOf(basket.lines)),
       ...priced(words.depositBack, -depositsOf(basket.returns)),
       ...priced(words.tip, basket.tip),
     ],
-  ];
+  };
 }
 
-/** Lists every item. */
-export const describe = (basket: Basket, words: Wording): string =>
-  itemsOf(basket, words).flat().join(SEPARATOR);
+export const pieceCountOf = (goods: readonly { quantity: number }[]): number =>
+  goods.reduce((count, { quantity }) => count + quantity, 0);
 
-/** The text of the payment request. The goods that do not fit are only counted, as in "… +3". */
-export function referenceOf(basket: Basket, words: Wording): string {
+const labelOf = ({ name, quantity }: Good): string =>
+  quantity > 1 ? `${quantity}× ${name}` : name;
+
+/** Lists every item. */
+export function describe(basket: Basket, words: Wording): string {
+  const { goods, extras } = itemsOf(basket, words);
+  return [...goods.map(labelOf), ...extras].join(SEPARATOR);
+}
+
+/**
+ * The text of the payment request. It names the goods that fit, and counts the other pieces.
+ * `linkOf` returns the content of the QR code for a text.
+ */
+export function referenceOf(
+  basket: Basket,
+  words: Wording,
+  linkOf: (reference: string) => string,
+): string {
   // A field's length limit can cut an emoji in half, which leaves a lone surrogate.
   const description = basket.description.replace(/\p{Cs}/gu, '').trim();
   if (!isItemised(basket)) return description;
-  const [goods, extras] = itemsOf({ ...basket, description }, words);
-  const fits = (text: string): boolean =>
-    text.length <= REFERENCE_CHARACTERS_MAX &&
-    encodeURIComponent(text).length <= REFERENCE_ENCODED_BYTES_MAX;
-  const textOf = (named: readonly string[]): string => {
-    const rest = named.length < goods.length ? [`… +${goods.length - named.length}`] : [];
-    return [...named, ...rest, ...extras].join(SEPARATOR);
+  const { goods, extras } = itemsOf({ ...basket, description }, words);
+  const textOf = (named: readonly Good[]): string => {
+    const rest = pieceCountOf(goods) - pieceCountOf(named);
+    const counted = rest > 0 ? [words.moreItems(rest)] : [];
+    return [...named.map(labelOf), ...counted, ...extras].join(SEPARATOR);
   };
-  // A letter outside ASCII takes six bytes or more, so even the first name can be too long.
-  const first = [...(goods[0] ?? '')];
-  const candidates = [
-    ...goods.map((_, dropped) => goods.slice(0, goods.length - dropped)),
-    ...first.map((_, dropped) => [`${first.slice(0, -dropped - 1).join('')}…`]),
-    [],
-  ];
-  return candidates.map(textOf).find(fits) ?? '';
+  const fits = (named: readonly Good[]): boolean => {
+    const text = textOf(named);
+    return text.length <= REFERENCE_CHARACTERS_MAX && linkOf(text).length <= LINK_BYTES_MAX;
+  };
+  if (fits(goods)) return textOf(goods);
+  const named: Good[] = [];
+  for (const good of goods) if (fits([...named, good])) named.push(good);
+  if (named.length > 0) return textOf(named);
+  // A letter outside ASCII takes six bytes or more, so even a single name can be too long.
+  const shortened = goods
+    .slice(0, 1)
+    .flatMap(({ name, quantity }) =>
+      [...name].map((_, dropped, letters) => [
+        { name: `${letters.slice(0, -dropped - 1).join('')}…`, quantity },
+      ]),
+    );
+  const longest = [...shortened, []].find(fits);
+  return longest ? textOf(longest) : '';
 }

@@ -3,6 +3,8 @@ import { COLOURS, type Colour, type ListedProduct } from '../common/price-list.j
 import { groupBy } from './ledger.js';
 
 export interface Category {
+  /** Identifies its tab when the price list changes. */
+  readonly key: string;
   /** Absent for the products without a category. */
   readonly name?: string;
   readonly colour?: Colour;
@@ -16,6 +18,7 @@ export function categoriesOf(listed: readonly ListedProduct[]): Category[] {
     const name = group[0]?.category;
     const colour = name ? (group.find((each) => each.colour)?.colour ?? unused.shift()) : undefined;
     return {
+      key: `category ${name?.toLowerCase() ?? ''}`,
       name,
       colour,
       products: group.map((each) => ({ ...each, colour: each.colour ?? colour })),

@@ -41,7 +41,14 @@ import {
   requestCardPayment,
   requestCardSale,
 } from './api.js';
-import { type Payment, type Sale, type SaleState, isCancelled, restOf } from './ledger.js';
+import {
+  type Payment,
+  type Sale,
+  type SaleState,
+  isCancelled,
+  paidAfterCancellation,
+  restOf,
+} from './ledger.js';
 import type { TillSession } from './session.js';
 import type { TillModel } from './till-model.js';
 
@@ -120,6 +127,15 @@ export class Checkout {
   collectedFor(id: string): Payment[] {
     const keys = new Set([...(this.collected.get(id) ?? []), this.model.saleOf(id).otherKey]);
     return this.model.ledger.payments.filter(({ entry }) => keys.has(entry.key));
+  }
+
+  /** What has arrived for the cancelled sales that this one replaces, unless it was scanned here. */
+  cancelledBefore(id: string): Payment[] {
+    const { ledger } = this.model;
+    const collected = this.collectedFor(id);
+    return paidAfterCancellation(ledger.sales, this.model.saleOf(id).createdMillis).filter(
+      (payment) => !collected.includes(payment),
+    );
   }
 
   /** Whether the gateway refunds what is paid for this sale after its cancellation. */

@@ -12,9 +12,10 @@ import {
   toHex,
 } from '@meshpay/client';
 import { describe, expect, it } from 'vitest';
+import { drawsFrom, rounds, seedFor } from '../../../client/test/seed.js';
 import { saleId } from '../common/sale-id.js';
 import type { WatchedDay } from './booking.js';
-import { type Sale, type SaleState, buildLedger } from './ledger.js';
+import { type Sale, type SaleState, buildLedger, paidAfterCancellation } from './ledger.js';
 import { searchPayments } from './search.js';
 import {
   depositPayouts,
@@ -22,6 +23,7 @@ import {
   linesByTill,
   reconcile,
   textCell,
+  toCells,
   toCsv,
   totals,
 } from './takings.js';
@@ -137,6 +139,22 @@ describe('a sale', () => {
       status: 'paid',
       isOpen: true,
     });
+  });
+
+  it('concerns the next one if it was paid after its cancellation, even once that is refunded', () => {
+    const payment = pay(1250n, { id });
+    const cancelled = { ...sale, closedWith: [] };
+    const later = { ...newSale(), createdMillis: NOON_MILLIS + 1000 };
+    const keysAfter = (minutes: number, ...sales: Sale[]): string[] =>
+      paidAfterCancellation(
+        buildLedger(committee, [payment, refund(payment, 1250n, 1)], sales).sales,
+        NOON_MILLIS + minutes * 60_000,
+      ).map(({ entry }) => entry.key);
+    expect(keysAfter(1, cancelled)).toEqual([payment.key]);
+    expect(keysAfter(1, cancelled, { ...later, closedWith: [] })).toEqual([payment.key]);
+    expect(keysAfter(1, cancelled, later)).toEqual([]);
+    expect(keysAfter(6, cancelled)).toEqual([]);
+    expect(keysAfter(1, { ...sale, closedWith: [payment.key] })).toEqual([]);
   });
 });
 
@@ -262,11 +280,60 @@ describe('takings', () => {
     const first = pay(500n, at('left'));
     const history = [first, refund(first, 100n, 1), pay(350n, at('right')), pay(7n, at('other'))];
     const split = linesByTill(daysOf(history).get('2026-08-14') ?? [], tills);
-    expect(split.map(({ till, lines }) => [till?.name, ...totals(lines, [usd])])).toMatchObject([
-      ['left', { received: 500n, refunded: 100n }],
-      ['right', { received: 350n }],
-      [undefined, { received: 7n }],
+    expect(split.map(({ source, lines }) => [source, ...totals(lines, [usd])])).toMatchObject([
+      [tills[0], { received: 500n, refunded: 100n }],
+      [tills[2], { received: 350n }],
+      ['others', { received: 7n }],
     ]);
+  });
+
+  const seed = seedFor('takings');
+
+  it(`add up by kind, by till, in the export and to the balance (MESHPAY_SEED=${seed})`, () => {
+    const below = drawsFrom(seed);
+    const tills = ['left', 'right'].map((id) => ({ id, name: id }));
+    const cups = '00000000-0000-8000-8063-757073000000';
+    const feeAccount = SigningKey.generate();
+    const sum = (amounts: bigint[]): bigint => amounts.reduce((a, b) => a + b, 0n);
+    const net = (lines: Parameters<typeof totals>[0]): bigint =>
+      sum(totals(lines, [usd]).map((each) => each.received - each.refunded - each.paidOut));
+
+    for (let round = 0; round < rounds(8, 200); round++) {
+      const payments: HistoryEntry[] = [pay(100n)];
+      const others: HistoryEntry[] = [];
+      for (let step = 1; step <= 25; step++) {
+        const amount = BigInt(1 + below(2000));
+        const millis = NOON_MILLIS + (below(72) - 36) * 3_600_000;
+        const sale = saleId(['left', 'right', 'unknown'][below(3)]!, amount);
+        [
+          () => payments.push(pay(amount, { id: sale, millis })),
+          () => payments.push(pay(amount, { millis })),
+          () => others.push(refund(payments[below(payments.length)]!, amount, step, millis)),
+          () => others.push(transfer(stall, customer, amount, { id: cups, millis })),
+          () => others.push(transfer(stall, feeAccount, amount, { id: cups, millis })),
+          () => others.push(transfer(stall, feeAccount, amount, { millis })),
+          () => others.push(transfer(gateway, stall, amount, below(2) ? { id: cups } : {})),
+        ][below(7)]!();
+      }
+      const history = [...payments, ...others];
+      const balance = sum(history.map(({ kind, amount }) => (kind === 'sent' ? -amount : amount)));
+      const ledger = buildLedger(committee, history, []);
+      const payouts = depositPayouts(ledger.others, formatAddress(feeAccount.publicKey));
+      const days = linesByDay(ledger.payments, payouts);
+
+      for (const [day, lines] of days) {
+        const total = net(lines);
+        const exported = toCells(lines, () => '').rows.map((row) => row[2]!.replace('.', ''));
+        const rest = reconcile(days, ledger.others, day, usd);
+        expect({
+          listed: sum(lines.map(({ amount }) => amount)),
+          byTill: sum(linesByTill(lines, tills).map((each) => net(each.lines))),
+          exported: sum(exported.map(BigInt)),
+          derived: balance - rest.otherDays - rest.topUps + rest.deposits + rest.spent,
+        }).toEqual({ listed: total, byTill: total, exported: total, derived: total });
+        expect(rest.balance).toBe(balance);
+      }
+    }
   });
 
   it('are exported oldest first, with negative refunds', () => {
@@ -274,7 +341,8 @@ describe('takings', () => {
     const payment = pay(1250n, { id: sale.id });
     const back = refund(payment, 250n, 1, NOON_MILLIS + 60_000);
     const common = `USD,"'=2 teas, ""large""",${payment.counterparty}`;
-    expect(toCsv(daysOf([payment, back], [sale]).get('2026-08-14') ?? []).split('\r\n')).toEqual([
+    const lines = daysOf([payment, back], [sale]).get('2026-08-14') ?? [];
+    expect(toCsv(lines, ({ request }) => request.reference).split('\r\n')).toEqual([
       '\ufefftime,type,amount,token,description,customer,order_id,order_digest,refund_of',
       `2026-08-14 12:00:00,payment,12.50,${common},${sale.id},${payment.key},`,
       `2026-08-14 12:01:00,refund,-2.50,${common},${back.id},${back.key},${payment.key}`,

@@ -72,6 +72,9 @@ export interface Ledger {
   readonly others: readonly (HistoryEntry & Booking)[];
 }
 
+/** A sale that starts later than this after a cancelled one is for another customer. */
+const CORRECTION_MAX_MILLIS = 5 * 60_000;
+
 const millisOf = (micros: bigint): number => Number(micros / 1000n);
 
 export function buildLedger(
@@ -177,6 +180,23 @@ function isBeingRefunded(payment: Received, ofSale: readonly Received[]): boolea
 /** Whether the gateway has accepted the sale's cancellation, or may have. */
 export function isCancelled(sale: Sale | undefined): boolean {
   return sale?.cancellation === 'accepted' || sale?.cancellation === 'unanswered';
+}
+
+/**
+ * Returns the payments for the sales that were closed unpaid just before an instant, with no other
+ * sale in between. Their customer is probably still at the counter, and believes to have paid.
+ */
+export function paidAfterCancellation(sales: Ledger['sales'], millis: number): Payment[] {
+  const recent = sales.filter(
+    ({ sale: { createdMillis } }) =>
+      millis - CORRECTION_MAX_MILLIS <= createdMillis && createdMillis < millis,
+  );
+  const payments: Payment[] = [];
+  for (const state of recent.reverse()) {
+    if (state.sale.closedWith?.length !== 0) break;
+    payments.unshift(...state.payments);
+  }
+  return payments;
 }
 
 /** Returns what is still to pay if a sale's only payment has used up a balance. */

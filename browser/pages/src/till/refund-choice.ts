@@ -17,6 +17,15 @@ export const unitPrice = (line: SoldLine): bigint =>
 export const hasDeposit = (lines: readonly SoldLine[] = []): boolean =>
   lines.some(({ depositUnits }) => depositUnits !== '0');
 
+export const priceOf = (lines: readonly SoldLine[]): bigint =>
+  lines.reduce((sum, line) => sum + unitPrice(line) * BigInt(line.quantity), 0n);
+
+/** It goes by amount, so that it includes the tip and what was typed on the keypad. */
+export const chooseAll = (sold: readonly SoldLine[], refundable: bigint): RefundChoice => ({
+  amount: refundable,
+  counts: sold.map(({ quantity }) => quantity),
+});
+
 export function chooseItems(
   sold: readonly SoldLine[],
   counts: readonly number[],
@@ -25,10 +34,10 @@ export function chooseItems(
   const lines = sold
     .map((line, i) => ({ ...line, quantity: counts[i] ?? 0 }))
     .filter(({ quantity }) => quantity > 0);
-  const amount = lines.reduce((sum, line) => sum + unitPrice(line) * BigInt(line.quantity), 0n);
+  const amount = priceOf(lines);
   if (amount === 0n) return { amount: undefined, counts };
   // Returned cups or cash have paid for a part, so only a full refund takes everything back.
   const isWholeSale =
     amount > refundable && sold.every(({ quantity }, i) => quantity === counts[i]);
-  return isWholeSale ? { amount: refundable, counts } : { amount, counts, lines };
+  return isWholeSale ? chooseAll(sold, refundable) : { amount, counts, lines };
 }

@@ -12,7 +12,9 @@ export const useRefundText = defineText(
     unconfirmed: 'Refund not confirmed',
     unconfirmedHelp:
       'This refund may already have been paid, so do not also refund it in cash. Enter the PIN and try again. It is never paid twice.',
-    chooseItems: 'To refund only some items, tap + for each.',
+    chooseItems: 'Tap + for each item that comes back.',
+    chooseAll: 'Whole sale',
+    chooseRefund: 'Choose what to refund',
     sold: (count: number, price: string) => `${count} × ${price}`,
     soldWithDeposit: (count: number, price: string) => `${count} × ${price} with deposit`,
     wholeSale: 'This refunds all that is left of the sale.',
@@ -39,7 +41,9 @@ export const useRefundText = defineText(
     unconfirmed: 'Erstattung nicht bestätigt',
     unconfirmedHelp:
       'Diese Erstattung wurde womöglich schon gezahlt, erstatten Sie also nicht zusätzlich in bar. Geben Sie die PIN ein und versuchen Sie es erneut. Sie wird nie doppelt gezahlt.',
-    chooseItems: 'Um nur einzelne Artikel zu erstatten, tippen Sie jeweils +.',
+    chooseItems: 'Tippen Sie + für jeden Artikel, der zurückkommt.',
+    chooseAll: 'Alles',
+    chooseRefund: 'Artikel wählen',
     sold: (count, price) => `${count} × ${price}`,
     soldWithDeposit: (count, price) => `${count} × ${price} mit Pfand`,
     wholeSale: 'Das erstattet alles, was vom Verkauf übrig ist.',

@@ -16,6 +16,9 @@ export const useSaleText = defineText(
     emptyBasket: 'Empty the basket',
     oneMore: (name: string) => `One more ${name}`,
     oneLess: (name: string) => `One less ${name}`,
+    items: 'Items',
+    itemCount: (count: number) => (count === 1 ? '1 item' : `${count} items`),
+    moreItems: (count: number) => (count === 1 ? '1 more item' : `${count} more items`),
     otherAmount: 'Other',
     deposit: 'Deposit',
     depositBack: 'Deposit back',
@@ -57,6 +60,7 @@ export const useSaleText = defineText(
     cancelledUnanswered:
       'This cancelled sale was paid. The till is asking the organiser’s server whether it refunds the payment. Do not hand over the goods or pay cash.',
     collected: (amount: string) => `The customer has also paid ${amount} for an earlier sale.`,
+    paidCancelled: (amount: string) => `${amount} was paid for a cancelled sale.`,
     collectedRefunded: 'It has been refunded.',
     collectedBeingRefunded: 'It is being refunded automatically.',
     collectedUnanswered: 'You cancelled that sale, but its automatic refund is not confirmed yet.',
@@ -77,6 +81,12 @@ export const useSaleText = defineText(
     rejected:
       'The payment was refused. The customer’s wallet must go online. If the payment arrives later, the sale reopens.',
 
+    balanceTool: 'Balance',
+    cardBalance: 'Card balance',
+    scanCard: 'Scan the card. It is not charged.',
+    onCard: (digits: string) => `On the card …${digits}`,
+    notACard: 'This is not a card. A phone shows its balance in the wallet.',
+    balanceUnknown: 'The till cannot look up this card right now. Show it again in a moment.',
     leftOnCard: (amount: string) => `Left on the card: ${amount}`,
     sameCard: (digits: string) => `Same card as before (…${digits}). Should it pay this sale too?`,
     chargeCard: 'Charge this card',
@@ -149,6 +159,9 @@ export const useSaleText = defineText(
     emptyBasket: 'Warenkorb leeren',
     oneMore: (name) => `Einmal mehr: ${name}`,
     oneLess: (name) => `Einmal weniger: ${name}`,
+    items: 'Artikel',
+    itemCount: (count) => `${count} Artikel`,
+    moreItems: (count) => (count === 1 ? '1 weiterer Artikel' : `${count} weitere Artikel`),
     otherAmount: 'Sonstiges',
     deposit: 'Pfand',
     depositBack: 'Pfand zurück',
@@ -190,6 +203,7 @@ export const useSaleText = defineText(
     cancelledUnanswered:
       'Dieser abgebrochene Verkauf wurde bezahlt. Die Kasse fragt den Server des Veranstalters, ob er die Zahlung erstattet. Geben Sie weder Ware noch Bargeld aus.',
     collected: (amount) => `Der Gast hat außerdem ${amount} für einen früheren Verkauf gezahlt.`,
+    paidCancelled: (amount) => `${amount} kamen für einen abgebrochenen Verkauf an.`,
     collectedRefunded: 'Der Betrag wurde erstattet.',
     collectedBeingRefunded: 'Der Betrag wird automatisch erstattet.',
     collectedUnanswered:
@@ -211,6 +225,13 @@ export const useSaleText = defineText(
     rejected:
       'Die Zahlung wurde abgelehnt. Das Wallet des Gasts muss online gehen. Kommt die Zahlung später an, öffnet sich der Verkauf wieder.',
 
+    balanceTool: 'Guthaben',
+    cardBalance: 'Guthaben der Karte',
+    scanCard: 'Scannen Sie die Karte. Sie wird nicht belastet.',
+    onCard: (digits) => `Auf der Karte …${digits}`,
+    notACard: 'Das ist keine Karte. Ein Handy zeigt sein Guthaben im Wallet.',
+    balanceUnknown:
+      'Die Kasse kann diese Karte gerade nicht abfragen. Zeigen Sie sie gleich erneut.',
     leftOnCard: (amount) => `Rest auf der Karte: ${amount}`,
     sameCard: (digits) => `Dieselbe Karte wie zuvor (…${digits}). Soll sie auch das bezahlen?`,
     chargeCard: 'Diese Karte belasten',

@@ -5,7 +5,7 @@ import { isDepositReturn } from '../common/price-list.js';
 import { isFromTill } from '../common/sale-id.js';
 import type { Cells } from '../common/workbook.js';
 import { type Booking, type DayOf, dayOf, localTime } from './booking.js';
-import { type Ledger, type Payment, groupBy } from './ledger.js';
+import { type Ledger, type Payment, type Sale, groupBy } from './ledger.js';
 
 /** A payment, a refund or a payout of deposits. Each counts on the day on which it was made. */
 export interface Line extends Booking {
@@ -77,23 +77,21 @@ export function linesByDay(
   return groupBy(lines, ({ millis }) => days(millis));
 }
 
-/**
- * Groups payments and their refunds by the till that made the sale. Those of no till, such as
- * payments to the sticker, come last, without a name.
- */
+/** `others` are payments to the sticker, for example. The id of a payout does not name its till. */
+type Source = TillRequest.Terminal | 'others' | 'deposits';
+
+/** Groups all lines by the till that made their sale. */
 export function linesByTill(
   lines: readonly Line[],
   tills: readonly TillRequest.Terminal[],
-): { till?: TillRequest.Terminal; lines: Line[] }[] {
-  const groups = groupBy(
-    lines.filter(({ payment }) => payment),
-    ({ payment }) => {
-      const matches = tills.filter(({ id }) => payment && isFromTill(payment.entry.id, id));
-      return matches.length === 1 ? matches[0] : undefined;
-    },
-  );
-  return [...tills, undefined]
-    .map((till) => ({ till, lines: groups.get(till) ?? [] }))
+): { source: Source; lines: Line[] }[] {
+  const groups = groupBy(lines, ({ payment }): Source => {
+    if (!payment) return 'deposits';
+    const [till, second] = tills.filter(({ id }) => isFromTill(payment.entry.id, id));
+    return till && !second ? till : 'others';
+  });
+  return [...tills, 'others' as const, 'deposits' as const]
+    .map((source) => ({ source, lines: groups.get(source) ?? [] }))
     .filter((each) => each.lines.length > 0);
 }
 
@@ -150,7 +148,7 @@ export function reconcile(
 }
 
 /** Returns the table of an export, oldest line first. */
-export function toCells(lines: readonly Line[]): Cells {
+export function toCells(lines: readonly Line[], describe: (sale: Sale) => string): Cells {
   const titles = TITLES.split(',');
   const rows = [...lines]
     .reverse()
@@ -159,7 +157,7 @@ export function toCells(lines: readonly Line[]): Cells {
       kind,
       formatAmount(amount, entry.token),
       entry.token.symbol,
-      payment?.sale?.request.reference ?? '',
+      payment?.sale ? describe(payment.sale) : '',
       entry.counterparty,
       entry.id,
       entry.key,
@@ -169,8 +167,8 @@ export function toCells(lines: readonly Line[]): Cells {
 }
 
 /** Returns RFC 4180 text. The byte-order mark makes Excel read it as UTF-8. */
-export function toCsv(lines: readonly Line[]): string {
-  const { types, rows } = toCells(lines);
+export function toCsv(lines: readonly Line[], describe: (sale: Sale) => string): string {
+  const { types, rows } = toCells(lines, describe);
   const texts = rows.map((row) =>
     row.map((cell, i) => (types[i] === 'text' ? textCell(cell) : cell)).join(','),
   );
