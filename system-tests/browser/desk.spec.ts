@@ -169,6 +169,43 @@ test('a lost response, a node crash and a reload credit once @https', async ({ p
   expect(await creditsOf(site, address)).toHaveLength(1);
 });
 
+test('an unknown outcome is set aside for the next visitor, and credits once @https', async ({
+  page,
+  site,
+}) => {
+  const [first, next] = [newAccount().address, newAccount().address];
+  await logIn(page, site);
+  await page.evaluate((address) => {
+    const send = fetch;
+    window.fetch = async (url, init) => {
+      const response = await send(url, init);
+      const isLost = url === '/api/desk/top-up' && (init?.body as string).includes(address);
+      return isLost ? Response.error() : response;
+    };
+  }, first);
+  for (const [address, title, exit] of [
+    [first, 'Outcome unknown', /^Set aside/],
+    [next, 'Topped up', 'Done'],
+    [first, 'Nothing was entered', 'Done'],
+  ] as const) {
+    await prepareTopUp(page, address, '20');
+    await button(page, 'Confirm top-up').click();
+    await expectStep(page, title);
+    await button(page, exit).click();
+    await expectScreen(page, 'Cash desk');
+  }
+
+  await page.reload();
+  const setAside = page.getByRole('region', { name: 'Outcome unknown' });
+  await setAside.getByRole('button').click();
+  await expectScreen(page, 'Topped up');
+  await expect(page.getByText('This is an earlier entry')).toBeVisible();
+  await button(page, 'Done').click();
+  await expect(page.getByText('60.00 USD')).toBeVisible();
+  await expect(setAside).toBeHidden();
+  expect(await creditsOf(site, first)).toHaveLength(1);
+});
+
 test('the node enforces the limit and a revocation @https', async ({ page, site, context }) => {
   const { address } = newAccount();
   // The command line manages cashiers too, while the node runs.

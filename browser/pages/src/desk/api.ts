@@ -47,9 +47,10 @@ export interface CardChange {
   readonly address?: string;
 }
 
+export type VisitorOperation = Transaction | CardChange;
+
 export type Operation =
-  | Transaction
-  | CardChange
+  | VisitorOperation
   | {
       readonly kind: 'CLOSE_SHIFT';
       readonly key: string;
@@ -138,6 +139,10 @@ export const reversalOf = (refund: Transaction): Transaction => ({
   onTerminal: true,
   topUp: refund.key,
 });
+
+/** The serial in the code of a card that replaces one of its kind. A crew card's code pads it. */
+export const successorSerial = (digits: string, oldSerial: string): string =>
+  digits.slice(0, 12).slice(-oldSerial.length);
 
 export const reversedKey = (operation: Operation): string | undefined =>
   operation.kind === 'TOP_UP' ? operation.topUp : undefined;

@@ -3,11 +3,11 @@ import { formatAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button, Card, Notice, Party, Screen, TextField, useSite } from '../common/index.js';
-import { type CardChange, newKey } from './api.js';
+import { type CardChange, newKey, successorSerial } from './api.js';
 import { digitsOf, PIN } from './card-holder.js';
 import { useCardText } from './card-text.js';
 import { cardOf, CodeScanner, walletOf } from './code-scanner.js';
-import { CardName, formatSerial, successorSerial } from './confirm.js';
+import { CardName, formatSerial } from './confirm.js';
 import { useText } from './text.js';
 
 type Details = Pick<CardChange, 'newPin' | 'newCard' | 'address'>;

@@ -10,10 +10,6 @@ import { useTextFor } from './text.js';
 /** Groups a serial as it is printed on the card. */
 export const formatSerial = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& ');
 
-/** The serial in the code of a card that replaces one of its kind. A crew card's code pads it. */
-export const successorSerial = (digits: string, oldSerial: string): string =>
-  digits.slice(0, 12).slice(-oldSerial.length);
-
 export function CardName({ serial }: { serial: string }): VNode {
   return (
     <span>

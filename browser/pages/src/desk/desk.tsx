@@ -16,7 +16,14 @@ import {
   useLink,
   useSite,
 } from '../common/index.js';
-import { type Entry, type Holder, type Operation, reversalOf, type Transaction } from './api.js';
+import {
+  type Entry,
+  type Holder,
+  type Operation,
+  reversalOf,
+  type Transaction,
+  type VisitorOperation,
+} from './api.js';
 import { FindCardScreen } from './card-holder.js';
 import { useCardText } from './card-text.js';
 import { CardScreen } from './card.js';
@@ -26,6 +33,7 @@ import { CorrectionScreen } from './correction.js';
 import { OperationScreen } from './operation.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
+import { NotStartedScreen, SetAsideList } from './set-aside.js';
 import { EntryRow, NotArrived, ShiftScreen } from './shift.js';
 import { isTabOperation, setTabOperation } from './tab-operation.js';
 import { useText } from './text.js';
@@ -38,6 +46,7 @@ type View = Readonly<
   | { name: 'visitor'; code: VisitorCode }
   | { name: 'correction'; address: string; topUp?: string }
   | { name: 'reversal'; refund: Transaction; draft: Transaction }
+  | { name: 'notStarted'; earlier: readonly VisitorOperation[] }
   | { name: 'operation'; operation: Operation; isNew: boolean; isEarlier: boolean }
 >;
 
@@ -63,7 +72,7 @@ function viewOfCode(text: string, committee: Committee, topUp?: string): View | 
   return code && { name: 'visitor', code };
 }
 
-/** The screens of a logged-in cashier. An unfinished operation comes before anything else. */
+/** The screens of a logged-in cashier. An unfinished operation comes first, until it is set aside. */
 export function Desk({ session }: { session: Session }): VNode {
   const t = useText();
   const { scanToCorrect } = useCardText();
@@ -100,10 +109,17 @@ export function Desk({ session }: { session: Session }): VNode {
   }, [link, view]);
 
   const start: Start = async (operation, isNew) => {
-    await session.outbox.add(operation);
+    const earlier = await session.outbox.add(operation);
+    if (earlier.length > 0) return setView({ name: 'notStarted', earlier });
     setTabOperation(operation.key);
     setView({ name: 'operation', operation, isNew, isEarlier: false });
   };
+
+  function resume(operation: Operation): void {
+    // Its visitor may have left, so it must not look like an instruction for the present one.
+    setTabOperation(undefined);
+    session.outbox.resume(operation).then(goHome, () => setView({ name: 'storageFailed' }));
+  }
 
   const reverse = (refund: Transaction): void =>
     setView({ name: 'reversal', refund, draft: reversalOf(refund) });
@@ -134,6 +150,16 @@ export function Desk({ session }: { session: Session }): VNode {
           onOpen={setView}
           onCode={(text) => setView(viewOfCode(text, committee) ?? { name: 'scan' })}
           onCorrect={correct}
+          onResume={resume}
+        />
+      );
+    case 'notStarted':
+      return (
+        <NotStartedScreen
+          operations={view.earlier}
+          token={session.token}
+          onResume={resume}
+          onBack={goHome}
         />
       );
     case 'scan':
@@ -220,16 +246,22 @@ function Home({
   onOpen,
   onCode,
   onCorrect,
+  onResume,
 }: {
   session: Session;
   onOpen: (view: View) => void;
   onCode: (text: string) => void;
   onCorrect: (entry: Entry) => void;
+  onResume: (operation: Operation) => void;
 }): VNode {
   const t = useText();
   const { find } = useCardText();
   useCodeInputs(onCode);
-  const query = useQuery(() => session.api.shift());
+  const [setAside, showSetAside] = useState<readonly VisitorOperation[]>([]);
+  const query = useQuery(async () => {
+    showSetAside(await session.outbox.setAsideOperations());
+    return session.api.shift();
+  });
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.desk} query={query} onLogOut={session.logOut} />;
   const shift = query.reply.value;
@@ -249,6 +281,7 @@ function Home({
   );
   return (
     <Screen title={t.desk} actions={actions}>
+      <SetAsideList operations={setAside} token={session.token} onResume={onResume} />
       <NotArrived shift={shift} token={session.token} />
       <Card>
         <div class="stack">

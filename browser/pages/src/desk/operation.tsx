@@ -19,10 +19,11 @@ import {
   isTerminalRefund,
   type Operation,
   reversedKey,
+  successorSerial,
   type Transaction,
 } from './api.js';
 import { useChangedTitle } from './card-text.js';
-import { AccountName, CardName, successorSerial } from './confirm.js';
+import { AccountName, CardName } from './confirm.js';
 import type { Result } from './outbox.js';
 import type { Session } from './session.js';
 import { ShiftTotals } from './shift.js';
@@ -129,10 +130,16 @@ export function OperationScreen(props: {
       <Screen
         title={t.unknown}
         actions={
-          result.isRevoked && (
+          result.isRevoked ? (
             <Button kind="quiet" onClick={session.logOut}>
               {t.logOut}
             </Button>
+          ) : (
+            operation.kind !== 'CLOSE_SHIFT' && (
+              <Button kind="quiet" onClick={() => session.outbox.setAside(operation).then(onDone)}>
+                {t.setAside}
+              </Button>
+            )
           )
         }
       >

@@ -76,6 +76,43 @@ test('a revoked login settles only the first attempt', async () => {
   expect(await outbox.send(topUp, true)).toEqual({ kind: 'refused', code: 'UNAUTHORIZED' });
 });
 
+test('a set-aside operation holds up only its own account and the end of the shift', async () => {
+  const outbox = await outboxAnswered(503, '');
+  await outbox.setAside(topUp);
+  expect(await outbox.unfinished()).toBeUndefined();
+
+  const key = newKey();
+  expect(await outbox.add({ ...topUp, key })).toEqual([topUp]);
+  expect(await outbox.add({ kind: 'CARD_MOVE', key, serial: '1', address: 'mp1' })).toEqual([
+    topUp,
+  ]);
+  expect(await outbox.add({ kind: 'CLOSE_SHIFT', key })).toEqual([topUp]);
+  expect(await outbox.unfinished()).toBeUndefined();
+
+  const other = { ...topUp, key, address: 'mp2' };
+  expect(await outbox.add(other)).toEqual([]);
+  expect(await outbox.unfinished()).toEqual(other);
+  await outbox.remove(other);
+  await outbox.resume(topUp);
+  expect([await outbox.unfinished(), await outbox.setAsideOperations()]).toEqual([topUp, []]);
+});
+
+test('a set-aside replacement holds up both cards, but not their blocking', async () => {
+  const outbox = await outboxAnswered(503, '');
+  const [serial, successor] = ['000000000001', '000000000002'];
+  const change = {
+    kind: 'CARD_REPLACE',
+    key: newKey(),
+    serial,
+    newCard: `${successor}99`,
+  } as const;
+  await outbox.add(change);
+  await outbox.setAside(change);
+  for (const each of [serial, successor])
+    expect(await outbox.add({ ...topUp, key: newKey(), serial: each })).toEqual([change]);
+  expect(await outbox.add({ kind: 'CARD_BLOCK', key: newKey(), serial })).toEqual([]);
+});
+
 test('another cashier on the same phone does not inherit an operation', async () => {
   const storage = memoryStorage();
   await outboxAnswered(503, '', storage);

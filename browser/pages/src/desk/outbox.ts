@@ -1,4 +1,11 @@
-import type { Completed, DeskApi, Operation, Refusal } from './api.js';
+import {
+  type Completed,
+  type DeskApi,
+  type Operation,
+  type Refusal,
+  type VisitorOperation,
+  successorSerial,
+} from './api.js';
 
 /** Durable storage that all tabs share. */
 export interface Storage {
@@ -34,10 +41,13 @@ export type Result = Readonly<
  *
  * - Only a stored operation is sent, and one that is stored as refused is never sent again.
  * - Success is not stored: a repeat gets the same answer from the desk.
+ * - An operation that is set aside stays stored, and lets the cashier serve other visitors. No other
+ *   operation is added for its account, which could repeat it under a new key, and the shift stays open.
  * - A rejected login counts as a refusal only on the first attempt. Later, money may have moved.
  */
 export class Outbox {
   private readonly prefix: string;
+  private readonly asidePrefix: string;
 
   /** `scope` names the committee and the cashier: nobody else may repeat these operations. */
   constructor(
@@ -46,11 +56,32 @@ export class Outbox {
     scope: string,
   ) {
     this.prefix = `desk/outbox/${scope}/`;
+    this.asidePrefix = `desk/set-aside/${scope}/`;
   }
 
+  /** Returns an operation that the cashier must finish or set aside before any other. */
   async unfinished(): Promise<Operation | undefined> {
-    const [first] = await this.storage.entries(this.prefix);
-    return (first?.[1] as Stored | undefined)?.operation;
+    return (await this.operations(false))[0];
+  }
+
+  async setAsideOperations(): Promise<VisitorOperation[]> {
+    return (await this.operations(true)).filter((each) => each.kind !== 'CLOSE_SHIFT');
+  }
+
+  private async operations(isSetAside: boolean): Promise<Operation[]> {
+    const marks = new Map(await this.storage.entries(this.asidePrefix));
+    return (await this.storage.entries(this.prefix))
+      .map(([, stored]) => (stored as Stored).operation)
+      .filter(({ key }) => marks.has(this.asidePrefix + key) === isSetAside);
+  }
+
+  /** The mark has a record of its own, so that it cannot overwrite a refusal that another tab stores. */
+  setAside(operation: VisitorOperation): Promise<void> {
+    return this.storage.put(this.asidePrefix + operation.key, true);
+  }
+
+  resume(operation: Operation): Promise<void> {
+    return this.storage.delete(this.asidePrefix + operation.key);
   }
 
   /** False once any tab has finished with the operation. */
@@ -58,8 +89,11 @@ export class Outbox {
     return (await this.storage.get(this.prefix + operation.key)) !== undefined;
   }
 
-  add(operation: Operation): Promise<void> {
-    return this.store({ operation });
+  /** Stores an operation, unless set-aside ones must be finished first. Returns those. */
+  async add(operation: Operation): Promise<VisitorOperation[]> {
+    const earlier = (await this.setAsideOperations()).filter((each) => mustWait(operation, each));
+    if (earlier.length === 0) await this.store({ operation });
+    return earlier;
   }
 
   /** Sends a stored operation. `isFirstAttempt` means that it cannot have been sent before. */
@@ -82,7 +116,25 @@ export class Outbox {
     return this.storage.put(this.prefix + stored.operation.key, stored);
   }
 
-  remove(operation: Operation): Promise<void> {
-    return this.storage.delete(this.prefix + operation.key);
+  async remove(operation: Operation): Promise<void> {
+    await this.storage.delete(this.prefix + operation.key);
+    await this.resume(operation);
   }
+}
+
+function mustWait(operation: Operation, earlier: VisitorOperation): boolean {
+  if (operation.kind === 'CLOSE_SHIFT') return true;
+  // Blocking moves no money, and a lost card cannot wait.
+  if (operation.kind === 'CARD_BLOCK') return false;
+  const accounts = accountsOf(earlier);
+  return accountsOf(operation).some((each) => accounts.includes(each));
+}
+
+/** The serials and addresses that an operation concerns. */
+function accountsOf(operation: VisitorOperation): string[] {
+  const successor =
+    'newCard' in operation && operation.newCard
+      ? successorSerial(operation.newCard, operation.serial)
+      : undefined;
+  return [operation.serial, operation.address, successor].filter((each) => each !== undefined);
 }

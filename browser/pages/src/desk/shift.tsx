@@ -64,7 +64,7 @@ function Cash({ transaction, token }: { transaction: Transaction; token: Token }
   return <Money amount={kind === 'TOP_UP' ? units : -units} token={token} signed />;
 }
 
-const TITLES = { TOP_UP: 'topUp', CASH_OUT: 'cashOut', CORRECTION: 'correction' } as const;
+export const TITLES = { TOP_UP: 'topUp', CASH_OUT: 'cashOut', CORRECTION: 'correction' } as const;
 
 /** With `onCorrect`, the row of a top-up opens its correction, and that of a refund its reversal. */
 export function EntryRow(props: {

@@ -79,8 +79,7 @@ export const useText = defineText(
     notArrivedList:
       'These top-ups are booked, but have not reached their wallets or cards. Do not enter them again. If this lasts, tell the operator.',
     nextVisitor: 'Next visitor',
-    earlierEntry:
-      'This is an earlier entry that was not closed. Close it before you serve the next visitor.',
+    earlierEntry: 'This is an earlier entry that was not closed. It may be another visitor’s.',
     earlierCashOut: 'Earlier cash-out not closed',
     otherCode: 'This is not the code that you have just scanned. That one opens next.',
     earlierCashOutHint:
@@ -98,6 +97,12 @@ export const useText = defineText(
     done: 'Done',
     unknown: 'Outcome unknown',
     retrying: 'This page keeps trying, also after a reload.',
+    setAside: 'Set aside and serve others',
+    setAsideList:
+      'The outcome of these entries is unknown. Tap each to finish it. Do not enter it again.',
+    notStarted: 'Nothing was entered',
+    notStartedHint:
+      'First finish the earlier entry below. Then repeat this one, unless it is the same.',
     revokedMeanwhile: 'Your login is no longer valid. Show this screen to the operator.',
     reference: 'Reference',
     returnCash: 'Give the cash back.',
@@ -220,7 +225,7 @@ export const useText = defineText(
       'Diese Aufladungen sind gebucht, aber noch nicht angekommen. Geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
     nextVisitor: 'Nächster Gast',
     earlierEntry:
-      'Das ist eine frühere Buchung, die noch offen ist. Schließen Sie sie, bevor Sie den nächsten Gast bedienen.',
+      'Das ist eine frühere Buchung, die noch offen ist. Sie kann zu einem anderen Gast gehören.',
     earlierCashOut: 'Frühere Auszahlung noch offen',
     otherCode: 'Das ist nicht der Code, den Sie gerade gescannt haben. Er öffnet sich danach.',
     earlierCashOutHint:
@@ -238,6 +243,12 @@ export const useText = defineText(
     done: 'Fertig',
     unknown: 'Ergebnis unbekannt',
     retrying: 'Diese Seite versucht es weiter, auch nach dem Neuladen.',
+    setAside: 'Zurückstellen und andere bedienen',
+    setAsideList:
+      'Das Ergebnis dieser Buchungen ist unbekannt. Tippen Sie jede an, um sie abzuschließen. Geben Sie sie nicht erneut ein.',
+    notStarted: 'Nichts wurde gebucht',
+    notStartedHint:
+      'Schließen Sie zuerst die frühere Buchung unten ab. Wiederholen Sie dann diese, falls es nicht dieselbe ist.',
     revokedMeanwhile:
       'Ihre Anmeldung gilt nicht mehr. Zeigen Sie diesen Bildschirm dem Veranstalter.',
     reference: 'Referenz',

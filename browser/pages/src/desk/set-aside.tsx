@@ -1,0 +1,54 @@
+import type { Token } from '@meshpay/client';
+import type { VNode } from 'preact';
+import { Button, List, Money, Notice, Row, Screen } from '../common/index.js';
+import { type VisitorOperation, isCardChange } from './api.js';
+import { AccountName, CardName } from './confirm.js';
+import { TITLES } from './shift.js';
+import { useText } from './text.js';
+
+interface SetAsideProps {
+  operations: readonly VisitorOperation[];
+  token: Token;
+  onResume: (operation: VisitorOperation) => void;
+}
+
+/** The operations whose outcome the cashier has yet to find out. */
+export function SetAsideList({ operations, token, onResume }: SetAsideProps): VNode | null {
+  const t = useText();
+  if (operations.length === 0) return null;
+  return (
+    <section class="stack" aria-label={t.unknown}>
+      <Notice kind="warning">{t.setAsideList}</Notice>
+      <List>
+        {operations.map((each) => (
+          <Row
+            key={each.key}
+            onClick={() => onResume(each)}
+            {...(isCardChange(each)
+              ? { title: <CardName serial={each.serial} /> }
+              : {
+                  title: t[TITLES[each.kind]],
+                  detail: <AccountName account={each} />,
+                  end: <Money amount={each.units} token={token} />,
+                })}
+          />
+        ))}
+      </List>
+    </section>
+  );
+}
+
+/** Says that an operation was not started, because of these earlier ones. */
+export function NotStartedScreen(props: SetAsideProps & { onBack: () => void }): VNode {
+  const t = useText();
+  return (
+    <Screen
+      title={t.notStarted}
+      onBack={props.onBack}
+      actions={<Button onClick={props.onBack}>{t.done}</Button>}
+    >
+      <p>{t.notStartedHint}</p>
+      <SetAsideList {...props} />
+    </Screen>
+  );
+}
