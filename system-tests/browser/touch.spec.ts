@@ -294,6 +294,7 @@ test('two quick taps get what was under the finger, in each state of the till @h
     await expect(button(page, /^Pay out 4\.00/)).toBeVisible();
     await button(page, 'Back').click();
     await page.setViewportSize({ width: 1024, height: 768 });
+    await page.getByRole('tab', { name: 'All' }).click();
     await doubleTap(water);
     for (let i = 0; i < 2; i++) await doubleTap(button(page, 'One less Deposit back'));
     await expect(basket).toHaveText('2× Water · Deposit 4.00');
