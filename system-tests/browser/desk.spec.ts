@@ -183,12 +183,12 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
       return isLost ? Response.error() : response;
     };
   }, first);
-  for (const [address, title, exit] of [
-    [first, 'Outcome unknown', /^Set aside/],
-    [next, 'Topped up', 'Done'],
-    [first, 'Nothing was entered', 'Done'],
+  for (const [address, amount, title, exit] of [
+    [first, '20', 'Outcome unknown', /^Set aside/],
+    [next, '20', 'Topped up', 'Done'],
+    [first, '5', 'Nothing was entered', 'Done'],
   ] as const) {
-    await prepareTopUp(page, address, '20');
+    await prepareTopUp(page, address, amount);
     await button(page, 'Confirm top-up').click();
     await expectStep(page, title);
     await button(page, exit).click();
