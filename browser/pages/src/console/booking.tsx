@@ -182,8 +182,9 @@ export function BookEntry(props: {
   const recorded = props.deposits.filter(({ source }) => kind === `${source}-deposit`);
   const isLinked = recorded.some((each) => each.units === units + (chargeUnits ?? 0n));
   const isOrderTotal = kind === 'recorded' && entry.order !== undefined && units < 0n;
-  const ignoresPayout =
-    entry.needsOwnBooking && kind !== undefined && !isTransfer && !isSplit && !isOrderTotal;
+  const isNamedTopUp = isTopUp && ['UNKNOWN_CREDIT', 'INTERRUPTED'].includes(entry.reason ?? '');
+  const isFitting = isTransfer || isSplit || isOrderTotal || isNamedTopUp;
+  const ignoresPayout = entry.needsOwnBooking && kind !== undefined && !isFitting;
   const isRisky =
     ignoresPayout ||
     (isDeposit
@@ -205,7 +206,7 @@ export function BookEntry(props: {
   };
   const confirmation = (
     <Checkbox
-      label={t.confirmRisk}
+      label={ignoresPayout ? t.confirmIgnored : t.confirmRisk}
       checked={confirmed}
       onChange={(isOn) => setConfirmedKind(isOn ? kind : undefined)}
     />

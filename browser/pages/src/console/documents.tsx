@@ -150,6 +150,18 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
 const unclaimed = ({ sections }: FinalReport, row: string): bigint =>
   sections.find(({ id }) => id === 'unclaimed')?.rows.find(({ id }) => id === row)?.units ?? 0n;
 
+/** It is green only if every check has fresh evidence. */
+function Verdict({ report, isStale }: { report: FinalReport; isStale: boolean }): VNode {
+  const t = useText();
+  if (report.problems.length > 0) return <Notice kind="error">{t.doesNotAddUp}</Notice>;
+  const isChecked = report.checks.every(({ result }) => result === 'agrees');
+  return (
+    <Notice kind={isChecked && !isStale ? 'success' : 'info'}>
+      {t.addsUp} {!isChecked && t.someUnchecked}
+    </Notice>
+  );
+}
+
 export function FinalReportScreen(): VNode {
   const t = useText();
   const { countSafe, writeOffs } = useCheckText();
@@ -212,17 +224,15 @@ export function FinalReportScreen(): VNode {
                 {t.saveCsv}
               </Button>
               <PrintButton />
-              <OpensForm label={countSafe} screen={<CountSafe />} />
-              <Opens label={writeOffs} screen={<WriteOffsScreen />} />
             </div>
             <Document title={t.finalReport} issuer={report.event} atMillis={report.atMillis}>
               {!stalls.value?.salesEnded && <Notice>{t.provisional}</Notice>}
-              <Notice
-                kind={report.problems.length > 0 ? 'error' : live.isStale ? 'info' : 'success'}
-              >
-                {report.problems.length === 0 ? t.addsUp : t.doesNotAddUp}
-              </Notice>
+              <Verdict report={report} isStale={live.isStale} />
               <Checks checks={report.checks} />
+              <div class="inline">
+                <OpensForm label={countSafe} screen={<CountSafe />} />
+                <Opens label={writeOffs} screen={<WriteOffsScreen />} />
+              </div>
               <BankComparison balance={report.bank} />
               {report.sections.map(section)}
               <DepositsDue units={report.stallDepositsUnits} />

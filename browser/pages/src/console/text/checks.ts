@@ -15,7 +15,7 @@ export const useText = defineText(
     writeOff: 'Write off',
     writeOffs: 'Write-offs',
     writeOffHelp:
-      'Write off only what will never clear. A surplus is negative. A difference in the safe appears here after a count.',
+      'Write off only what will never clear. A positive amount is missing, and a negative one is a surplus. If money turns up again, undo its write-off. A difference in the safe appears here after a count.',
     open: 'Open',
     made: 'Written off',
     amount: 'Amount',
@@ -36,7 +36,7 @@ export const useText = defineText(
     writeOff: 'Ausbuchen',
     writeOffs: 'Ausbuchungen',
     writeOffHelp:
-      'Buchen Sie nur aus, was sich nie klären wird. Ein Überschuss ist negativ. Eine Differenz im Tresor erscheint hier nach einer Zählung.',
+      'Buchen Sie nur aus, was sich nie klären wird. Ein positiver Betrag fehlt, ein negativer ist ein Überschuss. Taucht Geld wieder auf, machen Sie seine Ausbuchung rückgängig. Eine Differenz im Tresor erscheint hier nach einer Zählung.',
     open: 'Offen',
     made: 'Ausgebucht',
     amount: 'Betrag',

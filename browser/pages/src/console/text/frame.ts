@@ -349,7 +349,7 @@ export const useRefusalReason = defineText(
       'A cashier has paid this, or has put it back on the visitor’s balance. Repeat any missing desk entries under Health. If it stays on hold, choose “Already paid”.',
     STILL_HELD: 'This withdrawal is on hold. Check it again, and then decide again.',
     BOOKING_MISMATCH:
-      'This booking does not fit the entry. Check its kind, the transfer or address, and the charge.',
+      'This does not fit the entry.',
     ENTRY_CHANGED: 'This entry has just been booked or changed. Go back to the list.',
     TRANSFER_CHANGED: 'This transfer is already marked so, or a statement shows otherwise.',
     NEEDS_CONFIRMATION:
@@ -361,7 +361,7 @@ export const useRefusalReason = defineText(
     NOT_BALANCED: 'The figures are not confirmed. See Money.',
     NOT_REFUNDABLE: 'This event has no card terminal. Check how the money was paid.',
     CREW_NOT_EMPTY: 'First take back what is left on the crew cards, including the spares.',
-    AMOUNT_CHANGED: 'The amount has just changed. Look at it again.',
+    AMOUNT_CHANGED: 'Another amount is open, or it has just changed. Look at it again.',
     NOT_FINALIZED: 'Your technician must finalize the upgrade first.',
     IMPORT_UNFINISHED:
       'An unfinished import may show these transfers as paid. Import that statement again first.',
@@ -397,7 +397,7 @@ export const useRefusalReason = defineText(
       'Der Schalter hat das ausgezahlt oder dem Gast zurückgebucht. Tragen Sie unter Zustand fehlende Schalterbuchungen nach. Bleibt es gesperrt, wählen Sie „Schon gezahlt“.',
     STILL_HELD: 'Diese Auszahlung ist gesperrt. Prüfen und entscheiden Sie noch einmal.',
     BOOKING_MISMATCH:
-      'Diese Buchung passt nicht zum Umsatz. Prüfen Sie die Art, die Überweisung oder Adresse und die Gebühr.',
+      'Das passt nicht zum Umsatz.',
     ENTRY_CHANGED: 'Dieser Umsatz wurde gerade gebucht oder geändert. Gehen Sie zur Liste zurück.',
     TRANSFER_CHANGED:
       'Diese Überweisung ist schon so gebucht, oder ein Kontoauszug zeigt etwas anderes.',
@@ -411,7 +411,7 @@ export const useRefusalReason = defineText(
     NOT_BALANCED: 'Die Zahlen sind nicht bestätigt. Siehe Geld.',
     NOT_REFUNDABLE: 'Diese Veranstaltung hat kein Kartenterminal. Prüfen Sie, wie gezahlt wurde.',
     CREW_NOT_EMPTY: 'Holen Sie zuerst den Rest von den Crew-Karten zurück, auch von Ersatzkarten.',
-    AMOUNT_CHANGED: 'Der Betrag hat sich gerade geändert. Prüfen Sie ihn erneut.',
+    AMOUNT_CHANGED: 'Es ist ein anderer Betrag offen, oder er hat sich gerade geändert. Prüfen Sie ihn erneut.',
     NOT_FINALIZED: 'Ihre Technik muss zuerst das Upgrade abschließen.',
     IMPORT_UNFINISHED:
       'Ein unfertiger Import zeigt diese Überweisungen vielleicht als bezahlt. Importieren Sie den Auszug zuerst noch einmal.',

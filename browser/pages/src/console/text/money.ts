@@ -23,7 +23,7 @@ export const useText = defineText(
     balance: 'Balance',
     total: 'Total',
     fundsHelp:
-      'Cash is the drawers and the safe, without your own float; only the final report deducts what is missing from a drawer. Vouchers count at face value, whether sold or not. No money came in for aid or crew cards: set it aside from your own funds.',
+      'Cash is the drawers and the safe, without your own float; only the final report deducts what is missing from a drawer, bank charges and write-offs. Vouchers count at face value, whether sold or not. No money came in for aid or crew cards: set it aside from your own funds.',
   },
   {
     money: 'Geld',
@@ -47,7 +47,7 @@ export const useText = defineText(
     balance: 'Bestand',
     total: 'Summe',
     fundsHelp:
-      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld; Kassendifferenzen zieht erst der Abschlussbericht ab. Gutscheine zählen zum Nennwert, ob verkauft oder nicht. Für Hilfe kam kein Geld herein: Legen Sie es aus eigenen Mitteln zurück.',
+      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld; Kassendifferenzen, Bankgebühren und Ausbuchungen zieht erst der Abschlussbericht ab. Gutscheine zählen zum Nennwert, ob verkauft oder nicht. Für Hilfe kam kein Geld herein: Legen Sie es aus eigenen Mitteln zurück.',
   },
 );
 

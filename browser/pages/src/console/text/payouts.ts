@@ -90,6 +90,7 @@ export const useText = defineText(
     holdingsHelp:
       'This is what the event has added. Add your own money, such as the floats and what was in the account before. A negative amount has come from your own money.',
     addsUp: 'Everything adds up to what the network has signed.',
+    someUnchecked: 'Some of the checks below still lack evidence.',
     doesNotAddUp: 'This report is incomplete or does not add up.',
   },
   {
@@ -183,6 +184,7 @@ export const useText = defineText(
     holdingsHelp:
       'Das ist, was durch die Veranstaltung hinzugekommen ist. Rechnen Sie Ihr eigenes Geld dazu, etwa das Wechselgeld und den früheren Kontostand. Ein negativer Betrag stammt aus Ihrem eigenen Geld.',
     addsUp: 'Alles stimmt mit dem überein, was das Netz signiert hat.',
+    someUnchecked: 'Für einige der folgenden Prüfungen fehlt noch ein Nachweis.',
     doesNotAddUp: 'Dieser Bericht ist unvollständig oder geht nicht auf.',
   },
 );

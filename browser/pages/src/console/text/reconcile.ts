@@ -53,9 +53,10 @@ export const useText = defineText(
     chargeIfSame: (amount: string) => `If this is that deposit, enter a charge of ${amount}.`,
     afterWarning: 'Book despite a warning',
     ignoresPayout:
-      'This entry names a payout, is a return, or waits for its import to be repeated. This booking ignores that, so someone may stay unpaid or be paid twice.',
+      'This entry names a payout or a wallet, or is a return. This booking ignores that, so someone may stay unpaid or be paid twice.',
     payoutsLeftOut:
-      'Entries that name a payout, are a return or wait for their import are not listed. Book each by itself.',
+      'Entries that name a payout or a wallet, or are a return, are not listed. Book each by itself.',
+    confirmIgnored: 'I have checked that nobody is owed this money, and that nobody is paid twice.',
     confirmRisk: 'I have checked that this money has not been booked or paid in another way.',
     parts: 'Parts',
     part: (number: number) => `Part ${number}`,
@@ -147,9 +148,10 @@ export const useText = defineText(
     chargeIfSame: (amount) => `Wenn es diese ist, geben Sie ${amount} als Gebühr ein.`,
     afterWarning: 'Trotz Warnung buchen',
     ignoresPayout:
-      'Dieser Umsatz nennt eine Auszahlung, ist eine Rückgabe oder wartet auf die Wiederholung seines Imports. Diese Buchung übergeht das, und jemand erhält sein Geld vielleicht gar nicht oder doppelt.',
+      'Dieser Umsatz nennt eine Auszahlung oder ein Wallet oder ist eine Rückgabe. Diese Buchung übergeht das, und jemand erhält sein Geld vielleicht gar nicht oder doppelt.',
     payoutsLeftOut:
-      'Umsätze, die eine Auszahlung nennen, Rückgaben sind oder auf ihren Import warten, fehlen hier. Buchen Sie sie einzeln.',
+      'Umsätze, die eine Auszahlung oder ein Wallet nennen oder Rückgaben sind, fehlen hier. Buchen Sie sie einzeln.',
+    confirmIgnored: 'Ich habe geprüft, dass dieses Geld niemandem zusteht und niemand doppelt bezahlt wird.',
     confirmRisk:
       'Ich habe geprüft, dass dieses Geld nicht schon anders gebucht oder gezahlt wurde.',
     parts: 'Teile',

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import java.util.regex.Pattern;
 import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankLine;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatementEntry {
   private static final int ID_DIGITS = 12;
+  private static final Pattern ADDRESS_START = Pattern.compile("(?i)mp1[a-z0-9]{20}");
 
   final List<BankLine> lines = new ArrayList<>(1);
   final List<BankBooking> bookings = new ArrayList<>();
@@ -136,9 +138,17 @@ public final class StatementEntry {
 
   /**
    * Whether it may decide who is still owed: it names one of our transfers or bank orders, is a
-   * return, or is left over from an interrupted import.
+   * return, is left over from an interrupted import, or has a mistyped address.
    */
   public boolean needsOwnBooking() {
+    return decidesDebt() || hasMistypedAddress();
+  }
+
+  private boolean hasMistypedAddress() {
+    return line().isCredit() && !has(Kind.TOP_UP) && ADDRESS_START.matcher(text()).find();
+  }
+
+  private boolean decidesDebt() {
     return has(Kind.PAYOUT)
         || (has(Kind.REVERSAL) && !reversesNoTopUp)
         || reason() == WaitReason.INTERRUPTED
@@ -157,7 +167,12 @@ public final class StatementEntry {
           case TOP_UP -> has(Kind.TOP_UP) && reason() == WaitReason.INTERRUPTED;
           case CHARGE, NOT_OURS, SAFE_DEPOSIT, TERMINAL_DEPOSIT -> false;
         };
-    return needsOwnBooking() && !isFitting;
+    return decidesDebt() ? !isFitting : hasMistypedAddress() && choice == Choice.NOT_OURS;
+  }
+
+  /** Whether the treasurer has booked it away, although it says that somebody may be owed. */
+  public boolean isOverruled() {
+    return isBookedAs(Choice.NOT_OURS) && isIgnoredBy(Choice.NOT_OURS);
   }
 
   boolean namesPayout() {

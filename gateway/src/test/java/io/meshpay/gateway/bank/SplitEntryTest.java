@@ -257,4 +257,18 @@ final class SplitEntryTest extends BankFixture {
     bookPart("T", 1, Choice.NOT_OURS, "", false);
     assertEquals(List.of(), bookings().list().openDeposits());
   }
+
+  @Test
+  void aMistypedAddressIsBookedAwayOnlyOnPurpose() throws Exception {
+    String typo = transaction(ANNA.substring(0, ANNA.length() - 1));
+    read(file(53, credit(10, 25, "A", typo), credit(10, 26, "B", typo), credit(10, 27, "C")));
+    assertRefused("NEEDS_CONFIRMATION", () -> book("A", Choice.NOT_OURS));
+
+    book("A", Choice.NOT_OURS, "", 0, true);
+    book("B", Choice.TOP_UP, ANNA, 0, false);
+    book("C", Choice.NOT_OURS);
+    assertEquals(
+        List.of(true, false, false),
+        bookings().list().entries().stream().map(StatementEntry::isOverruled).toList());
+  }
 }

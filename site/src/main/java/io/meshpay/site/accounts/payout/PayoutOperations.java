@@ -1,5 +1,7 @@
 package io.meshpay.site.accounts.payout;
 
+import io.meshpay.gateway.bank.StatementEntry;
+import io.meshpay.gateway.bank.WaitingList;
 import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
@@ -307,13 +309,14 @@ public final class PayoutOperations {
     MoneySummary money = sales.countMoney();
     AccountBalances balances =
         new AccountBalances(ledger.journal().balances(site.token().symbol()));
-    BankBalance bankBalance =
-        BankBalance.of(BankOperations.bookings(site).list(), ledger.journal(), site.token());
+    WaitingList entries = BankOperations.bookings(site).list();
+    BankBalance bankBalance = BankBalance.of(entries, ledger.journal(), site.token());
     ReportChecks checks =
         new ReportChecks(
             site,
             balances,
             bankBalance,
+            entries.entries().stream().filter(StatementEntry::isOverruled).toList(),
             DeskOperations.shifts(site.ledger(), site.logCopy(), site.token().symbol()),
             money.flow(),
             Stream.concat(cash.lost().stream(), visitors.lost().stream()).toList());

@@ -4,6 +4,7 @@ import static io.meshpay.site.contract.PayoutRequest.CheckResult.AGREES;
 import static io.meshpay.site.contract.PayoutRequest.CheckResult.DIFFERS;
 import static io.meshpay.site.contract.PayoutRequest.CheckResult.NOT_CHECKED;
 
+import io.meshpay.gateway.bank.StatementEntry;
 import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.bank.BankBookings;
 import io.meshpay.gateway.ledger.ActionKind;
@@ -37,12 +38,14 @@ import java.util.function.Predicate;
  * <p>A check that differs is always a problem. One without evidence is a problem if only that
  * evidence can show what a restore has lost.
  *
+ * @param overruled the entries that name a payout or a wallet, but are booked as not ours
  * @param lostPayouts the payouts that the action log has and a restored ledger lacks
  */
 record ReportChecks(
     Custody site,
     AccountBalances balances,
     BankBalance bank,
+    List<StatementEntry> overruled,
     AllShifts shifts,
     CashFlow flow,
     List<SiteAction> lostPayouts) {
@@ -86,6 +89,13 @@ record ReportChecks(
           NOT_CHECKED,
           "a restore may have lost bank statements; in the console, import the newest one and all others since the backup, and repeat the bookings and corrections that you made since then",
           true);
+    }
+    if (!overruled.isEmpty()) {
+      return new Finding(
+          NOT_CHECKED,
+          "%s, but somebody may be unpaid: you have booked entries that name a payout or a wallet, or are returns, as not yours (%,d in all), such as %s"
+              .formatted(text, overruled.size(), overruled.getLast().describe()),
+          false);
     }
     return totals == null
         ? new Finding(NOT_CHECKED, text, false)

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
@@ -185,5 +187,29 @@ final class ReportChecksTest extends SiteFixture {
     assertRefused("NOT_FINALIZED", ORGANISER, new CountSafe(key(), 0, 0));
     assertRefused("NOT_FINALIZED", ORGANISER, writeOff(Holding.TERMINAL, 1));
     assertTrue(assertCheck("safe", NOT_CHECKED, MoneyStatus.BALANCED).startsWith("finalize"));
+  }
+
+  @Test
+  void aReturnThatIsBookedAwayKeepsTheStatementsInDoubt() throws Exception {
+    String statement =
+        """
+        <Document><BkToCstmrStmt><GrpHdr><MsgId>1</MsgId></GrpHdr><Stmt><Id>1</Id>
+        <Acct><Id><IBAN>%s</IBAN></Id></Acct>
+        <Ntry><Amt Ccy="USD">35.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><RvslInd>true</RvslInd>
+        <Sts>BOOK</Sts><BookgDt><Dt>2026-08-10</Dt></BookgDt></Ntry>
+        </Stmt></BkToCstmrStmt></Document>"""
+            .formatted(organiserIban);
+    String file = Base64.getEncoder().encodeToString(statement.getBytes(StandardCharsets.UTF_8));
+    call(ORGANISER, new PayoutRequest.ImportStatement(file));
+    String entry = post(ORGANISER, "/console/bank-entries", "{}").at("/waiting/0/entry").asString();
+    post(
+        ORGANISER,
+        "/console/book-entries",
+        """
+        {"key": "%s", "entries": ["%s"], "as": "not-ours", "confirmed": true}"""
+            .formatted(key(), entry));
+
+    String text = assertCheck("statements", NOT_CHECKED, MoneyStatus.BALANCED);
+    assertTrue(text.contains("somebody may be unpaid") && text.contains("35"), text);
   }
 }
