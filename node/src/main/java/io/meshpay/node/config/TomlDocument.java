@@ -23,6 +23,7 @@ public final class TomlDocument {
   private static final TomlMapper MAPPER =
       TomlMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
   private static final int SYNTAX_ERRORS_MAX = 50;
+  private static final String NO_VALUE = " = []";
 
   private static final Pattern STRING_OR_COMMENT =
       Pattern.compile(
@@ -54,7 +55,7 @@ public final class TomlDocument {
 
   /**
    * Parses a document. After a syntax error in a line that stands alone, it tries again without
-   * that line, to find the later errors too.
+   * that line's value, to find the later errors and values too.
    */
   public TomlDocument(String text) {
     List<String> remaining = new ArrayList<>(SavedText.withoutMark(text).lines().toList());
@@ -70,9 +71,17 @@ public final class TomlDocument {
         int number = reason.startsWith("Duplicate") ? duplicate(remaining, reported) : reported;
         number = Math.clamp(number, 1, remaining.size());
         String line = remaining.set(number - 1, "");
-        errors.add(new SyntaxError(number, line, reason));
+        if (line.endsWith(NO_VALUE) && !errors.isEmpty() && errors.getLast().line() == number) {
+          continue; // The key is at fault too.
+        }
+        SyntaxError error = new SyntaxError(number, line, reason);
+        errors.add(error);
         if (!line.contains("=") || count(line, '[') != count(line, ']')) {
           return;
+        }
+        Matcher key = KEY.matcher(line);
+        if (key.matches() && !error.isDuplicateKey()) {
+          remaining.set(number - 1, key.group(1) + NO_VALUE);
         }
       }
     }
@@ -139,7 +148,10 @@ public final class TomlDocument {
     return List.copyOf(errors);
   }
 
-  /** Returns the values, which are complete only if there are no {@link #errors}. */
+  /**
+   * Returns the values, or a missing node if an {@linkplain #errors error} has ended the parse. A
+   * setting whose value has a syntax error is an empty array.
+   */
   public JsonNode root() {
     return root;
   }

@@ -1,6 +1,5 @@
 package io.meshpay.site.setup.build;
 
-import io.meshpay.client.command.CommandFailure;
 import io.meshpay.site.setup.build.SiteBuild.AuthorityChange;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.plan.Mistakes;
@@ -37,9 +36,9 @@ record AuthorityHistory(List<List<String>> builds) {
   /**
    * Returns how an edited site differs from the last build; null if it has the same authorities.
    *
-   * @throws CommandFailure if one committee change cannot make the edit safely
+   * @param mistakes receives the reason if one committee change cannot make the edit safely
    */
-  @Nullable AuthorityChange changeFor(SiteFile site) throws CommandFailure {
+  @Nullable AuthorityChange changeFor(SiteFile site, Mistakes mistakes) {
     List<String> last = builds.getLast();
     List<String> next = site.namesWith(Role.AUTHORITY);
     List<String> added = next.stream().filter(each -> !last.contains(each)).toList();
@@ -61,14 +60,12 @@ record AuthorityHistory(List<List<String>> builds) {
           "new machines find the committee through its first members; keep the role on one of %s, and use \"meshpay site replace\" if that machine is lost"
               .formatted(String.join(", ", builds.getFirst()));
     }
-    Mistakes mistakes = new Mistakes();
     if (problem != null) {
       mistakes.add(
           site.places().apply("machine"),
           "%s. The last build had the role \"authority\" on %s.%s"
               .formatted(problem, String.join(", ", last), BuildRecord.START_OVER));
     }
-    mistakes.requireNone();
     return new AuthorityChange(
         added.isEmpty() ? null : added.getFirst(),
         removed.isEmpty() ? null : removed.getFirst(),

@@ -73,11 +73,12 @@ record BuildRecord(
    * Returns the record of an edited site.
    *
    * @param dropped the ids of stalls that the organiser removes on purpose
-   * @throws CommandFailure if the edit would lose money or wallets
+   * @param mistakes those found so far, which are reported together with this method's
+   * @throws CommandFailure if there are any, or the edit would lose money or wallets
    */
-  BuildRecord updatedFor(SiteFile site, Collection<String> dropped) throws CommandFailure {
+  BuildRecord updatedFor(SiteFile site, Collection<String> dropped, Mistakes mistakes)
+      throws CommandFailure {
     BuildRecord next = of(site, machines, authorities, reported);
-    Mistakes mistakes = new Mistakes();
     class Fixed {
       void require(boolean isSame, String setting, String reason, Object before) {
         if (!isSame) {

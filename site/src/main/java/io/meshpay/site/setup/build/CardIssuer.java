@@ -10,6 +10,7 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.TillRequest;
 import io.meshpay.site.print.Logo;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.plan.Mistakes;
 import io.meshpay.site.setup.plan.SiteFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ public record CardIssuer(
       throw CommandFailure.input("BAD_FILE", "this site has no keys yet; run: meshpay site build");
     }
     SiteFile site = SiteFile.read(directory, Instant.now());
-    BuildRecord record = keys.record().updatedFor(site, List.of());
+    BuildRecord record = keys.record().updatedFor(site, List.of(), new Mistakes());
     SiteLayout layout = new SiteLayout(site, record, keys.authorities(record));
     String secret = Objects.requireNonNull(keys.readKeys().get(KeyDirectory.SITE_SECRET));
     return new CardIssuer(

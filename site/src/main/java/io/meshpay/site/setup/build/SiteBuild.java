@@ -7,6 +7,7 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.plan.Mistakes;
 import io.meshpay.site.setup.plan.SiteFile;
 import io.meshpay.site.setup.plan.SiteFile.MachineEntry;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
@@ -97,11 +98,12 @@ public final class SiteBuild {
     try (var _ = DirectoryGuard.lock(directory)) {
       KeyEraser.requireKeysNotErased(directory);
       boolean isFirst = !keys.exists();
-      BuildRecord record =
-          (isFirst ? BuildRecord.first(site) : keys.record()).updatedFor(site, removedStalls);
+      BuildRecord last = isFirst ? BuildRecord.first(site) : keys.record();
+      AuthorityHistory history = keys.authorities(last);
+      Mistakes mistakes = new Mistakes();
+      AuthorityChange change = history.changeFor(site, mistakes);
+      BuildRecord record = last.updatedFor(site, removedStalls, mistakes);
       Logins logins = (isFirst ? new Logins(List.of()) : keys.logins()).updatedFor(site, newLogins);
-      AuthorityHistory history = keys.authorities(record);
-      AuthorityChange change = history.changeFor(site);
       SiteLayout layout =
           new SiteLayout(site, record, change == null ? history : history.followedBy(site));
       if (isFirst) {

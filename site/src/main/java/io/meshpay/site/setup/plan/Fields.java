@@ -38,6 +38,11 @@ final class Fields {
     return node.has(key);
   }
 
+  /** Returns a text as it is written; empty for any other value. */
+  String text(String key) {
+    return node.path(key).stringValue("");
+  }
+
   /** Returns the length of a list, including its wrong values. */
   int size(String key) {
     return node.path(key).size();

@@ -4,7 +4,9 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.protocol.text.SavedText;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Collects the mistakes in an organiser's files, so that one run reports all of them. */
@@ -27,9 +29,19 @@ public final class Mistakes {
   private record Mistake(Place place, String text) {}
 
   private final List<Mistake> found = new ArrayList<>();
+  private final Set<Place> unparsed = new HashSet<>();
+
+  /** Adds the only mistake of a line that cannot be parsed. Any other there would follow from it. */
+  void addSyntaxError(Place place, String text) {
+    add(place, text);
+    unparsed.add(place);
+  }
 
   /** Adds a mistake, whose text includes the remedy. */
   public void add(Place place, String text) {
+    if (unparsed.contains(place)) {
+      return;
+    }
     String shown =
         text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "..." : text;
     found.add(new Mistake(place, shown));
@@ -53,7 +65,7 @@ public final class Mistakes {
             .collect(Collectors.joining());
     return CommandFailure.input(
         "BAD_FILE",
-        "nothing was built; correct %s, and build again:%s%s"
+        "nothing was built; correct %s, and try again:%s%s"
             .formatted(
                 found.size() == 1 ? "this mistake" : "these " + found.size() + " mistakes",
                 lines,

@@ -124,7 +124,8 @@ public record SiteFile(
    * @throws CommandFailure with all mistakes, their lines and their remedies
    */
   public static SiteFile read(Path directory, Instant now) throws CommandFailure, IOException {
-    return new SiteFileReader(directory, now).read();
+    SiteFileReader reader = new SiteFileReader(directory, NAME, now);
+    return reader.read(reader.parse());
   }
 
   /** Returns the names of the machines that have a role. */

@@ -59,21 +59,24 @@ final class SiteFileReader {
       "localhost|(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]*[a-z0-9]";
 
   private final Path directory;
+  private final String name;
   private final Instant now;
   private final Mistakes mistakes = new Mistakes();
   private final List<String> warnings = new ArrayList<>();
 
-  SiteFileReader(Path directory, Instant now) {
+  SiteFileReader(Path directory, String name, Instant now) {
     this.directory = directory;
+    this.name = name;
     this.now = now;
   }
 
-  SiteFile read() throws CommandFailure, IOException {
-    TomlDocument toml = new TomlDocument(text());
+  SiteFile read(TomlDocument toml) throws CommandFailure {
     toml.errors()
-        .forEach(each -> mistakes.add(new Place(SiteFile.NAME, each.line()), advice(each)));
-    mistakes.requireNone();
-    Function<String, Place> places = path -> new Place(SiteFile.NAME, toml.line(path));
+        .forEach(each -> mistakes.addSyntaxError(new Place(name, each.line()), advice(each)));
+    if (toml.root().isMissingNode()) {
+      throw mistakes.failure();
+    }
+    Function<String, Place> places = path -> new Place(name, toml.line(path));
     Fields root = new Fields(toml.root(), "", places, mistakes);
     if (root.optional("version", Values.whole(1, Integer.MAX_VALUE), VERSION) > VERSION) {
       root.reject("version", "the file is for a newer MeshPay; install that release");
@@ -128,8 +131,8 @@ final class SiteFileReader {
             .formatted(reason));
   }
 
-  private String text() throws CommandFailure, IOException {
-    Path file = directory.resolve(SiteFile.NAME);
+  TomlDocument parse() throws CommandFailure, IOException {
+    Path file = directory.resolve(name);
     if (!Files.exists(file)) {
       throw CommandFailure.input(
           "BAD_FILE",
@@ -137,7 +140,7 @@ final class SiteFileReader {
     }
     byte[] bytes = InputFile.readWhole(file, FILE_BYTES_MAX);
     try {
-      return SavedText.decode(bytes);
+      return new TomlDocument(SavedText.decode(bytes));
     } catch (CharacterCodingException e) {
       long before =
           new String(bytes, StandardCharsets.UTF_8)
@@ -145,7 +148,7 @@ final class SiteFileReader {
               .takeWhile(line -> !line.contains("\uFFFD"))
               .count();
       mistakes.add(
-          new Place(SiteFile.NAME, before + 1),
+          new Place(name, before + 1),
           "a letter is not in UTF-8; use \"Save as\" in your editor, and choose that encoding");
       throw mistakes.failure();
     }

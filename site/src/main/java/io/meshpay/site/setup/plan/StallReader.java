@@ -20,9 +20,11 @@ import io.meshpay.site.setup.plan.SiteFile.StallEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +49,7 @@ final class StallReader {
   private final List<String> withoutPayee = new ArrayList<>();
   private final Map<String, StallEntry> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final Map<String, StallEntry> byId = new TreeMap<>();
+  private final Set<String> unknownStalls = new HashSet<>();
 
   /** False if a stall could not be read, so that its products are not reported as well. */
   private boolean areNamesComplete = true;
@@ -108,7 +111,8 @@ final class StallReader {
             fields.optional("town", text -> BankRecipient.town(text, country), ""),
             new ArrayList<>());
     if (name.isEmpty()) {
-      areNamesComplete = false;
+      // No list means the template's example, so its other names can still be checked.
+      areNamesComplete &= SiteTemplate.PLACEHOLDERS.contains(fields.text("name"));
     } else if (byName.putIfAbsent(name, stall) != null) {
       fields.reject("name", "another stall is called " + name + "; choose another name");
     } else if (!stall.id().matches(ID) && !fields.has("id")) {
@@ -163,7 +167,7 @@ final class StallReader {
       return;
     }
     var _ = product(row);
-    if (!name.isEmpty() && areNamesComplete) {
+    if (!name.isEmpty() && areNamesComplete && unknownStalls.add(name)) {
       String meant = Spelling.nearest(name, byName.keySet());
       row.reject(
           "stall",
@@ -229,7 +233,7 @@ final class StallReader {
         Place place = new Place(file, line.number());
         if (line.problem() != null) {
           mistakes.add(place, line.problem());
-          areNamesComplete = false;
+          areNamesComplete &= list != StallList.STALLS;
           continue;
         }
         ObjectNode cells = JsonTrees.object();

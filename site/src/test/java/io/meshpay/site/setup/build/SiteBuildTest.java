@@ -313,6 +313,8 @@ final class SiteBuildTest {
     String first = site.text();
     site.replace("\"west\"", "\"a\"").replace("\"south\"", "\"b\"");
     assertRefused("only one authority", build::run);
+    site.replace("\"EUR\"", "\"CHF\"");
+    assertRefused("these 2 mistakes", build::run);
     site.write(first).replace("[\"authority\", \"access-point\"]", "[\"access-point\"]");
     assertRefused("needs four authority machines", build::run);
     site.write(first);

@@ -215,6 +215,22 @@ final class SiteFileTest {
   }
 
   @Test
+  void reportsSyntaxErrorsWrongValuesAndWrongRowsTogether() throws Exception {
+    addLists(STALLS, PRODUCTS + "Grill,Fries,1.250,\nBar,Beer,4.00,\nBar,Wine,5.00,\n");
+    site.replace("\"Tea\"\n", "\"Your First Stall\"\n")
+        .replace("link = \"mesh\"", "link = mesh")
+        .replace("Europe/Berlin", "Vienna");
+    assertEquals(
+        List.of(
+            "products.csv, line 3: ",
+            "products.csv, line 4: ",
+            site.lineOf("Vienna"),
+            site.lineOf("link = mesh"),
+            site.lineOf("Your First Stall")),
+        mistakes().stream().map(each -> each.substring(0, each.indexOf(": ") + 2)).toList());
+  }
+
+  @Test
   void checksTheCertificateAgainstDomainAndDate() throws Exception {
     assertTrue(
         SiteFile.read(directory, Instant.now().plus(Duration.ofDays(80))).warnings().stream()
