@@ -75,6 +75,16 @@ function serviceWorker(): Plugin {
   };
 }
 
+/** Puts the demo's page beside the directory of the pages, so that no web node serves it. */
+function demoDirectory(): Plugin {
+  return {
+    name: 'meshpay-demo-directory',
+    config: ({ build }) => ({
+      environments: { demo: { build: { outDir: join(build?.outDir ?? '', '../demo') } } },
+    }),
+  };
+}
+
 /** Fails the build if a page exceeds its size budget, when compressed as the web node does. */
 function sizeBudget(): Plugin {
   return {
@@ -102,7 +112,7 @@ export default defineConfig({
   root: path('pages'),
   cacheDir: path('target/vite'),
   resolve: { alias: [{ find: /^@meshpay\/client$/, replacement: path('client/src/index.ts') }] },
-  plugins: [languageName(), sharedBody(), serviceWorker(), sizeBudget()],
+  plugins: [languageName(), sharedBody(), serviceWorker(), demoDirectory(), sizeBudget()],
   build: {
     outDir: path('target/pages'),
     emptyOutDir: true,
@@ -125,6 +135,14 @@ export default defineConfig({
         emptyOutDir: false,
         assetsDir: 'assets/console',
         rolldownOptions: { input: path('pages/console.html') },
+      },
+    },
+    demo: {
+      consumer: 'client',
+      build: {
+        copyPublicDir: false,
+        assetsDir: 'demo',
+        rolldownOptions: { input: path('pages/demo.html') },
       },
     },
   },

@@ -11,19 +11,29 @@ import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.committee.local.GatewayProcess;
 import io.meshpay.committee.local.LocalCommittee;
 import io.meshpay.committee.setup.AuthorityTuning;
+import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.load.bench.CommitteeBench;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.text.SavedText;
+import io.meshpay.site.setup.plan.SiteDraft;
+import io.meshpay.site.setup.plan.SiteFile;
+import io.meshpay.site.setup.plan.TrialSite;
+import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -81,8 +91,25 @@ public final class DemoCommand extends BaseCommand {
   @Option(
       names = "--web",
       description =
-          "Instead, keep an example site running, and print links to a funded wallet, tills, the cash desk and the organiser's console for your browser.")
+          "Instead, keep an example site running, and print the link to a page with a till, a funded wallet and the committee.")
   private boolean isWeb;
+
+  @Option(
+      names = "--menu",
+      paramLabel = "FILE",
+      description =
+          "Like --web, with your own products: a CSV or XLSX file with the columns product and price, or a site.toml. For a spreadsheet, also write a site.toml into the current directory, unless there is one.")
+  private @Nullable Path menu;
+
+  @Option(
+      names = "--currency",
+      paramLabel = "CODE",
+      defaultValue = "EUR",
+      description = "With a spreadsheet: the currency of its prices (default: ${DEFAULT-VALUE}).")
+  private String currency;
+
+  @Option(names = "--sheet", paramLabel = "NAME", description = SheetChoice.HELP)
+  private @Nullable String sheet;
 
   @Option(
       names = "--host",
@@ -92,13 +119,24 @@ public final class DemoCommand extends BaseCommand {
           "With --web: the address of this machine that browsers connect to, such as its Wi-Fi address (default: ${DEFAULT-VALUE}).")
   private String host;
 
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "With --web: the port that browsers connect to (default: any free one).")
+  private int port;
+
   @Override
   protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
-    if (isWeb) {
-      return runWeb();
+    if ((isGiven("--currency") || isGiven("--sheet")) && (menu == null || isSiteFile(menu))) {
+      throw usageError("--currency and --sheet require --menu with a spreadsheet");
     }
-    if (isGiven("--host")) {
-      throw usageError("--host requires --web");
+    if (isWeb || menu != null) {
+      return runWeb(output);
+    }
+    for (String option : List.of("--host", "--port")) {
+      if (isGiven(option)) {
+        throw usageError(option + " requires --web");
+      }
     }
     long durationMillis = Math.round(durationSeconds * 1000);
     if (durationMillis < 1) {
@@ -120,26 +158,55 @@ public final class DemoCommand extends BaseCommand {
     }
   }
 
-  private int runWeb() throws CommandFailure, IOException, InterruptedException {
+  private int runWeb(Output output) throws CommandFailure, IOException, InterruptedException {
     if (isGiven("--json") || isGiven("--duration")) {
-      throw usageError("--json and --duration cannot be combined with --web");
+      throw usageError("--json and --duration cannot be combined with --web or --menu");
     }
     if (isCluster) {
-      throw usageError("--cluster cannot be combined with --web");
+      throw usageError("--cluster cannot be combined with --web or --menu");
     }
     if (InetAddress.getByName(host).isAnyLocalAddress()) {
       throw usageError("--host must be an address that browsers can open, not " + host);
     }
+    if (port < 0 || port > 65_535) {
+      throw usageError("invalid --port: expected a number from 0 to 65535");
+    }
+    SiteFile site = menu == null ? TrialSite.of(ExampleSite.toml()) : readMenu(menu, output);
     PrintWriter out = out();
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-demo-", isKept)) {
       if (isKept) {
         out.println("The committee's files are in " + folder.path());
       }
-      new WebDemo(host, out).run(folder.path());
+      new WebDemo(new WebConfig.Listener(host, port), out).run(site, menu == null, folder.path());
       return ExitCode.DONE;
     } catch (OperatorException e) {
       throw CommandFailure.failed(e.getMessage());
     }
+  }
+
+  private static boolean isSiteFile(Path file) {
+    return file.toString().toLowerCase(Locale.ROOT).endsWith(".toml");
+  }
+
+  private SiteFile readMenu(Path file, Output output) throws CommandFailure, IOException {
+    String draft = isSiteFile(file) ? null : SiteDraft.forMenu(file, sheet, currency);
+    SiteFile site = draft == null ? TrialSite.read(file) : TrialSite.of(draft);
+    site.warnings().forEach(each -> output.warn(SavedText.visible(each)));
+    out()
+        .printf(
+            "Stalls: %d. Products: %d. Currency: %s.%n",
+            site.stalls().size(),
+            site.stalls().stream().mapToInt(each -> each.products().size()).sum(),
+            site.event().token().symbol());
+    if (draft != null) {
+      try {
+        Files.writeString(Path.of(SiteFile.NAME), draft, StandardOpenOption.CREATE_NEW);
+        out().println("Wrote site.toml with this menu. To set up your event, edit it and run: meshpay site build");
+      } catch (FileAlreadyExistsException _) {
+        out().println("site.toml already exists, so it is unchanged and not used. To try it instead, run: meshpay demo --menu site.toml");
+      }
+    }
+    return site;
   }
 
   private DemoResult run(Path folder, long durationMillis, PrintWriter out)

@@ -1,6 +1,6 @@
 package io.meshpay.cli.demo;
 
-import io.meshpay.cli.demo.DemoSite.ExampleStall;
+import io.meshpay.cli.demo.ExampleSite.ExampleStall;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.PaymentOutcome;
@@ -64,7 +64,7 @@ final class ExampleSales {
   }
 
   private static Sale sale(Random random) {
-    ExampleStall stall = DemoSite.STALLS.get(random.nextInt(DemoSite.STALLS.size()));
+    ExampleStall stall = ExampleSite.STALLS.get(random.nextInt(ExampleSite.STALLS.size()));
     Product product = stall.products().get(random.nextInt(stall.products().size()));
     int quantity = 1 + random.nextInt(2);
     List<SaleItem> items = new ArrayList<>();

@@ -91,6 +91,12 @@ public final class LocalCluster implements AutoCloseable {
         .orElseThrow();
   }
 
+  /** Kills an authority on purpose, so that {@link #check} does not report it. */
+  public void kill(AuthorityProcess authority) throws InterruptedException {
+    servers.remove(authority);
+    authority.awaitExit(0);
+  }
+
   /** Restarts an authority that has exited, without waiting until it is ready. */
   public AuthorityProcess restart(AuthorityProcess ended) throws IOException {
     return replace(ended, ended.authority());

@@ -67,6 +67,14 @@ public final class StallList {
           Set.of(ListColumn.STALL, ListColumn.PRODUCT, ListColumn.PRICE),
           "stall,product,price");
 
+  /** A list of products that may lack the stall's column, as the menu of a single stall does. */
+  public static final StallList MENU =
+      new StallList(
+          PRODUCTS.settingNames,
+          ListColumn.PRODUCT,
+          Set.of(ListColumn.PRODUCT, ListColumn.PRICE),
+          "product,price");
+
   /** The unit at the end of a title: "Fee (%)", "Preis in €", "Price EUR". */
   private static final Pattern UNIT =
       Pattern.compile(
@@ -132,8 +140,10 @@ public final class StallList {
     if (rows.isEmpty()) {
       throw new IllegalArgumentException("it has no rows below its column titles; fill it in");
     }
-    requireNoMergedStalls(rows);
     Header header = rows.getFirst().header();
+    if (header.columns().containsKey(ListColumn.STALL)) {
+      requireNoMergedStalls(rows);
+    }
     List<String> ignored = new ArrayList<>();
     for (int i = 0; i < header.width(); i++) {
       String title = header.titles().get(i);
@@ -181,8 +191,9 @@ public final class StallList {
     try {
       row.requireRegular();
       requireNoUnreadIban(row);
-      if (ListColumn.fold(row.cell(ListColumn.STALL)).matches(CreditList.TOTAL)) {
-        throw new IllegalArgumentException("it looks like a total; delete it, or rename the stall");
+      ListColumn label = row.cell(ListColumn.STALL).isEmpty() ? nameColumn : ListColumn.STALL;
+      if (ListColumn.fold(row.cell(label)).matches(CreditList.TOTAL)) {
+        throw new IllegalArgumentException("it looks like a total; delete it, or change its name");
       }
       for (ListColumn column : NUMBERS) {
         requireUnsplit(row, column, token);

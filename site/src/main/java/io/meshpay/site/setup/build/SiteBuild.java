@@ -86,6 +86,11 @@ public final class SiteBuild {
     return run(List.of(), List.of());
   }
 
+  /** Builds a site whose file is not in the directory. */
+  public Result run(SiteFile site) throws CommandFailure, IOException {
+    return run(site, List.of(), List.of());
+  }
+
   /**
    * Builds the site. A refused build changes nothing.
    *
@@ -94,7 +99,11 @@ public final class SiteBuild {
    */
   public Result run(Collection<String> newLogins, Collection<String> removedStalls)
       throws CommandFailure, IOException {
-    SiteFile site = SiteFile.read(directory, Instant.now());
+    return run(SiteFile.read(directory, Instant.now()), newLogins, removedStalls);
+  }
+
+  private Result run(SiteFile site, Collection<String> newLogins, Collection<String> removedStalls)
+      throws CommandFailure, IOException {
     try (var _ = DirectoryGuard.lock(directory)) {
       KeyEraser.requireKeysNotErased(directory);
       boolean isFirst = !keys.exists();

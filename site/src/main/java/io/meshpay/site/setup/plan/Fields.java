@@ -160,11 +160,16 @@ final class Fields {
     }
     String text = value.isNumber() ? value.numberValue().toString() : value.asString();
     try {
-      return parser.apply(text.replaceAll("\\h", " ").strip());
+      return parser.apply(cleaned(text));
     } catch (IllegalArgumentException e) {
       reject(key, "%s \"%s\": %s".formatted(key, shortened(text), e.getMessage()));
       return null;
     }
+  }
+
+  /** Returns a text as parsers get it: with ordinary spaces, and none around it. */
+  static String cleaned(String text) {
+    return text.replaceAll("\\h", " ").strip();
   }
 
   private JsonNode take(String key) {

@@ -1,5 +1,6 @@
 package io.meshpay.site.setup.plan;
 
+import io.meshpay.node.config.TomlText;
 import java.util.Set;
 
 /** The text that {@code meshpay site init} writes. */
@@ -49,6 +50,13 @@ public enum SiteTemplate {
       """);
 
   static final String BACKUP_PLACE = "/dev/disk/by-label/MESHPAY";
+  static final long BALANCE_CAP = 150;
+
+  private static final String LISTS =
+      """
+      # stalls = "stalls.xlsx"       # columns: stall, fee, iban, payee, tills
+      # products = "products.xlsx"   # columns: stall, product, price, deposit, category, colour
+      """;
 
   /** The values that an organiser must replace. */
   static final Set<String> PLACEHOLDERS =
@@ -66,6 +74,11 @@ public enum SiteTemplate {
   }
 
   public String text() {
+    return text("EUR", "Europe/Berlin", BALANCE_CAP, stall("Your First Stall"), LISTS);
+  }
+
+  /** Returns the text with other values, other stalls and other settings under {@code [lists]}. */
+  String text(String currency, String zone, long balanceCap, String stalls, String lists) {
     return """
     # Your event. Replace the examples, and then run: meshpay site build
     # Every setting is explained in docs/reference/site-file.md.
@@ -73,11 +86,11 @@ public enum SiteTemplate {
 
     [event]
     name = "Your Event"
-    currency = "EUR"             # can never be changed
+    currency = "%s"             # can never be changed
     country = "DE"               # determines the legal Wi-Fi channels
-    timeZone = "Europe/Berlin"
+    timeZone = "%s"
     businessDayStart = "06:00"   # a sale at 02:00 counts for the day before
-    balanceCap = 150             # no wallet or card is topped up beyond this amount
+    balanceCap = %s             # no wallet or card is topped up beyond this amount
     # feeOnTips = false          # stalls pay no fee on tips
     # logo = "logo.png"          # for the poster and the cards; PNG, JPEG or SVG
 
@@ -117,8 +130,18 @@ public enum SiteTemplate {
     limit = 5000                 # the most that they may top up in 24 hours
 
     # Repeat this part for each stall.
+    %s
+    # Or list stalls and products in CSV or XLSX files.
+    [lists]
+    %s\
+    """
+        .formatted(currency, zone, balanceCap, BACKUP_PLACE, machines, stalls, lists);
+  }
+
+  static String stall(String name) {
+    return """
     [[stall]]
-    name = "Your First Stall"
+    name = %s
     feePercent = 5               # what you keep of its sales
     iban = "cash"                # or the stall's IBAN
     # payee = "Name"             # the holder of that account, exactly as the bank knows them
@@ -129,12 +152,7 @@ public enum SiteTemplate {
     # The buttons on its tills. A deposit is charged on top of the price.
     # To group them, add category = "Drinks" to a product, and optionally colour = "blue".
     # products = [{ name = "Tea", price = 2.50, deposit = 1 }, { name = "Cake", price = 3 }]
-
-    # Or list stalls and products in CSV or XLSX files.
-    [lists]
-    # stalls = "stalls.xlsx"       # columns: stall, fee, iban, payee, tills
-    # products = "products.xlsx"   # columns: stall, product, price, deposit, category, colour
     """
-        .formatted(BACKUP_PLACE, machines);
+        .formatted(TomlText.quoted(name));
   }
 }

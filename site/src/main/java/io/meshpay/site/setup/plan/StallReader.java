@@ -33,12 +33,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
 final class StallReader {
-  private static final int LIST_BYTES_MAX = 32 << 20;
+  static final int LIST_BYTES_MAX = 32 << 20;
   private static final int ID_CHARS_MAX = 40;
   private static final int PAYEE_BYTES_MAX = 70;
   private static final String ID = "(?!added-\\d+$)[a-z0-9][a-z0-9-]{0,39}";
   private static final String REFUND_LIMIT_DEFAULT = "50";
-  private static final Function<String, String> NAME = Values.name(StallName.BYTES_MAX);
+  static final Function<String, String> NAME = Values.name(StallName.BYTES_MAX);
 
   private final Path directory;
   private final Token token;
@@ -72,7 +72,8 @@ final class StallReader {
     }
     Fields lists = root.table("lists");
     forEachRow(lists, "stalls", StallList.STALLS, row -> addStall(row, hasBank));
-    forEachRow(lists, "products", StallList.PRODUCTS, this::addListedProduct);
+    StallList products = stalls.size() == 1 ? StallList.MENU : StallList.PRODUCTS;
+    forEachRow(lists, "products", products, this::addListedProduct);
     if (!withoutPayee.isEmpty()) {
       // Files of 1.0.0 must still build, so this is not a mistake.
       warnings.add(
@@ -154,12 +155,16 @@ final class StallReader {
     return id;
   }
 
-  private static String defaultId(String name) {
+  static String defaultId(String name) {
     String slug = Values.slug(name);
     return slug.substring(0, Math.min(slug.length(), ID_CHARS_MAX));
   }
 
   private void addListedProduct(Fields row) {
+    if (stalls.size() == 1 && !row.has("stall")) {
+      addProduct(stalls.getFirst(), row);
+      return;
+    }
     String name = row.required("stall", NAME, "");
     StallEntry stall = byName.getOrDefault(name, byId.get(name));
     if (stall != null) {
