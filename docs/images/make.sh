@@ -2,7 +2,7 @@
 # Renews the named pictures, as in "make.sh till desk", or all of them. Requires Chromium, and a checkout that "mvn verify" has built.
 set -euo pipefail
 cd "$(dirname "$0")"
-pictures=(load-report dashboard phones console till desk wallet)
+pictures=(load-report dashboard demo console till desk wallet)
 
 [ $# -gt 0 ] || set -- "${pictures[@]}"
 for name; do
@@ -34,5 +34,5 @@ done
 # One run takes all screenshots, so that they share a site. Each test is named after its file.
 if [ -n "$screenshots" ]; then
   cd ../../system-tests
-  npx playwright test --config browser/scripts.config.ts screenshots console-picture --grep "${screenshots#|}"
+  npx playwright test --config browser/scripts.config.ts screenshots demo-pictures --grep "${screenshots#|}"
 fi
