@@ -73,21 +73,6 @@ async function confirmation(wallet: Page, link: string, stall: string): Promise<
   await expect(payButton(wallet)).toBeEnabled();
 }
 
-test('phones.png', async ({ newPhone, site, step }) => {
-  const [till, wallet] = await Promise.all([newPhone(PHONE), newPhone(PHONE)]);
-  await openBar(till, site, 'Main Bar');
-  await openFundedWallet(wallet, site, '20.00');
-  for (const name of ['Beer', 'Spritz']) await product(till, name).click();
-  await step(till, 'The seller taps');
-  const link = await charge(till, '');
-  await step(till, 'The visitor scans');
-  await confirmation(wallet, link, 'Main Bar');
-  await step(wallet, 'The visitor confirms');
-  await payButton(wallet).click();
-  await expect(heading(till, 'Paid')).toBeVisible();
-  await step(till, 'The till says Paid');
-});
-
 test('till.png', async ({ newPhone, site, customers, step }) => {
   const till = await newPhone(PHONE);
   await openBar(till, site, 'Stage Bar');

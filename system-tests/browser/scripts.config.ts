@@ -1,7 +1,7 @@
 // Runs the scripts that are not part of the test suite. In system-tests/:
 //   npx playwright test -c browser/scripts.config.ts benchmark
 //   npx playwright test -c browser/scripts.config.ts console-scale
-// docs/images/make.sh runs screenshots.ts and console-picture.ts.
+// docs/images/make.sh runs screenshots.ts and demo-pictures.ts.
 // cli/packages/test-upgrade.sh runs upgrade.ts, and test-strangers.sh runs strangers.ts.
 import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.js';
@@ -14,8 +14,8 @@ export default defineConfig<SiteOptions>({
   reporter: 'list',
   testMatch: [
     'benchmark.ts',
-    'console-picture.ts',
     'console-scale.ts',
+    'demo-pictures.ts',
     'record-storage.ts',
     'screenshots.ts',
     'strangers.ts',

@@ -476,19 +476,32 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   },
 });
 
-/** The links that `meshpay demo --web` prints, and the directory of its services. */
+/** The links that the demo prints, the directory of its services, and that in which it was run. */
 type Demo = Record<
-  'till' | 'wallet' | 'desk' | 'console' | 'custodialTill' | 'card' | 'pin' | 'directory',
+  | 'page'
+  | 'home'
+  | 'till'
+  | 'wallet'
+  | 'desk'
+  | 'console'
+  | 'custodialTill'
+  | 'card'
+  | 'pin'
+  | 'directory',
   string
 >;
 
 /** Playwright's `test` with the site that `meshpay demo --web` runs. */
-export const demoTest = base.extend<{ demo: Demo }>({
+export const demoTest = base.extend<{ demo: Demo; menu: string | undefined }>({
+  /** The text of a CSV file, for `--menu` instead. */
+  menu: [undefined, { option: true }],
   demo: [
-    async ({}, use) => {
+    async ({ menu }, use) => {
       count('site');
       const temporary = newDirectory();
-      const demo = spawn(LAUNCHER, ['demo', '--web'], {
+      if (menu) fs.writeFileSync(join(temporary, 'menu.csv'), menu);
+      const demo = spawn(LAUNCHER, ['demo', ...(menu ? ['--menu', 'menu.csv'] : ['--web'])], {
+        cwd: temporary,
         stdio: ['ignore', 'pipe', 'inherit'],
         env: { ...process.env, MESHPAY_OPTS: `-Djava.io.tmpdir=${temporary}` },
       });
@@ -496,17 +509,30 @@ export const demoTest = base.extend<{ demo: Demo }>({
       try {
         const links: string[] = [];
         let pin = '';
+        let page = '';
         for await (const line of createInterface(demo.stdout)) {
           if (line.startsWith('  http://')) links.push(line.trim());
           pin = /PIN (\d+)/.exec(line)?.[1] ?? pin;
+          page = /^Open .* (http:\S+)$/.exec(line)?.[1] ?? page;
           if (line.includes('Ctrl-C')) break;
         }
-        expect(links).toHaveLength(6);
+        expect(links).toHaveLength(menu ? 0 : 6);
         const [till = '', wallet = '', desk = '', console = '', custodialTill = '', card = ''] =
           links;
         const folder = fs.readdirSync(temporary).find((name) => name.startsWith('meshpay-demo-'));
         const directory = join(temporary, folder ?? '', 'committee');
-        await use({ till, wallet, desk, console, custodialTill, pin, card, directory });
+        await use({
+          page,
+          home: temporary,
+          till,
+          wallet,
+          desk,
+          console,
+          custodialTill,
+          pin,
+          card,
+          directory,
+        });
       } finally {
         demo.kill('SIGINT');
         await ended;

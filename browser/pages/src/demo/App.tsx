@@ -100,6 +100,7 @@ function Stage({ site, settings: { tills } }: { site: Site; settings: Settings }
       <Device kind="wallet" title={t.wallet} src="/" frame={walletFrame}>
         <h2>{t.wallet}</h2>
         {step(3, t.pay)}
+        <span class="demo-aside muted">{t.scans}</span>
       </Device>
       <CommitteePanel sales={sales} />
     </main>

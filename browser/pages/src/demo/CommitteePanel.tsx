@@ -37,10 +37,11 @@ export function CommitteePanel({ sales }: { sales: number }): VNode {
   const size = members.length;
   const quorum = Math.floor((2 * size) / 3) + 1;
   const voting = members.filter(({ state }) => state === 'voting').length;
+  const running = members.filter(({ state }) => state !== 'stopped').length;
   const votes = sales > 0 ? members.filter(({ hasVoted }) => hasVoted).length : 0;
   const [tone, headline, advice] =
     voting < quorum
-      ? ['error', t.noQuorum, t.noQuorumHelp(voting, quorum)]
+      ? ['error', t.noQuorum, running < quorum ? t.noQuorumHelp(voting, quorum) : t.starting]
       : votes >= quorum
         ? ['success', t.votes(votes, size), voting === size ? t.stopOne : t.stopAnother]
         : ['info', t.committee, voting === size ? t.rule(quorum, size) : t.stillWorks(voting)];

@@ -8,10 +8,14 @@ import { storedLogin } from '../till/session.js';
 import { readSettings, type Settings } from './api.js';
 
 const TOP_UP_KEY_BYTES = 16;
+const TOP_UP_WAIT_MILLIS = 3000;
+
+const sleep = (millis: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, millis));
 
 export type Setup =
   | { readonly kind: 'ready'; readonly site: Site; readonly settings: Settings }
-  | { readonly kind: 'unreachable' | 'realSite' | 'notFunded' | 'storageFailed' };
+  | { readonly kind: 'unreachable' | 'realSite' | 'storageFailed' };
 
 export async function setUp(): Promise<Setup> {
   const settings = await readSettings();
@@ -31,19 +35,24 @@ export async function setUp(): Promise<Setup> {
   const keys = new KeyStore(database, 'wallet');
   const key = (await keys.load()) ?? (await keys.createDraft());
   await keys.adopt(key);
-  const topUp = await new DeskApi(settings.cashier).perform({
-    kind: 'TOP_UP',
-    // A reload repeats the idempotency key, and so adds no money.
-    key: toHex(key.publicKey.slice(0, TOP_UP_KEY_BYTES)),
-    address: formatAddress(key.publicKey),
-    units: BigInt(settings.topUpUnits),
-    sequenceNumber: 0n,
-  });
-  // The desk refuses only a wallet that has money already, or a site whose sales have ended.
-  if (topUp.kind !== 'ok' && topUp.kind !== 'refused') return { kind: 'notFunded' };
+  // Usually the money is there when the wallet opens. A slow site must not hide the page.
+  await Promise.race([topUp(settings, key.publicKey), sleep(TOP_UP_WAIT_MILLIS)]);
   // Otherwise the till would ask before it changes from the stall of the last visit.
   await storedLogin.remove();
   return { kind: 'ready', site: result.site, settings };
+}
+
+/** Funds the wallet at the cash desk. A retry or a reload repeats the key, and so adds no money. */
+async function topUp(settings: Settings, account: Uint8Array): Promise<void> {
+  const desk = new DeskApi(settings.cashier);
+  const operation = {
+    kind: 'TOP_UP',
+    key: toHex(account.slice(0, TOP_UP_KEY_BYTES)),
+    address: formatAddress(account),
+    units: BigInt(settings.topUpUnits),
+    sequenceNumber: 0n,
+  } as const;
+  while ((await desk.perform(operation)).kind === 'unknown') await sleep(TOP_UP_WAIT_MILLIS);
 }
 
 function clearStorage(): Promise<void> {

@@ -11,17 +11,19 @@ export const useText = defineText(
     choose: 'Tap a product',
     charge: 'Tap Charge',
     pay: 'Tap Pay',
+    scans: 'It scans by itself',
     pin: (pin: string) => `Refund PIN ${pin}`,
     committee: 'The committee',
     rule: (quorum: number, size: number) =>
       `A payment needs the votes of ${quorum} of these ${size} servers.`,
     votes: (votes: number, size: number) => `Paid with ${votes} of ${size} votes`,
-    stopOne: 'Now stop one authority, and buy again.',
+    stopOne: 'Now stop one, and buy again.',
     stopAnother: 'Three votes are enough. What if you stop another?',
     stillWorks: (voting: number) => `${voting} authorities are enough, so you can still pay.`,
     noQuorum: 'Nobody can pay',
     noQuorumHelp: (voting: number, quorum: number) =>
-      `A payment needs ${quorum} votes, and only ${voting} can be cast. Start an authority.`,
+      `A payment needs ${quorum} votes, but can get only ${voting}. It waits until you start an authority.`,
+    starting: 'An authority is getting ready. A waiting payment then completes by itself.',
     authority: (number: number) => `Authority ${number}`,
     voting: 'Running',
     voted: 'Voted',
@@ -33,7 +35,6 @@ export const useText = defineText(
       'No demo answers to this link. Run “meshpay demo --web”, and open the whole link that it prints.',
     realSite:
       'This browser keeps a real site’s data under this address. Start the demo with another --port.',
-    notFunded: 'The cash desk has not topped up your wallet yet. Load this page again.',
     storageFailed:
       'The browser does not let this page store a wallet. Allow site data, and load the page again.',
   },
@@ -47,6 +48,7 @@ export const useText = defineText(
     choose: 'Artikel antippen',
     charge: 'Kassieren',
     pay: 'Zahlen',
+    scans: 'Scannt von selbst',
     pin: (pin: string) => `Erstattungs-PIN ${pin}`,
     committee: 'Das Komitee',
     rule: (quorum: number, size: number) =>
@@ -57,7 +59,8 @@ export const useText = defineText(
     stillWorks: (voting: number) => `${voting} Server genügen, Sie können also weiter bezahlen.`,
     noQuorum: 'Niemand kann bezahlen',
     noQuorumHelp: (voting: number, quorum: number) =>
-      `Eine Zahlung braucht ${quorum} Stimmen, es gibt aber nur ${voting}. Starten Sie einen Server.`,
+      `Eine Zahlung braucht ${quorum} Stimmen, bekommt aber nur ${voting}. Sie wartet, bis Sie einen Server starten.`,
+    starting: 'Ein Server startet. Eine wartende Zahlung wird dann von selbst abgeschlossen.',
     authority: (number: number) => `Server ${number}`,
     voting: 'Läuft',
     voted: 'Zugestimmt',
@@ -69,7 +72,6 @@ export const useText = defineText(
       'Auf diesen Link antwortet keine Demo. Starten Sie „meshpay demo --web“, und öffnen Sie den ganzen Link.',
     realSite:
       'Dieser Browser hat unter dieser Adresse Daten einer echten Veranstaltung. Starten Sie die Demo mit einem anderen --port.',
-    notFunded: 'Ihr Guthaben ist noch nicht aufgeladen. Laden Sie die Seite neu.',
     storageFailed:
       'Der Browser lässt diese Seite nichts speichern. Erlauben Sie Websitedaten, und laden Sie die Seite neu.',
   },

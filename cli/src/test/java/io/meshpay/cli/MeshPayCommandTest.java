@@ -120,6 +120,9 @@ final class MeshPayCommandTest {
         "demo --duration 0",
         "demo --duration 1 --json /nowhere/result.json",
         "demo too much",
+        "demo --port 8080",
+        "demo --web --port 65536",
+        "demo --menu site.toml --currency CHF",
         "docs --port 65536"
       })
   void usageErrorExitsWithTwoAndPointsToHelp(String command) {

@@ -45,7 +45,11 @@ final class DemoApi {
     for (SiteFile.StallEntry stall : site.stalls()) {
       if (stall.tills() > 0) {
         Logins.Credential till = logins.till(stall.id(), 1);
-        tills.addObject().put("stall", stall.name()).put("code", till.code()).put("pin", till.pin());
+        tills
+            .addObject()
+            .put("stall", stall.name())
+            .put("code", till.code())
+            .put("pin", till.pin());
       }
     }
   }
@@ -94,7 +98,10 @@ final class DemoApi {
         .onSuccess(
             json -> {
               var _ =
-                  request.response().putHeader("Content-Type", "application/json").end(json.toString());
+                  request
+                      .response()
+                      .putHeader("Content-Type", "application/json")
+                      .end(json.toString());
             })
         .onFailure(cause -> DemoServer.refuse(request, 500, String.valueOf(cause.getMessage())));
   }

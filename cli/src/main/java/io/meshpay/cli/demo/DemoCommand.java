@@ -2,6 +2,7 @@ package io.meshpay.cli.demo;
 
 import io.meshpay.client.command.BaseCommand;
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.command.ResultFile;
 import io.meshpay.command.CommandFactory;
@@ -189,6 +190,9 @@ public final class DemoCommand extends BaseCommand {
   }
 
   private SiteFile readMenu(Path file, Output output) throws CommandFailure, IOException {
+    if (!isSiteFile(file) && !isGiven("--currency")) {
+      output.note("Reading the prices as " + currency + "; --currency chooses another.");
+    }
     String draft = isSiteFile(file) ? null : SiteDraft.forMenu(file, sheet, currency);
     SiteFile site = draft == null ? TrialSite.read(file) : TrialSite.of(draft);
     site.warnings().forEach(each -> output.warn(SavedText.visible(each)));
@@ -201,9 +205,13 @@ public final class DemoCommand extends BaseCommand {
     if (draft != null) {
       try {
         Files.writeString(Path.of(SiteFile.NAME), draft, StandardOpenOption.CREATE_NEW);
-        out().println("Wrote site.toml with this menu. To set up your event, edit it and run: meshpay site build");
+        out()
+            .println(
+                "Wrote site.toml with this menu. To set up your event, edit it and run: " + Launcher.command("site", "build"));
       } catch (FileAlreadyExistsException _) {
-        out().println("site.toml already exists, so it is unchanged and not used. To try it instead, run: meshpay demo --menu site.toml");
+        out()
+            .println(
+                "site.toml already exists, so it is unchanged and not used. To try it instead, run: " + Launcher.command("demo", "--menu", SiteFile.NAME));
       }
     }
     return site;

@@ -31,7 +31,8 @@ final class DemoSite {
    *
    * @param organiser receives what {@code site build} makes of the site
    */
-  static LocalCommittee start(SiteFile site, Path organiser, CommitteeLayout files, Progress progress)
+  static LocalCommittee start(
+      SiteFile site, Path organiser, CommitteeLayout files, Progress progress)
       throws IOException, CommandFailure, ClusterException, InterruptedException {
     Files.createDirectories(organiser);
     List<SiteBuild.BuiltBundle> bundles = new SiteBuild(organiser).run(site).bundles();

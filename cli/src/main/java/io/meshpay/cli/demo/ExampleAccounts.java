@@ -47,19 +47,19 @@ final class ExampleAccounts {
   /** Credits the wallet and the card, and names the stall. The gateway must not run yet. */
   ExampleAccounts(CommitteeLayout files, CustodialKeys keys) throws IOException {
     card = CardCode.random(keys);
-      for (String address : List.of(visitor.address(), Address.format(card.account()))) {
-        call(files.gatewayConfig(1), "gateway", "credit", "--to", address, "--amount", BALANCE);
-      }
-      call(
-          files.webConfig(1),
-          "web",
-          "stall",
-          "--address",
-          stall.address(),
-          "--name",
-          "Coffee Stall",
-          "--wallet",
-          files.gatewayWallet(1).toString());
+    for (String address : List.of(visitor.address(), Address.format(card.account()))) {
+      call(files.gatewayConfig(1), "gateway", "credit", "--to", address, "--amount", BALANCE);
+    }
+    call(
+        files.webConfig(1),
+        "web",
+        "stall",
+        "--address",
+        stall.address(),
+        "--name",
+        "Coffee Stall",
+        "--wallet",
+        files.gatewayWallet(1).toString());
   }
 
   /** Runs a command in this process. */

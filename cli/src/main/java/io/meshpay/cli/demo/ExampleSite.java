@@ -86,7 +86,9 @@ final class ExampleSite {
               .formatted(
                   stall.id(),
                   stall.name(),
-                  stall.products().stream().map(ExampleSite::toml).collect(Collectors.joining(", "))));
+                  stall.products().stream()
+                      .map(ExampleSite::toml)
+                      .collect(Collectors.joining(", "))));
     }
     return toml.toString();
   }

@@ -64,8 +64,12 @@ final class WebDemo {
       WebConfig.Listener webNode = configure(files.webConfig(1));
       WebNodeProcess web = demo.startWebNode();
       Logins logins = Logins.read(organiser);
-      String scriptLinks = isExample ? addExamples(demo).links(server.origin(), logins) : "";
-      witnesses.start(files.root());
+      String scriptLinks = "";
+      if (isExample) {
+        scriptLinks = addExamples(demo, witnesses).links(server.origin(), logins);
+      } else {
+        witnesses.start(files.root());
+      }
       demo.startGateway().awaitReady();
       web.awaitReady();
       DemoAuthorities authorities = new DemoAuthorities(demo.cluster());
@@ -79,13 +83,15 @@ final class WebDemo {
     }
   }
 
-  private static ExampleAccounts addExamples(LocalCommittee demo)
+  private static ExampleAccounts addExamples(LocalCommittee demo, DemoWitnesses witnesses)
       throws IOException, OperatorException, InterruptedException {
     GatewayConfig gateway = GatewayConfig.read(demo.files().gatewayConfig(1));
     CustodialKeys keys = CustodialKeys.read(Objects.requireNonNull(gateway.site()).secretFile());
     ExampleSales sales = new ExampleSales(demo);
     sales.book();
     ExampleAccounts accounts = new ExampleAccounts(demo.files(), keys);
+    // The witnesses elect their leader while the sales are paid.
+    witnesses.start(demo.files().root());
     sales.pay(keys);
     return accounts;
   }

@@ -43,7 +43,8 @@ final class WebNodeProxy {
 
   private static Future<HttpClientResponse> send(
       HttpServerRequest request, HttpClientRequest upstream) {
-    upstream.headers().setAll(request.headers());
+    // The futures report failures. Without a handler, Vert.x logs every WebSocket that closes.
+    upstream.exceptionHandler(_ -> {}).headers().setAll(request.headers());
     if (request.headers().contains("Content-Length")
         || request.headers().contains("Transfer-Encoding")) {
       return upstream.send(request);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.system.harness.Launcher;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs {@code meshpay demo}, the README's first command, through the launcher. */
+/** Runs {@code meshpay demo} through the launcher. */
 final class DemoIT {
 
   @TempDir private Path folder;
@@ -36,6 +38,7 @@ final class DemoIT {
             .toList();
     ProcessBuilder builder =
         new ProcessBuilder(command)
+            .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("output").toFile());
     // Redirect the demo's temporary directory, so that the test can check that it is deleted.
@@ -91,6 +94,21 @@ final class DemoIT {
     assertTrue(output().contains("Paid 12.50 USD"), output());
     assertTrue(output().contains("Valid"), output());
     assertTrue(output().contains("The ledger and the mesh agree."), output());
+    assertEquals(List.of(), leftovers());
+  }
+
+  @Test
+  void aMenuOverwritesNoSiteFileAndAPortInUseIsReported() throws Exception {
+    Files.writeString(folder.resolve("menu.csv"), "product,price\nTea,2.50\n");
+    Path siteFile = Files.writeString(folder.resolve("site.toml"), "# mine");
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Process demo = demo("--menu", "menu.csv", "--port", Integer.toString(taken.getLocalPort()));
+      assertTrue(demo.waitFor(2, TimeUnit.MINUTES));
+      assertEquals(1, demo.exitValue(), output());
+      assertTrue(output().contains(taken.getLocalPort() + ": the port is in use"), output());
+    }
+    assertTrue(output().contains("site.toml already exists"), output());
+    assertEquals("# mine", Files.readString(siteFile));
     assertEquals(List.of(), leftovers());
   }
 

@@ -31,7 +31,9 @@ public final class Mistakes {
   private final List<Mistake> found = new ArrayList<>();
   private final Set<Place> unparsed = new HashSet<>();
 
-  /** Adds the only mistake of a line that cannot be parsed. Any other there would follow from it. */
+  /**
+   * Adds the only mistake of a line that cannot be parsed. Any other there would follow from it.
+   */
   void addSyntaxError(Place place, String text) {
     add(place, text);
     unparsed.add(place);

@@ -89,7 +89,8 @@ public final class SiteDraft {
         .flatMap(
             line -> {
               try {
-                return Stream.of(parser.apply(Fields.cleaned(line.settings().getOrDefault(key, ""))));
+                return Stream.of(
+                    parser.apply(Fields.cleaned(line.settings().getOrDefault(key, ""))));
               } catch (IllegalArgumentException _) {
                 return Stream.empty();
               }

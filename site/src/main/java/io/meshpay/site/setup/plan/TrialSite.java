@@ -49,7 +49,8 @@ public final class TrialSite {
 
   /** Reads a text whose paths are relative to the current directory. */
   public static SiteFile of(String toml) throws CommandFailure, IOException {
-    return read(new SiteFileReader(Path.of(""), SiteFile.NAME, Instant.now()), new TomlDocument(toml));
+    return read(
+        new SiteFileReader(Path.of(""), SiteFile.NAME, Instant.now()), new TomlDocument(toml));
   }
 
   private static SiteFile read(SiteFileReader reader, TomlDocument toml)
