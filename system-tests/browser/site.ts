@@ -516,6 +516,7 @@ export const demoTest = base.extend<{ demo: Demo; menu: string | undefined }>({
           page = /^Open .* (http:\S+)$/.exec(line)?.[1] ?? page;
           if (line.includes('Ctrl-C')) break;
         }
+        expect(page, 'the link that the demo prints').not.toBe('');
         expect(links).toHaveLength(menu ? 0 : 6);
         const [till = '', wallet = '', desk = '', console = '', custodialTill = '', card = ''] =
           links;
