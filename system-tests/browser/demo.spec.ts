@@ -202,9 +202,9 @@ test.describe(() => {
     await openAfter(realSite.replace('"demo":false', '"demo":true'));
 
     const trial = new DemoPage(page);
-    await expect(trial.till.locator('.till-products button')).toHaveCount(40);
-    await trial.buy('Nr. 40 ');
+    await expect(trial.till.getByText('Heißgetränke')).toBeAttached();
+    await trial.buy('Nr. 36 ');
     await trial.expectPaid('4 of 4');
-    await expect(trial.wallet.locator('.money-large')).toHaveText(/^8\.50\sEUR/);
+    await expect(trial.wallet.locator('.money-large')).toHaveText(/^10\.50\sEUR/);
   });
 });

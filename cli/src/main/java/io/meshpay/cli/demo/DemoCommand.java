@@ -207,11 +207,13 @@ public final class DemoCommand extends BaseCommand {
         Files.writeString(Path.of(SiteFile.NAME), draft, StandardOpenOption.CREATE_NEW);
         out()
             .println(
-                "Wrote site.toml with this menu. To set up your event, edit it and run: " + Launcher.command("site", "build"));
+                "Wrote site.toml with this menu. To set up your event, edit it and run: "
+                    + Launcher.command("site", "build"));
       } catch (FileAlreadyExistsException _) {
         out()
             .println(
-                "site.toml already exists, so it is unchanged and not used. To try it instead, run: " + Launcher.command("demo", "--menu", SiteFile.NAME));
+                "site.toml already exists, so it is unchanged and not used. To try it instead, run: "
+                    + Launcher.command("demo", "--menu", SiteFile.NAME));
       }
     }
     return site;

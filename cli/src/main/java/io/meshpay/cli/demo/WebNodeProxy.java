@@ -72,6 +72,7 @@ final class WebNodeProxy {
           .putHeader(POLICY, policy.replace("frame-ancestors 'none'", "frame-ancestors 'self'"))
           .putHeader("X-Frame-Options", "SAMEORIGIN");
     }
-    return answer.pipeTo(response);
+    // A pipe would log an exception if the browser leaves during the response.
+    return answer.body().compose(response::end);
   }
 }

@@ -22,12 +22,17 @@ public final class TrialSite {
   public static final String ORGANISER = "organiser-1";
   public static final String CASHIER = "demo";
 
+  /** The cashier may fill this many wallets in a day, within the range of an amount. */
+  private static final long WALLETS = 20;
+
+  private static final long BALANCE_CAP_MAX = 5_000_000;
+
   private static final String REPLACED =
       """
       web = { domain = "localhost" }
       network = { link = "loopback", firstPort = %s }
       backup = {}
-      cashier = [{ name = "%s", limit = 100000000 }]
+      cashier = [{ name = "%s", limit = %s }]
       machine = [
         { name = "desk", roles = ["gateway", "desk", "access-point"] },
         { name = "machine-1", roles = ["authority"] },
@@ -57,7 +62,10 @@ public final class TrialSite {
       throws CommandFailure, IOException {
     if (toml.root() instanceof ObjectNode root) {
       int firstPort = FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * (1 + AUTHORITIES));
-      root.setAll((ObjectNode) new TomlDocument(REPLACED.formatted(firstPort, CASHIER)).root());
+      long balanceCap = root.path("event").path("balanceCap").asLong(0);
+      long limit = WALLETS * Math.clamp(balanceCap, SiteTemplate.BALANCE_CAP, BALANCE_CAP_MAX);
+      root.setAll(
+          (ObjectNode) new TomlDocument(REPLACED.formatted(firstPort, CASHIER, limit)).root());
       root.putIfAbsent("organiser", root.objectNode().put("name", "Organiser"));
       if (root.get("organiser") instanceof ObjectNode organiser) {
         organiser.put("logins", ORGANISER).remove("readOnlyLogins");
