@@ -9,7 +9,6 @@ import {
   expectBalance,
   expectScreen,
   newAccount,
-  openFundedWallet,
   payButton,
   preparePayment,
 } from './wallet-page.js';

@@ -27,21 +27,6 @@ public final class TrialSite {
 
   private static final long BALANCE_CAP_MAX = 5_000_000;
 
-  private static final String REPLACED =
-      """
-      web = { domain = "localhost" }
-      network = { link = "loopback", firstPort = %s }
-      backup = {}
-      cashier = [{ name = "%s", limit = %s }]
-      machine = [
-        { name = "desk", roles = ["gateway", "desk", "access-point"] },
-        { name = "machine-1", roles = ["authority"] },
-        { name = "machine-2", roles = ["authority"] },
-        { name = "machine-3", roles = ["authority"] },
-        { name = "machine-4", roles = ["authority"] },
-      ]
-      """;
-
   private TrialSite() {}
 
   /** Reads a file, and leaves its directory as it is. */
@@ -64,8 +49,7 @@ public final class TrialSite {
       int firstPort = FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * (1 + AUTHORITIES));
       long balanceCap = root.path("event").path("balanceCap").asLong(0);
       long limit = WALLETS * Math.clamp(balanceCap, SiteTemplate.BALANCE_CAP, BALANCE_CAP_MAX);
-      root.setAll(
-          (ObjectNode) new TomlDocument(REPLACED.formatted(firstPort, CASHIER, limit)).root());
+      root.setAll(replacements(firstPort, limit));
       root.putIfAbsent("organiser", root.objectNode().put("name", "Organiser"));
       if (root.get("organiser") instanceof ObjectNode organiser) {
         organiser.put("logins", ORGANISER).remove("readOnlyLogins");
@@ -85,6 +69,25 @@ public final class TrialSite {
           "BAD_FILE", "there is no till to try; add a [[stall]], or set its tills to 1");
     }
     return site;
+  }
+
+  private static ObjectNode replacements(int firstPort, long cashierLimit) {
+    String toml =
+        """
+        web = { domain = "localhost" }
+        network = { link = "loopback", firstPort = %s }
+        backup = {}
+        cashier = [{ name = "%s", limit = %s }]
+        machine = [
+          { name = "desk", roles = ["gateway", "desk", "access-point"] },
+          { name = "machine-1", roles = ["authority"] },
+          { name = "machine-2", roles = ["authority"] },
+          { name = "machine-3", roles = ["authority"] },
+          { name = "machine-4", roles = ["authority"] },
+        ]
+        """
+            .formatted(firstPort, CASHIER, cashierLimit);
+    return (ObjectNode) new TomlDocument(toml).root();
   }
 
   private static boolean isExample(JsonNode value) {
