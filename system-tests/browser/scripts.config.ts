@@ -2,7 +2,7 @@
 //   npx playwright test -c browser/scripts.config.ts benchmark
 //   npx playwright test -c browser/scripts.config.ts console-scale
 //   npx playwright test -c browser/scripts.config.ts console-actions
-// docs/images/make.sh runs screenshots.ts and console-picture.ts.
+// docs/images/make.sh runs screenshots.ts and demo-pictures.ts.
 // cli/packages/test-upgrade.sh runs upgrade.ts, and test-strangers.sh runs strangers.ts.
 import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.js';
@@ -16,8 +16,8 @@ export default defineConfig<SiteOptions>({
   testMatch: [
     'benchmark.ts',
     'console-actions.ts',
-    'console-picture.ts',
     'console-scale.ts',
+    'demo-pictures.ts',
     'record-storage.ts',
     'screenshots.ts',
     'strangers.ts',

@@ -7,6 +7,7 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.setup.build.Logins.Credential;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.plan.Mistakes;
 import io.meshpay.site.setup.plan.SiteFile;
 import io.meshpay.site.setup.plan.SiteFile.MachineEntry;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
@@ -85,6 +86,11 @@ public final class SiteBuild {
     return run(List.of(), List.of());
   }
 
+  /** Builds a site whose file is not in the directory. */
+  public Result run(SiteFile site) throws CommandFailure, IOException {
+    return run(site, List.of(), List.of());
+  }
+
   /**
    * Builds the site. A refused build changes nothing.
    *
@@ -93,15 +99,20 @@ public final class SiteBuild {
    */
   public Result run(Collection<String> newLogins, Collection<String> removedStalls)
       throws CommandFailure, IOException {
-    SiteFile site = SiteFile.read(directory, Instant.now());
+    return run(SiteFile.read(directory, Instant.now()), newLogins, removedStalls);
+  }
+
+  private Result run(SiteFile site, Collection<String> newLogins, Collection<String> removedStalls)
+      throws CommandFailure, IOException {
     try (var _ = DirectoryGuard.lock(directory)) {
       KeyEraser.requireKeysNotErased(directory);
       boolean isFirst = !keys.exists();
-      BuildRecord record =
-          (isFirst ? BuildRecord.first(site) : keys.record()).updatedFor(site, removedStalls);
+      BuildRecord last = isFirst ? BuildRecord.first(site) : keys.record();
+      AuthorityHistory history = keys.authorities(last);
+      Mistakes mistakes = new Mistakes();
+      AuthorityChange change = history.changeFor(site, mistakes);
+      BuildRecord record = last.updatedFor(site, removedStalls, mistakes);
       Logins logins = (isFirst ? new Logins(List.of()) : keys.logins()).updatedFor(site, newLogins);
-      AuthorityHistory history = keys.authorities(record);
-      AuthorityChange change = history.changeFor(site);
       SiteLayout layout =
           new SiteLayout(site, record, change == null ? history : history.followedBy(site));
       if (isFirst) {

@@ -38,6 +38,11 @@ final class Fields {
     return node.has(key);
   }
 
+  /** Returns a text as it is written; empty for any other value. */
+  String text(String key) {
+    return node.path(key).stringValue("");
+  }
+
   /** Returns the length of a list, including its wrong values. */
   int size(String key) {
     return node.path(key).size();
@@ -155,11 +160,16 @@ final class Fields {
     }
     String text = value.isNumber() ? value.numberValue().toString() : value.asString();
     try {
-      return parser.apply(text.replaceAll("\\h", " ").strip());
+      return parser.apply(cleaned(text));
     } catch (IllegalArgumentException e) {
       reject(key, "%s \"%s\": %s".formatted(key, shortened(text), e.getMessage()));
       return null;
     }
+  }
+
+  /** Returns a text as parsers get it: with ordinary spaces, and none around it. */
+  static String cleaned(String text) {
+    return text.replaceAll("\\h", " ").strip();
   }
 
   private JsonNode take(String key) {

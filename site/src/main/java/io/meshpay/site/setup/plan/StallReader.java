@@ -20,9 +20,11 @@ import io.meshpay.site.setup.plan.SiteFile.StallEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,12 +33,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
 final class StallReader {
-  private static final int LIST_BYTES_MAX = 32 << 20;
+  static final int LIST_BYTES_MAX = 32 << 20;
   private static final int ID_CHARS_MAX = 40;
   private static final int PAYEE_BYTES_MAX = 70;
   private static final String ID = "(?!added-\\d+$)[a-z0-9][a-z0-9-]{0,39}";
   private static final String REFUND_LIMIT_DEFAULT = "50";
-  private static final Function<String, String> NAME = Values.name(StallName.BYTES_MAX);
+  static final Function<String, String> NAME = Values.name(StallName.BYTES_MAX);
 
   private final Path directory;
   private final Token token;
@@ -47,6 +49,7 @@ final class StallReader {
   private final List<String> withoutPayee = new ArrayList<>();
   private final Map<String, StallEntry> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final Map<String, StallEntry> byId = new TreeMap<>();
+  private final Set<String> unknownStalls = new HashSet<>();
 
   /** False if a stall could not be read, so that its products are not reported as well. */
   private boolean areNamesComplete = true;
@@ -69,7 +72,8 @@ final class StallReader {
     }
     Fields lists = root.table("lists");
     forEachRow(lists, "stalls", StallList.STALLS, row -> addStall(row, hasBank));
-    forEachRow(lists, "products", StallList.PRODUCTS, this::addListedProduct);
+    StallList products = stalls.size() == 1 ? StallList.MENU : StallList.PRODUCTS;
+    forEachRow(lists, "products", products, this::addListedProduct);
     if (!withoutPayee.isEmpty()) {
       // Files of 1.0.0 must still build, so this is not a mistake.
       warnings.add(
@@ -108,7 +112,8 @@ final class StallReader {
             fields.optional("town", text -> BankRecipient.town(text, country), ""),
             new ArrayList<>());
     if (name.isEmpty()) {
-      areNamesComplete = false;
+      // No list means the template's example, so its other names can still be checked.
+      areNamesComplete &= SiteTemplate.PLACEHOLDERS.contains(fields.text("name"));
     } else if (byName.putIfAbsent(name, stall) != null) {
       fields.reject("name", "another stall is called " + name + "; choose another name");
     } else if (!stall.id().matches(ID) && !fields.has("id")) {
@@ -150,12 +155,16 @@ final class StallReader {
     return id;
   }
 
-  private static String defaultId(String name) {
+  static String defaultId(String name) {
     String slug = Values.slug(name);
     return slug.substring(0, Math.min(slug.length(), ID_CHARS_MAX));
   }
 
   private void addListedProduct(Fields row) {
+    if (stalls.size() == 1 && !row.has("stall")) {
+      addProduct(stalls.getFirst(), row);
+      return;
+    }
     String name = row.required("stall", NAME, "");
     StallEntry stall = byName.getOrDefault(name, byId.get(name));
     if (stall != null) {
@@ -163,7 +172,7 @@ final class StallReader {
       return;
     }
     var _ = product(row);
-    if (!name.isEmpty() && areNamesComplete) {
+    if (!name.isEmpty() && areNamesComplete && unknownStalls.add(name)) {
       String meant = Spelling.nearest(name, byName.keySet());
       row.reject(
           "stall",
@@ -229,7 +238,7 @@ final class StallReader {
         Place place = new Place(file, line.number());
         if (line.problem() != null) {
           mistakes.add(place, line.problem());
-          areNamesComplete = false;
+          areNamesComplete &= list != StallList.STALLS;
           continue;
         }
         ObjectNode cells = JsonTrees.object();
