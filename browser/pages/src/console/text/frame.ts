@@ -348,8 +348,7 @@ export const useRefusalReason = defineText(
     PAID_AT_DESK:
       'A cashier has paid this, or has put it back on the visitor’s balance. Repeat any missing desk entries under Health. If it stays on hold, choose “Already paid”.',
     STILL_HELD: 'This withdrawal is on hold. Check it again, and then decide again.',
-    BOOKING_MISMATCH:
-      'This does not fit the entry.',
+    BOOKING_MISMATCH: 'This does not fit the entry.',
     ENTRY_CHANGED: 'This entry has just been booked or changed. Go back to the list.',
     TRANSFER_CHANGED: 'This transfer is already marked so, or a statement shows otherwise.',
     NEEDS_CONFIRMATION:
@@ -396,8 +395,7 @@ export const useRefusalReason = defineText(
     PAID_AT_DESK:
       'Der Schalter hat das ausgezahlt oder dem Gast zurückgebucht. Tragen Sie unter Zustand fehlende Schalterbuchungen nach. Bleibt es gesperrt, wählen Sie „Schon gezahlt“.',
     STILL_HELD: 'Diese Auszahlung ist gesperrt. Prüfen und entscheiden Sie noch einmal.',
-    BOOKING_MISMATCH:
-      'Das passt nicht zum Umsatz.',
+    BOOKING_MISMATCH: 'Das passt nicht zum Umsatz.',
     ENTRY_CHANGED: 'Dieser Umsatz wurde gerade gebucht oder geändert. Gehen Sie zur Liste zurück.',
     TRANSFER_CHANGED:
       'Diese Überweisung ist schon so gebucht, oder ein Kontoauszug zeigt etwas anderes.',
@@ -411,7 +409,8 @@ export const useRefusalReason = defineText(
     NOT_BALANCED: 'Die Zahlen sind nicht bestätigt. Siehe Geld.',
     NOT_REFUNDABLE: 'Diese Veranstaltung hat kein Kartenterminal. Prüfen Sie, wie gezahlt wurde.',
     CREW_NOT_EMPTY: 'Holen Sie zuerst den Rest von den Crew-Karten zurück, auch von Ersatzkarten.',
-    AMOUNT_CHANGED: 'Es ist ein anderer Betrag offen, oder er hat sich gerade geändert. Prüfen Sie ihn erneut.',
+    AMOUNT_CHANGED:
+      'Es ist ein anderer Betrag offen, oder er hat sich gerade geändert. Prüfen Sie ihn erneut.',
     NOT_FINALIZED: 'Ihre Technik muss zuerst das Upgrade abschließen.',
     IMPORT_UNFINISHED:
       'Ein unfertiger Import zeigt diese Überweisungen vielleicht als bezahlt. Importieren Sie den Auszug zuerst noch einmal.',

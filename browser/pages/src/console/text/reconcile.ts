@@ -151,7 +151,8 @@ export const useText = defineText(
       'Dieser Umsatz nennt eine Auszahlung oder ein Wallet oder ist eine Rückgabe. Diese Buchung übergeht das, und jemand erhält sein Geld vielleicht gar nicht oder doppelt.',
     payoutsLeftOut:
       'Umsätze, die eine Auszahlung oder ein Wallet nennen oder Rückgaben sind, fehlen hier. Buchen Sie sie einzeln.',
-    confirmIgnored: 'Ich habe geprüft, dass dieses Geld niemandem zusteht und niemand doppelt bezahlt wird.',
+    confirmIgnored:
+      'Ich habe geprüft, dass dieses Geld niemandem zusteht und niemand doppelt bezahlt wird.',
     confirmRisk:
       'Ich habe geprüft, dass dieses Geld nicht schon anders gebucht oder gezahlt wurde.',
     parts: 'Teile',

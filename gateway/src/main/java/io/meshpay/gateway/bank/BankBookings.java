@@ -200,9 +200,7 @@ public record BankBookings(
     }
     for (StatementEntry entry : entries) {
       if (entry.isIgnoredBy(choice)) {
-        String risk =
-            "entry %s names a payout or a wallet, or is a return"
-                .formatted(entry.id());
+        String risk = "entry %s names a payout or a wallet, or is a return".formatted(entry.id());
         require(ids.size() == 1, risk + ", so book it by itself");
         confirm(isConfirmed, risk + ", and this booking ignores that");
       }

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.bank;
 
-import java.util.regex.Pattern;
 import io.meshpay.gateway.ledger.BankBooking;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankLine;
@@ -12,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -100,8 +100,9 @@ public sealed interface BankRequest {
    *
    * @param units negative for a debit; absent in another currency
    * @param risky whether paying for it needs a confirmation
-   * @param needsOwnBooking whether it names a payout, is a return, has a mistyped address, or is left over from an interrupted import. It is then booked by itself, and as anything but a payout only with a
-   *     confirmation
+   * @param needsOwnBooking whether it names a payout, is a return, has a mistyped address, or is
+   *     left over from an interrupted import. It is then booked by itself, and as anything but a
+   *     payout only with a confirmation
    * @param order the bank order that a debit names instead of a transfer
    */
   record Entry(

@@ -1,12 +1,12 @@
 package io.meshpay.site.accounts.payout;
 
-import io.meshpay.gateway.bank.StatementEntry;
-import io.meshpay.gateway.bank.WaitingList;
 import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.bank.BankOrders;
 import io.meshpay.gateway.bank.BankOrders.Due;
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
+import io.meshpay.gateway.bank.StatementEntry;
+import io.meshpay.gateway.bank.WaitingList;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;

@@ -4,9 +4,9 @@ import static io.meshpay.site.contract.PayoutRequest.CheckResult.AGREES;
 import static io.meshpay.site.contract.PayoutRequest.CheckResult.DIFFERS;
 import static io.meshpay.site.contract.PayoutRequest.CheckResult.NOT_CHECKED;
 
-import io.meshpay.gateway.bank.StatementEntry;
 import io.meshpay.gateway.bank.BankBalance;
 import io.meshpay.gateway.bank.BankBookings;
+import io.meshpay.gateway.bank.StatementEntry;
 import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.ActionTable;
 import io.meshpay.gateway.ledger.CashFlow;

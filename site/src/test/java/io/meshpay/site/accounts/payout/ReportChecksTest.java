@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
@@ -28,6 +26,8 @@ import io.meshpay.site.contract.PayoutRequest.EventReport;
 import io.meshpay.site.contract.SalesRequest.MoneyStatus;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
