@@ -32,9 +32,9 @@ export const useText = defineText(
     start: 'Start',
     stop: 'Stop',
     unreachable:
-      'No demo answers to this link. Run “meshpay demo --web”, and open the whole link that it prints.',
+      'No demo answers to this link. Start the demo again, and open the whole link that it prints.',
     realSite:
-      'This browser keeps a real site’s data under this address. Start the demo with another --port.',
+      'This browser keeps a real site’s data under this address. Start the demo on another port.',
     storageFailed:
       'The browser does not let this page store a wallet. Allow site data, and load the page again.',
   },
@@ -69,9 +69,9 @@ export const useText = defineText(
     start: 'Starten',
     stop: 'Stoppen',
     unreachable:
-      'Auf diesen Link antwortet keine Demo. Starten Sie „meshpay demo --web“, und öffnen Sie den ganzen Link.',
+      'Auf diesen Link antwortet keine Demo. Starten Sie die Demo erneut, und öffnen Sie den ganzen Link.',
     realSite:
-      'Dieser Browser hat unter dieser Adresse Daten einer echten Veranstaltung. Starten Sie die Demo mit einem anderen --port.',
+      'Dieser Browser hat unter dieser Adresse Daten einer echten Veranstaltung. Starten Sie die Demo auf einem anderen Port.',
     storageFailed:
       'Der Browser lässt diese Seite nichts speichern. Erlauben Sie Websitedaten, und laden Sie die Seite neu.',
   },
