@@ -18,6 +18,7 @@ import io.meshpay.gateway.ledger.Payouts;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,5 +115,16 @@ final class PayoutRedirectsTest {
     sendBack(1);
 
     assertEquals("1", redirects.failedAttempt(withdrawal));
+  }
+
+  @Test
+  void theListOfWhatIsDueFollowsFailuresAndRedirects() throws Exception {
+    BankOrders orders = new BankOrders(ledger, _ -> BankFixture.USD, () -> 0, ZoneOffset.UTC);
+    log("open-site", ActionKind.OPEN_SITE, "");
+    sendBack(5);
+    assertTrue(requireNonNull(orders.due().getFirst().obstacle()).contains("came back"));
+
+    log("redirect-payout:anna:0:5", ActionKind.REDIRECT_PAYOUT, "second account");
+    assertEquals("second account", orders.due().getFirst().withdrawal().withdrawal().recipient());
   }
 }

@@ -16,6 +16,7 @@ import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.BankOrderRepository;
 import io.meshpay.gateway.ledger.Channel;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.node.file.FormatLevel;
@@ -270,5 +271,23 @@ final class SplitEntryTest extends BankFixture {
     assertEquals(
         List.of(true, false, false),
         bookings().list().entries().stream().map(StatementEntry::isOverruled).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTicketsReversalNeedsItsOwnBookingIfAnEqualPaymentWasCreditedOtherwise(boolean hasAddress)
+      throws Exception {
+    read(
+        file(
+            53,
+            credit(10, 20, "A", transaction("Ticket", endToEndId("1"))),
+            credit(10, 20, "B", transaction("Ticket", endToEndId("2"))),
+            debit(11, 20, "X", transaction("Ticket", endToEndId("1"), RETURN))));
+    if (hasAddress) {
+      read(file(54, credit(10, 20, "B", transaction(ANNA, endToEndId("2")))));
+    } else {
+      ledger.book(List.of(new Credit(CreditIndex.MANUAL + "B", ANNA, "USD", 20_00, "")));
+    }
+    assertRefused("NEEDS_CONFIRMATION", () -> book("X", Choice.NOT_OURS));
   }
 }

@@ -139,6 +139,10 @@ final class VisitorWithdrawalsTest extends SiteFixture {
     assertRefused("NOT_RETURNED", signed(OWNER, account("lost", THIRD)));
     assertEquals(new Progress(NUMBER, Stage.WAITING, true, null), progress());
     assertTrue(bankFile().contains(SECOND));
+
+    loseLedger();
+    id = bookWithdrawal(WALLET, NUMBER, "USD", 5_00, account("", CLOSED).commitment()).id();
+    assertEquals(new Progress(NUMBER, Stage.WAITING, true, null), progress());
   }
 
   @Test
