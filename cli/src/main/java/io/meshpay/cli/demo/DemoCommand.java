@@ -99,7 +99,7 @@ public final class DemoCommand extends BaseCommand {
       names = "--menu",
       paramLabel = "FILE",
       description =
-          "Like --web, with your own products: a CSV or XLSX file with the columns product and price, or a site.toml. For a spreadsheet, also write a site.toml into the current directory, unless there is one.")
+          "Like --web, with your own products: a CSV or XLSX file with the columns product and price, or a site.toml. A spreadsheet also leaves a site.toml in the current directory, unless there is one.")
   private @Nullable Path menu;
 
   @Option(
