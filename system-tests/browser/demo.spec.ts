@@ -197,7 +197,7 @@ test.describe(() => {
       await page.goto(demo.page);
     };
     await openAfter(realSite);
-    await expect(page.getByRole('alert')).toContainText('another --port');
+    await expect(page.getByRole('alert')).toContainText('another port');
     expect(await page.evaluate(() => localStorage.getItem('meshpay.site'))).toBe(realSite);
     await openAfter(realSite.replace('"demo":false', '"demo":true'));
 

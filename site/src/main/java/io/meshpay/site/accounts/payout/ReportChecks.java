@@ -107,11 +107,11 @@ record ReportChecks(
     if (!unsure.isEmpty()) {
       return new Finding(
           NOT_CHECKED,
-          "a restore may have lost top-ups or cash-outs of the desk; under Cash desk in the console, count the drawers of "
+          "a restore may have lost top-ups, cash-outs or counts of the desk; under Cash desk in the console, count the drawers of "
               + String.join(", ", unsure),
           true);
     }
-    List<String> open = cashiers(each -> each.countedUnits() == null && each.expectedUnits() != 0);
+    List<String> open = cashiers(ReportChecks::holdsUncountedCash);
     return open.isEmpty()
         ? counted("drawer", Posting.CASH_DIFFERENCES)
         : new Finding(NOT_CHECKED, "count the drawers of " + String.join(", ", open), false);
@@ -119,20 +119,27 @@ record ReportChecks(
 
   /**
    * Only a count shows where money is that a restore has found on the mesh, and no entry explains.
+   * It also shows whether the restore has opened a shift again, whose cash is now in the safe.
    */
   private List<String> uncountedSinceLoss() throws LedgerException {
     List<String> names = new ArrayList<>();
-    if (flow.units(Item.RECOVERED_IN, Item.ON_HOLD) != 0
-        || balances.of(Channel.DESK.account()) != 0) {
-      for (CashierShifts each : shifts.cashiers()) {
-        String name = each.login().name();
-        SiteAction count = actions().last(SiteAction.cashierSubject(name), ActionKind.COUNT_DRAWER);
-        if (!each.login().isRevoked() && precedesRestore(count == null ? 0 : count.id())) {
-          names.add(name);
-        }
+    boolean isUnexplained =
+        flow.units(Item.RECOVERED_IN, Item.ON_HOLD) != 0
+            || balances.of(Channel.DESK.account()) != 0;
+    List<String> open = cashiers(ReportChecks::holdsUncountedCash);
+    for (CashierShifts each : shifts.cashiers()) {
+      String name = each.login().name();
+      SiteAction count = actions().last(SiteAction.cashierSubject(name), ActionKind.COUNT_DRAWER);
+      if (((isUnexplained && !each.login().isRevoked()) || open.contains(name))
+          && precedesRestore(count == null ? 0 : count.id())) {
+        names.add(name);
       }
     }
     return names;
+  }
+
+  private static boolean holdsUncountedCash(ShiftTotals shift) {
+    return shift.countedUnits() == null && shift.expectedUnits() != 0;
   }
 
   private Finding terminal() {

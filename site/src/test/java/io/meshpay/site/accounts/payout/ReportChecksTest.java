@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.site.accounts.SiteFixture;
+import io.meshpay.site.contract.DrawerRequest;
 import io.meshpay.site.contract.HoldingRequest;
 import io.meshpay.site.contract.HoldingRequest.CountSafe;
 import io.meshpay.site.contract.HoldingRequest.Holding;
@@ -211,5 +212,21 @@ final class ReportChecksTest extends SiteFixture {
 
     String text = assertCheck("statements", NOT_CHECKED, MoneyStatus.BALANCED);
     assertTrue(text.contains("somebody may be unpaid") && text.contains("35"), text);
+  }
+
+  @Test
+  void aShiftThatARestoreHasOpenedAgainMustBeCounted() throws Exception {
+    call(ORGANISER, new DrawerRequest.AddCashier(key(), "anna", 100_00, null));
+    call(
+        ORGANISER,
+        new DrawerRequest.MoveCash(
+            key(), "anna", DrawerRequest.CashDirection.FROM_SAFE, 30_00, null));
+    assertCheck("drawers", NOT_CHECKED, MoneyStatus.BALANCED);
+    restore(backUp());
+    call(ORGANISER, new CountSafe(key(), 0, 30_00));
+    assertCheck("drawers", NOT_CHECKED, MoneyStatus.UNKNOWN);
+
+    call(ORGANISER, new DrawerRequest.CountDrawer(key(), "anna", 1, 30_00, null, null));
+    assertCheck("drawers", AGREES, MoneyStatus.BALANCED);
   }
 }
