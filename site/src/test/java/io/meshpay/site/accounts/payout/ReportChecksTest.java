@@ -216,7 +216,7 @@ final class ReportChecksTest extends SiteFixture {
 
   @Test
   void aShiftThatARestoreHasOpenedAgainMustBeCounted() throws Exception {
-    call(ORGANISER, new DrawerRequest.AddCashier(key(), "anna", 100_00, null));
+    call(ORGANISER, new DrawerRequest.AddCashier(key(), "anna", 100_00, "a".repeat(32)));
     call(
         ORGANISER,
         new DrawerRequest.MoveCash(
