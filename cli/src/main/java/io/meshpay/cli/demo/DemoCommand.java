@@ -33,6 +33,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +173,8 @@ public final class DemoCommand extends BaseCommand {
     if (port < 0 || port > 65_535) {
       throw usageError("invalid --port: expected a number from 0 to 65535");
     }
-    SiteFile site = menu == null ? TrialSite.of(ExampleSite.toml()) : readMenu(menu, output);
+    SiteFile site =
+        menu == null ? TrialSite.of(ExampleSite.toml(), Instant.now()) : readMenu(menu, output);
     PrintWriter out = out();
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-demo-", isKept)) {
       if (isKept) {
@@ -194,7 +196,8 @@ public final class DemoCommand extends BaseCommand {
       output.note("Reading the prices as " + currency + "; --currency chooses another.");
     }
     String draft = isSiteFile(file) ? null : SiteDraft.forMenu(file, sheet, currency);
-    SiteFile site = draft == null ? TrialSite.read(file) : TrialSite.of(draft);
+    Instant now = Instant.now();
+    SiteFile site = draft == null ? TrialSite.read(file, now) : TrialSite.of(draft, now);
     site.warnings().forEach(each -> output.warn(SavedText.visible(each)));
     out()
         .printf(

@@ -30,17 +30,15 @@ public final class TrialSite {
   private TrialSite() {}
 
   /** Reads a file, and leaves its directory as it is. */
-  public static SiteFile read(Path file) throws CommandFailure, IOException {
+  public static SiteFile read(Path file, Instant now) throws CommandFailure, IOException {
     Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
-    SiteFileReader reader =
-        new SiteFileReader(directory, String.valueOf(file.getFileName()), Instant.now());
+    SiteFileReader reader = new SiteFileReader(directory, String.valueOf(file.getFileName()), now);
     return read(reader, reader.parse());
   }
 
   /** Reads a text whose paths are relative to the current directory. */
-  public static SiteFile of(String toml) throws CommandFailure, IOException {
-    return read(
-        new SiteFileReader(Path.of(""), SiteFile.NAME, Instant.now()), new TomlDocument(toml));
+  public static SiteFile of(String toml, Instant now) throws CommandFailure, IOException {
+    return read(new SiteFileReader(Path.of(""), SiteFile.NAME, now), new TomlDocument(toml));
   }
 
   private static SiteFile read(SiteFileReader reader, TomlDocument toml)

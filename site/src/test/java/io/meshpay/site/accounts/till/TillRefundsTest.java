@@ -16,6 +16,7 @@ import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.accounts.sales.index.NamedItems;
 import io.meshpay.site.accounts.sales.index.SaleId;
 import io.meshpay.site.contract.PayoutRequest;
+import io.meshpay.site.contract.SaleRequest;
 import io.meshpay.site.contract.SalesRequest;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
@@ -25,6 +26,7 @@ import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -320,20 +322,44 @@ final class TillRefundsTest extends SiteFixture {
     assertEquals(0, itemEntries());
   }
 
+  /** Signs the wallet's first order, to the stall of the first sale. */
+  private TransferOrder walletOrder(UUID sale, long units) {
+    TransferOrder first = (TransferOrder) mesh.orders().getFirst();
+    return TransferOrder.sign(
+        TestCommittee.key(20),
+        FakeMesh.COMMITTEE.context(),
+        sale,
+        first.recipient(),
+        first.token(),
+        units,
+        0,
+        TimeUnit.MILLISECONDS.toMicros(nowMillis));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+  void aCancelledSaleThatIsPaidWhileTheStallIsSettledIsNotPaidOut(int queriesBefore)
+      throws Exception {
+    listTea();
+    sellTea();
+    TransferOrder late = walletOrder(sale(7_00), 7_00);
+    call(BAR, new SaleRequest.CancelSale(late.orderId(), 7_00));
+    for (int i = 0; i < queriesBefore; i++) {
+      mesh.duringNextQuery(() -> null);
+    }
+    mesh.duringNextQuery(Executors.callable(() -> mesh.payFromWallet(late)));
+
+    for (int i = 0; i < 3; i++) {
+      call(ORGANISER, new PayoutRequest.Settle(key(), BAR));
+    }
+
+    assertEquals(7_00, mesh.balance(WALLET));
+  }
+
   @Test
   void aSaleThatIsPaidTwiceHasNoRefundableItems() throws Exception {
     UUID sale = sellTeas(1, 0).orderId();
-    TransferOrder first = (TransferOrder) mesh.orders().getFirst();
-    mesh.payFromWallet(
-        TransferOrder.sign(
-            TestCommittee.key(20),
-            FakeMesh.COMMITTEE.context(),
-            sale,
-            first.recipient(),
-            first.token(),
-            5_00,
-            0,
-            TimeUnit.MILLISECONDS.toMicros(nowMillis)));
+    mesh.payFromWallet(walletOrder(sale, 5_00));
 
     assertEquals(List.of(), call(BAR, new TillRequest.RefundableItems(sale, 5_00)).lines());
     assertRefused("NOT_IN_SALE", BAR, refund(1, 5_00, teas(1)));

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 final class TrialSiteTest {
+  private static final Instant NOW = Instant.parse("2027-01-05T12:00:00Z");
+
   @TempDir private Path directory;
 
   private String draft(String menu, String currency) throws Exception {
@@ -27,12 +29,11 @@ final class TrialSiteTest {
   @Test
   void theDraftOfAMenuCanBeTriedButBuildsOnlyWithoutItsExamples() throws Exception {
     String draft = draft("Artikel;Preis;Pfand\nPils;4,50 €;2\n", "EUR");
-    SiteFile trial = TrialSite.read(Files.writeString(directory.resolve("site.toml"), draft));
+    SiteFile trial = TrialSite.read(Files.writeString(directory.resolve("site.toml"), draft), NOW);
     assertEquals(List.of(new Product("Pils", 450, 200)), trial.stalls().getFirst().products());
     assertEquals("localhost", trial.web().domain());
     String mistakes =
-        assertThrows(CommandFailure.class, () -> SiteFile.read(directory, Instant.now()))
-            .toString();
+        assertThrows(CommandFailure.class, () -> SiteFile.read(directory, NOW)).toString();
     assertTrue(mistakes.contains("\"Your Event\": this is the example"), mistakes);
   }
 
@@ -41,8 +42,8 @@ final class TrialSiteTest {
     SiteFile trial =
         TrialSite.of(
             draft(
-                "stall,product,price\nBar,Beer,600\n茶屋,Tea,300\nbar,Sake,900\nBar!,Gin,800",
-                "JPY"));
+                "stall,product,price\nBar,Beer,600\n茶屋,Tea,300\nbar,Sake,900\nBar!,Gin,800", "JPY"),
+            NOW);
     assertEquals(
         List.of("bar", "menu-2", "menu-3"), trial.stalls().stream().map(StallEntry::id).toList());
     assertEquals(2, trial.stalls().getFirst().products().size());
@@ -53,7 +54,7 @@ final class TrialSiteTest {
   void reportsEveryWrongRowOfAMenu() throws Exception {
     String draft = draft("product,price\nTea,free?\nBeer,4\nBeer,5\nTotal,9\n", "EUR");
     List<String> lines =
-        assertThrows(CommandFailure.class, () -> TrialSite.of(draft))
+        assertThrows(CommandFailure.class, () -> TrialSite.of(draft, NOW))
             .toString()
             .lines()
             .skip(1)
