@@ -178,9 +178,8 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
   await page.evaluate((address) => {
     const send = fetch;
     window.fetch = async (url, init) => {
-      const response = await send(url, init);
       const isLost = url === '/api/desk/top-up' && (init?.body as string).includes(address);
-      return isLost ? Response.error() : response;
+      return isLost ? Response.error() : send(url, init);
     };
   }, first);
   for (const [address, amount, title, exit] of [
@@ -195,7 +194,19 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
     await expectScreen(page, 'Cash desk');
   }
 
+  // The list stays in sight without the gateway, and the top-up arrives without a tap.
+  expect(await creditsOf(site, first)).toHaveLength(0);
+  await page.addInitScript(() => {
+    const send = fetch;
+    window.fetch = (url, init) => {
+      if (url !== '/api/desk/shift') return send(url, init);
+      window.fetch = send;
+      return Promise.resolve(Response.error());
+    };
+  });
   await page.reload();
+  await expect(button(page, 'Try again')).toBeVisible();
+  await expect.poll(() => creditsOf(site, first)).toHaveLength(1);
   const setAside = page.getByRole('region', { name: 'Outcome unknown' });
   await setAside.getByRole('button').click();
   await expectScreen(page, 'Topped up');

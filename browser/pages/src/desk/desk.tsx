@@ -33,7 +33,7 @@ import { CorrectionScreen } from './correction.js';
 import { OperationScreen } from './operation.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
-import { NotStartedScreen, SetAsideList } from './set-aside.js';
+import { NotStartedScreen, SetAsideList, useSetAsideRetries } from './set-aside.js';
 import { EntryRow, NotArrived, ShiftScreen } from './shift.js';
 import { isTabOperation, setTabOperation } from './tab-operation.js';
 import { useText } from './text.js';
@@ -96,6 +96,7 @@ export function Desk({ session }: { session: Session }): VNode {
     );
   }
   useEffect(goHome, []);
+  useSetAsideRetries(session.outbox);
 
   // A pickup code that the camera app opened waits until an operation has been closed.
   const [link, clearLink] = useLink();
@@ -116,8 +117,6 @@ export function Desk({ session }: { session: Session }): VNode {
   };
 
   function resume(operation: Operation): void {
-    // Its visitor may have left, so it must not look like an instruction for the present one.
-    setTabOperation(undefined);
     session.outbox.resume(operation).then(goHome, () => setView({ name: 'storageFailed' }));
   }
 
@@ -262,8 +261,15 @@ function Home({
     showSetAside(await session.outbox.setAsideOperations());
     return session.api.shift();
   });
-  if (query.reply?.kind !== 'ok')
-    return <QueryScreen title={t.desk} query={query} onLogOut={session.logOut} />;
+  const list = <SetAsideList operations={setAside} token={session.token} onResume={onResume} />;
+  if (query.reply?.kind !== 'ok') {
+    // With a revoked login, the list may be the only record of the visitor's cash.
+    return (
+      <QueryScreen title={t.desk} query={query} onLogOut={session.logOut}>
+        {query.reply && list}
+      </QueryScreen>
+    );
+  }
   const shift = query.reply.value;
   const [latest] = shift.recent;
   const actions = (
@@ -281,7 +287,7 @@ function Home({
   );
   return (
     <Screen title={t.desk} actions={actions}>
-      <SetAsideList operations={setAside} token={session.token} onResume={onResume} />
+      {list}
       <NotArrived shift={shift} token={session.token} />
       <Card>
         <div class="stack">

@@ -21,15 +21,15 @@ import {
   reversedKey,
   successorSerial,
   type Transaction,
+  type VisitorOperation,
 } from './api.js';
 import { useChangedTitle } from './card-text.js';
 import { AccountName, CardName } from './confirm.js';
-import type { Result } from './outbox.js';
+import { type Result, RETRY_MILLIS } from './outbox.js';
 import type { Session } from './session.js';
 import { ShiftTotals } from './shift.js';
+import { setTabOperation } from './tab-operation.js';
 import { useRefusalReason, useRefusedTitle, useTextFor, useUnknownHint } from './text.js';
-
-const RETRY_MILLIS = 3000;
 
 const isOnItsWay = (result: Result): boolean =>
   result.kind === 'done' && result.completed.arrived === false;
@@ -102,6 +102,13 @@ export function OperationScreen(props: {
     onDone();
   }
 
+  async function setAside(unknown: VisitorOperation): Promise<void> {
+    // Its visitor may leave, so it must never again look like an instruction for the present one.
+    setTabOperation(undefined);
+    await session.outbox.setAside(unknown);
+    onDone();
+  }
+
   const subject = isCardChange(operation) ? (
     <CardName serial={operation.serial} />
   ) : (
@@ -136,7 +143,7 @@ export function OperationScreen(props: {
             </Button>
           ) : (
             operation.kind !== 'CLOSE_SHIFT' && (
-              <Button kind="quiet" onClick={() => session.outbox.setAside(operation).then(onDone)}>
+              <Button kind="quiet" onClick={() => setAside(operation)}>
                 {t.setAside}
               </Button>
             )

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { DeskApi, newKey, type Transaction } from './api.js';
+import { DeskApi, newKey, reversalOf, type Transaction } from './api.js';
 import { Outbox, type Storage } from './outbox.js';
 
 const topUp: Transaction = {
@@ -111,6 +111,46 @@ test('a set-aside replacement holds up both cards, but not their blocking', asyn
   for (const each of [serial, successor])
     expect(await outbox.add({ ...topUp, key: newKey(), serial: each })).toEqual([change]);
   expect(await outbox.add({ kind: 'CARD_BLOCK', key: newKey(), serial })).toEqual([]);
+});
+
+test('a set-aside top-up is sent until it has an answer, but a cash-out is not', async () => {
+  const outbox = await outboxAnswered(503, '');
+  const cashOut = { ...topUp, kind: 'CASH_OUT', key: newKey(), address: 'mp2' } as const;
+  await outbox.setAside(topUp);
+  await outbox.add(cashOut);
+  await outbox.setAside(cashOut);
+  await outbox.repeatSetAside();
+  vi.mocked(fetch).mockResolvedValueOnce(
+    new Response(`{"key":"${topUp.key}","atMillis":"7","repeat":false}`),
+  );
+  await outbox.repeatSetAside();
+  await outbox.repeatSetAside();
+
+  const paths = vi.mocked(fetch).mock.calls.map(([path]) => path);
+  expect(paths).toEqual(['/api/desk/top-up', '/api/desk/top-up']);
+  expect(await outbox.setAsideOperations()).toEqual([topUp, cashOut]);
+});
+
+test('a late refusal does not bring back an operation that the cashier has closed', async () => {
+  const outbox = await outboxAnswered(503, '');
+  vi.mocked(fetch).mockImplementationOnce(async () => {
+    await outbox.remove(topUp);
+    return new Response('{"code":"LIMIT_EXCEEDED"}', { status: 409 });
+  });
+  expect(await outbox.send(topUp, false)).toEqual({ kind: 'gone' });
+  expect(await outbox.unfinished()).toBeUndefined();
+});
+
+test('a set-aside block holds up a top-up, but not the reversal of a declined refund', async () => {
+  const outbox = await outboxAnswered(503, '');
+  const block = { kind: 'CARD_BLOCK', key: newKey(), serial: '000000000001' } as const;
+  await outbox.add(block);
+  await outbox.setAside(block);
+  const onCard = { ...topUp, key: newKey(), serial: block.serial };
+  expect(await outbox.add(onCard)).toEqual([block]);
+  expect(await outbox.add(reversalOf({ ...onCard, kind: 'CASH_OUT', onTerminal: true }))).toEqual(
+    [],
+  );
 });
 
 test('another cashier on the same phone does not inherit an operation', async () => {

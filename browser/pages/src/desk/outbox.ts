@@ -4,6 +4,7 @@ import {
   type Operation,
   type Refusal,
   type VisitorOperation,
+  reversedKey,
   successorSerial,
 } from './api.js';
 
@@ -19,6 +20,9 @@ interface Stored {
   readonly operation: Operation;
   readonly refusal?: Refusal | 'UNAUTHORIZED';
 }
+
+/** The pause before an operation whose outcome is unknown is sent again. */
+export const RETRY_MILLIS = 3000;
 
 export type Result = Readonly<
   | { kind: 'done'; completed: Completed }
@@ -48,6 +52,8 @@ export type Result = Readonly<
 export class Outbox {
   private readonly prefix: string;
   private readonly asidePrefix: string;
+  /** The keys of the set-aside operations that this page need not send again. */
+  private readonly answered = new Set<string>();
 
   /** `scope` names the committee and the cashier: nobody else may repeat these operations. */
   constructor(
@@ -84,6 +90,18 @@ export class Outbox {
     return this.storage.delete(this.asidePrefix + operation.key);
   }
 
+  /**
+   * Sends the set-aside operations that may not have arrived. Otherwise their visitors would go to
+   * another cashier, who would enter them again. A cash-out waits, because it takes the visitor's money.
+   */
+  async repeatSetAside(): Promise<void> {
+    for (const operation of await this.setAsideOperations()) {
+      if (operation.kind === 'CASH_OUT' || this.answered.has(operation.key)) continue;
+      const result = await this.send(operation, false);
+      if (result.kind !== 'unknown' || result.isRevoked) this.answered.add(operation.key);
+    }
+  }
+
   /** False once any tab has finished with the operation. */
   async has(operation: Operation): Promise<boolean> {
     return (await this.storage.get(this.prefix + operation.key)) !== undefined;
@@ -106,6 +124,7 @@ export class Outbox {
     if (reply.kind === 'unknown' || (reply.kind === 'unauthorized' && !isFirstAttempt)) {
       return { kind: 'unknown', isRevoked: reply.kind === 'unauthorized' };
     }
+    if (!(await this.has(operation))) return { kind: 'gone' };
     // The cashier will return the cash, so a reload must not send this again when it could succeed.
     const refusal = reply.kind === 'refused' ? reply.code : 'UNAUTHORIZED';
     await this.store({ operation, refusal });
@@ -126,6 +145,8 @@ function mustWait(operation: Operation, earlier: VisitorOperation): boolean {
   if (operation.kind === 'CLOSE_SHIFT') return true;
   // Blocking moves no money, and a lost card cannot wait.
   if (operation.kind === 'CARD_BLOCK') return false;
+  // Only a block can be stored beside a refund, and the refund's record makes way for its reversal.
+  if (earlier.kind === 'CARD_BLOCK' && reversedKey(operation) !== undefined) return false;
   const accounts = accountsOf(earlier);
   return accountsOf(operation).some((each) => accounts.includes(each));
 }

@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Button, Notice, Screen, Spinner, useResume } from '../common/index.js';
 import type { Reply } from './api.js';
@@ -29,6 +29,7 @@ export function QueryScreen(props: {
   query: Query<unknown>;
   onBack?: () => void;
   onLogOut?: () => Promise<void>;
+  children?: ComponentChildren;
 }): VNode {
   const { title, query, onBack, onLogOut } = props;
   const t = useText();
@@ -52,6 +53,7 @@ export function QueryScreen(props: {
       ) : (
         <Spinner />
       )}
+      {props.children}
     </Screen>
   );
 }

@@ -1,8 +1,10 @@
 import type { Token } from '@meshpay/client';
 import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { Button, List, Money, Notice, Row, Screen } from '../common/index.js';
 import { type VisitorOperation, isCardChange } from './api.js';
 import { AccountName, CardName } from './confirm.js';
+import { type Outbox, RETRY_MILLIS } from './outbox.js';
 import { TITLES } from './shift.js';
 import { useText } from './text.js';
 
@@ -10,6 +12,22 @@ interface SetAsideProps {
   operations: readonly VisitorOperation[];
   token: Token;
   onResume: (operation: VisitorOperation) => void;
+}
+
+/** Keeps sending the set-aside operations while the cashier serves other visitors. */
+export function useSetAsideRetries(outbox: Outbox): void {
+  useEffect(() => {
+    let isSending = false;
+    const timer = setInterval(() => {
+      if (isSending) return;
+      isSending = true;
+      outbox
+        .repeatSetAside()
+        .finally(() => (isSending = false))
+        .catch(console.error);
+    }, RETRY_MILLIS);
+    return () => clearInterval(timer);
+  }, [outbox]);
 }
 
 /** The operations whose outcome the cashier has yet to find out. */

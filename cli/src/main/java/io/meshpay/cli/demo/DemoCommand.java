@@ -19,6 +19,7 @@ import io.meshpay.load.report.LoadResult;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.site.setup.plan.SiteDraft;
 import io.meshpay.site.setup.plan.SiteFile;
@@ -217,6 +218,10 @@ public final class DemoCommand extends BaseCommand {
             .println(
                 "site.toml already exists, so it is unchanged and not used. To try it instead, run: "
                     + Launcher.command("demo", "--menu", SiteFile.NAME));
+      } catch (IOException e) {
+        output.warn(
+            "cannot write site.toml here: %s. The trial does not need it."
+                .formatted(FailureText.describe(e)));
       }
     }
     return site;

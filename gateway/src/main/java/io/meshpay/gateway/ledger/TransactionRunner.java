@@ -49,6 +49,10 @@ public final class TransactionRunner {
     void await() throws LedgerException;
   }
 
+  private interface Connector {
+    Connection connect() throws SQLException;
+  }
+
   private static final class Transaction {
     final Connection connection;
     final Set<Task> afterCommit = new LinkedHashSet<>();
@@ -70,7 +74,7 @@ public final class TransactionRunner {
 
   private final CommitBarrier barrier;
   private final DatabaseCircuitBreaker database;
-  private final DatabaseCircuitBreaker readers;
+  private final @Nullable DataSource readers;
   private final @Nullable String lock;
   private final Runnable onFailure;
 
@@ -87,8 +91,7 @@ public final class TransactionRunner {
       @Nullable String lock,
       Runnable onFailure) {
     this.database = new DatabaseCircuitBreaker(database, System::nanoTime);
-    this.readers =
-        readers == null ? this.database : new DatabaseCircuitBreaker(readers, System::nanoTime);
+    this.readers = readers;
     this.lock = lock;
     this.onFailure = onFailure;
     barrier = CommitBarrier.NONE;
@@ -219,7 +222,7 @@ public final class TransactionRunner {
   public <T> T read(Work<T> work) throws LedgerException {
     Transaction open = OPEN.get().get(this);
     if (open == null) {
-      return readAlone(database, work, false);
+      return readAlone(() -> database.connect(false), work);
     }
     try {
       return work.run(open.connection);
@@ -234,19 +237,21 @@ public final class TransactionRunner {
    * reachable again.
    */
   <T> T probe(Work<T> work) throws LedgerException {
-    return readAlone(database, work, true);
+    return readAlone(() -> database.connect(true), work);
   }
 
   /** Like {@link #read}, for one statement, which sees one committed state on any connection. */
   <T> T readOnce(Work<T> statement) throws LedgerException {
-    return isInTransaction() ? read(statement) : readAlone(readers, statement, false);
+    // Readers have no circuit breaker: if all of them are busy, the database is not down.
+    return readers == null || isInTransaction()
+        ? read(statement)
+        : readAlone(readers::getConnection, statement);
   }
 
-  private <T> T readAlone(DatabaseCircuitBreaker source, Work<T> work, boolean isProbe)
-      throws LedgerException {
+  private <T> T readAlone(Connector source, Work<T> work) throws LedgerException {
     T result;
     long change;
-    try (Connection connection = source.connect(isProbe)) {
+    try (Connection connection = source.connect()) {
       result = work.run(connection);
       change = barrier.newestChange(connection);
     } catch (SQLException e) {
