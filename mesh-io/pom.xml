@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.meshpay</groupId>
     <artifactId>meshpay</artifactId>
-    <version>1.2.0</version>
+    <version>1.3.0</version>
   </parent>
 
   <artifactId>mesh-io</artifactId>

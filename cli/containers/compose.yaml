@@ -3,7 +3,7 @@
 # The project is named after this directory. A second one on the same host also needs other ports, from a file .env.
 
 x-service: &service
-  image: localhost/meshpay:1.2.0
+  image: localhost/meshpay:1.3.0
   pull_policy: never # Load it with "docker load".
   user: "10000:10000"
   read_only: true

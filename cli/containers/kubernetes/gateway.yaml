@@ -148,7 +148,7 @@ spec:
             - {name: scripts, mountPath: /scripts}
         # Offline commands run here, with the server's environment and volumes.
         - name: maintenance
-          image: meshpay:1.2.0
+          image: meshpay:1.3.0
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [hold]
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m","memory":"1Gi"}}
@@ -172,7 +172,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: gateway
-          image: meshpay:1.2.0
+          image: meshpay:1.3.0
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [java, "@/opt/meshpay/image-gateway.jvmargs"]
           args: [gateway, run, --config, gateway/gateway.toml]

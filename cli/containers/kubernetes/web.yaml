@@ -147,7 +147,7 @@ spec:
             - {name: scripts, mountPath: /scripts}
         # Offline commands run here, with the server's environment and volumes.
         - name: maintenance
-          image: meshpay:1.2.0
+          image: meshpay:1.3.0
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [hold]
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m","memory":"1Gi"}}
@@ -173,7 +173,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: web
-          image: meshpay:1.2.0
+          image: meshpay:1.3.0
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [java, "@/opt/meshpay/image-web.jvmargs"]
           args: [web, run, --config, web/web.toml]
