@@ -709,6 +709,19 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>programs for 1.3.0 would break, so keep the old name, deprecated</id>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/test/resources/released/1.3.0/public-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>

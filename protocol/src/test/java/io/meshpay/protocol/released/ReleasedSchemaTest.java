@@ -115,7 +115,7 @@ final class ReleasedSchemaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.0.1", "0.0.2", "0.0.3", "1.0.0", "1.1.0", "1.2.0"})
+  @ValueSource(strings = {"0.0.1", "0.0.2", "0.0.3", "1.0.0", "1.1.0", "1.2.0", "1.3.0"})
   void itHasOnlyGrown(String version) throws Exception {
     check(released(version), Files.readString(ROOT.resolve("protocol/src/main/sbe/meshpay.xml")));
   }

@@ -44,6 +44,7 @@ import io.meshpay.system.released.MetricNames;
 import io.meshpay.system.released.ReleasedList;
 import io.meshpay.testing.UnsignedBatches;
 import java.io.DataInputStream;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ final class ReleasedClusterIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.0.3, V1_1", "1.0.0, V1_1", "1.1.0, V1_1", "1.2.0, V1_2"})
+  @CsvSource({"0.0.3, V1_1", "1.0.0, V1_1", "1.1.0, V1_1", "1.2.0, V1_2", "1.3.0, V1_3"})
   void opensWholeAndDoesNotVoteTwice(String version, FormatLevel level) throws Exception {
     cluster = TestSite.released(folder.resolve(version), version + "/cluster.zip");
     for (int machine = 1; machine <= 3; machine++) {
@@ -91,23 +92,7 @@ final class ReleasedClusterIT {
     }
     cluster.launchMachines(2, 3); // Every commit needs the machine that was killed.
     cluster.awaitReady();
-    for (int account = 1; account <= 6; account++) {
-      AccountInfo info =
-          cluster
-              .machine(3)
-              .askUntil(
-                  AccountInfoResponse.class, new AccountInfoRequest(1, key(account).publicKey()))
-              .info();
-      assertEquals(
-          account == 1 ? 1_000_550 : 999_890,
-          info.balances().getFirst().balance().longValueExact());
-      assertEquals(2, info.nextSequenceNumber());
-      if (account <= 4) {
-        assertNoSecondVote(cluster.machine(3), account);
-      } else {
-        assertInstanceOf(TransferResponse.class, vote(cluster.machine(3), account, 1));
-      }
-    }
+    assertAccountsAndVotes(cluster.machine(3));
     recordDegradedStatus();
     cluster.machine(3).expect(3, "cluster finalize");
     cluster.machine(3).expect(2, "authority finalize");
@@ -120,6 +105,35 @@ final class ReleasedClusterIT {
     assertLevel(FormatLevel.LATEST);
     useCommands();
     ReleasedList.CLUSTER.check("", outputs);
+  }
+
+  /** The killed machine has its votes only in its journal, and the third one was removed. */
+  @Test
+  void aClusterWithoutReplicasOpensWhole() throws Exception {
+    cluster = TestSite.released(folder.resolve("1.3.0"), "1.3.0/unreplicated-cluster.zip");
+    cluster.launchMachines(1, 2);
+    cluster.awaitReady();
+    assertAccountsAndVotes(cluster.machine(2));
+    cluster.machine(3).launch().awaitStatus("state", AuthorityState.RETIRED);
+  }
+
+  private static void assertAccountsAndVotes(Server machine) throws IOException {
+    for (int account = 1; account <= 6; account++) {
+      AccountInfo info =
+          machine
+              .askUntil(
+                  AccountInfoResponse.class, new AccountInfoRequest(1, key(account).publicKey()))
+              .info();
+      assertEquals(
+          account == 1 ? 1_000_550 : 999_890,
+          info.balances().getFirst().balance().longValueExact());
+      assertEquals(2, info.nextSequenceNumber());
+      if (account <= 4) {
+        assertNoSecondVote(machine, account);
+      } else {
+        assertInstanceOf(TransferResponse.class, vote(machine, account, 1));
+      }
+    }
   }
 
   @Test

@@ -51,7 +51,7 @@ final class ReleasedBehaviourIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.0.0, separate", "1.1.0, shared", "1.2.0, separate"})
+  @CsvSource({"1.0.0, separate", "1.1.0, shared", "1.2.0, separate", "1.3.0, separate"})
   void anUpgradedLedgerKeepsItsRuleForCreditIds(String version, String ids) throws Exception {
     ReleasedData.unpack(version + "/committee.zip", folder);
     Path config = folder.resolve("net/gateway-1/gateway.toml");

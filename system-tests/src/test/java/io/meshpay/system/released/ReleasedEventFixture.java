@@ -61,6 +61,9 @@ abstract class ReleasedEventFixture {
           "console/fund-crew",
           "console/import-statement",
           "console/book-entries",
+          "console/count-safe",
+          "console/write-off",
+          "console/undo-write-off",
           "till/basket",
           "till/sold-out");
 
@@ -109,7 +112,7 @@ abstract class ReleasedEventFixture {
                 .path("code")
                 .asString()
                 .equals("LEDGER_IN_USE"));
-    assertNotFinalized(event);
+    assertLevelIsKept(event);
     assertTrue(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
 
     event.gateway().stop();
@@ -129,10 +132,10 @@ abstract class ReleasedEventFixture {
     assertFalse(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
   }
 
-  void assertNotFinalized(TestSite event) throws Exception {
+  void assertLevelIsKept(TestSite event) throws Exception {
     assertRecordedLevel(event.gateway().json(0, "gateway status"));
     for (Server each : event.authorities()) {
-      assertEquals(0, each.metric("meshpay_upgrade_finalized"));
+      assertEquals(recordedLevel().isFinalized(), each.metric("meshpay_upgrade_finalized") == 1);
       FormatLevelFile stored = new FormatLevelFile(each.file("data"));
       assertEquals(hasLevel2(), stored.exists());
       assertEquals(recordedLevel(), stored.read());
@@ -140,11 +143,14 @@ abstract class ReleasedEventFixture {
   }
 
   private void assertRecordedLevel(JsonNode status) {
-    assertFalse(status.required("finalized").asBoolean());
+    assertEquals(recordedLevel().isFinalized(), status.required("finalized").asBoolean());
     assertEquals(recordedLevel().number(), status.required("formatLevel").asInt());
   }
 
-  private FormatLevel recordedLevel() {
+  FormatLevel recordedLevel() {
+    if (recorded.has("write-offs")) {
+      return FormatLevel.V1_3;
+    }
     return hasLevel2() ? FormatLevel.V1_2 : FormatLevel.V1_1;
   }
 
@@ -170,14 +176,14 @@ abstract class ReleasedEventFixture {
     recorded = JsonMapper.shared().readTree(folder.resolve("facts.json"));
   }
 
-  /** Returns whether the event was built at format level 2. */
+  /** Returns whether the event was built at format level 2 or higher. */
   boolean hasLevel2() {
     return recorded.has("crew");
   }
 
-  /** Returns whether the event is that of {@code reconciled-site.zip}. */
+  /** Returns whether the event is that of {@code reconciled-site.zip}, which has no bar. */
   private boolean isReconciled() {
-    return recorded.at("/bank-entries/booked").has(0);
+    return hasLevel2() && !recorded.has("itemisedSale");
   }
 
   /** Verifies the backup, and returns the directory of a spare machine that has its files. */
@@ -303,6 +309,14 @@ abstract class ReleasedEventFixture {
         assertBarsFigures(event);
         assertBarsTill(event);
       }
+    }
+
+    if (recordedLevel().allows(FormatLevel.V1_3)) {
+      assertAsRecorded(event, "/write-offs");
+      assertEquals(
+          List.of("safe, 50, A lost coin"),
+          rows(recorded.requiredAt("/write-offs/made"), "holding", "units", "reason"));
+      assertFigure("/bank-entries/balance/ledgerUnits", "-250");
     }
 
     Map<String, String> order = Map.of("order", recorded.required("bankOrder").asString());

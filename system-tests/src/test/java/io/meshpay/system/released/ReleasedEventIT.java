@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ResourceLock(ReleasedData.EVENT_PORTS)
 final class ReleasedEventIT extends ReleasedEventFixture {
   @ParameterizedTest
-  @CsvSource({"1.2.0, true", "1.1.0, true", "1.0.0, false"})
+  @CsvSource({"1.3.0, true", "1.2.0, true", "1.1.0, true", "1.0.0, false"})
   void theEventContinues(String version, boolean hasWitnesses) throws Exception {
     unpack(version);
     try (TestSite event = startAuthorities()) {
@@ -50,7 +50,7 @@ final class ReleasedEventIT extends ReleasedEventFixture {
       assertFigures(event);
       if (hasLevel2()) {
         bookWaitingEntry(event);
-        assertNotFinalized(event);
+        assertLevelIsKept(event);
       } else if (hasWitnesses) {
         finalizeUpgrade(event);
       } else {
@@ -58,7 +58,7 @@ final class ReleasedEventIT extends ReleasedEventFixture {
             "NOT_UPGRADED", assertThrows(CommandFailure.class, () -> finalizeMachine("m1")).code());
         assertEquals(
             "NOT_UPGRADED", event.gateway().json(1, "gateway finalize").path("code").asString());
-        assertNotFinalized(event);
+        assertLevelIsKept(event);
       }
       run("site report", "--dir", file("desk"));
       run("site card", card("c", "serial"), "--dir", file("desk"));
@@ -72,10 +72,10 @@ final class ReleasedEventIT extends ReleasedEventFixture {
       CommandRun.runJson(
           0, "audit", "verify", "--data", home + "/data", "--committee", home + "/committee.json");
     }
-    if (hasLevel2()) {
-      ReleasedList.EVENT.check("", outputs);
-    } else {
-      ReleasedList.EVENT.checkWithout("1.2.0", outputs);
+    switch (recordedLevel()) {
+      case V1_1 -> ReleasedList.EVENT.checkBefore("1.2.0", outputs);
+      case V1_2 -> ReleasedList.EVENT.checkBefore("1.3.0", outputs);
+      case V1_3 -> ReleasedList.EVENT.check("", outputs);
     }
   }
 
@@ -101,7 +101,7 @@ final class ReleasedEventIT extends ReleasedEventFixture {
   }
 
   static Stream<Arguments> replacements() {
-    return LongRun.pick(List.of("1.1.0"), List.of("1.1.0", "1.2.0")).stream()
+    return LongRun.pick(List.of("1.1.0"), List.of("1.1.0", "1.2.0", "1.3.0")).stream()
         .flatMap(version -> Stream.of(Arguments.of(version, true), Arguments.of(version, false)));
   }
 
@@ -118,7 +118,7 @@ final class ReleasedEventIT extends ReleasedEventFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0"})
+  @ValueSource(strings = {"1.0.0", "1.1.0", "1.2.0", "1.3.0"})
   void itsBundlesOpenAndARebuildKeepsKeysAndLogins(String version) throws Exception {
     unpack(version);
     List<String> machines = List.of("desk", "m1", "m2", "m3", "m4");

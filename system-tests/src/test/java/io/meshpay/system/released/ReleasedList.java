@@ -56,11 +56,12 @@ public enum ReleasedList {
   }
 
   /**
-   * Like {@link #check}, for a run whose data cannot produce all that one version has recorded. It
-   * skips that version's list, and records nothing.
+   * Like {@link #check}, for a run whose data cannot produce all that a version has recorded. It
+   * skips the lists from that version on, and records nothing.
    */
-  void checkWithout(String version, Facts build) throws IOException {
-    checkAgainst(versions().stream().filter(each -> !each.endsWith(version)).toList(), "", build);
+  void checkBefore(String version, Facts build) throws IOException {
+    checkAgainst(
+        versions().stream().takeWhile(each -> !each.endsWith(version)).toList(), "", build);
   }
 
   private void checkAgainst(List<Path> directories, String subject, Facts build)

@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"0.0.3", "1.0.0", "1.1.0", "1.2.0"})
+@ValueSource(strings = {"0.0.3", "1.0.0", "1.1.0", "1.2.0", "1.3.0"})
 final class ReleasedSiteTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path RECORDED =
@@ -91,7 +91,7 @@ final class ReleasedSiteTest {
     }
     if (version.equals("0.0.3")) {
       // Its committee file has no original addresses, which /site.json passes on.
-      ReleasedList.SITE.checkWithout("1.2.0", facts);
+      ReleasedList.SITE.checkBefore("1.2.0", facts);
     } else {
       ReleasedList.SITE.check("", facts);
     }
