@@ -25,6 +25,9 @@ export function App(): VNode {
         <p class="muted">{t.tagline}</p>
         {setup?.kind === 'ready' && (
           <nav>
+            {setup.settings.exampleSales > 0 && (
+              <p class="muted small">{t.examples(setup.settings.exampleSales)}</p>
+            )}
             <a href={`/desk#login=${setup.settings.cashier}`} target="_blank">
               {t.desk}
             </a>

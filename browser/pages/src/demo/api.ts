@@ -10,6 +10,7 @@ export interface TillLogin {
 export interface Settings {
   readonly cashier: string;
   readonly organiser: string;
+  readonly exampleSales: number;
   readonly topUpUnits: string;
   readonly tills: readonly [TillLogin, ...TillLogin[]];
 }

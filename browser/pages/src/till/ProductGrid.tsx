@@ -17,6 +17,9 @@ const FEW_PRODUCTS = 10;
 /** In large type, a longer name takes so many lines that the last buttons leave the screen. */
 const SHORT_NAME_CHARACTERS = 20;
 
+/** A browser without a dictionary for the language would break such a word at any letter. */
+const LONG_WORD = /\p{L}{13}/u;
+
 /** How far each tab has scrolled. It outlasts the grid, which each sale's code replaces. */
 const scrolled = new Map<string | undefined, number>();
 
@@ -78,7 +81,7 @@ export function ProductGrid(props: {
               data-count={countOf(basket.lines.filter((line) => line.name === name))}
               onClick={() => props.onProduct(product)}
             >
-              <bdi>{name}</bdi>{' '}
+              <bdi class={LONG_WORD.test(name) ? 'till-long-word' : undefined}>{name}</bdi>{' '}
               <span translate={false}>
                 {isSoldOut ? t.soldOut : number(price)}
                 {!isSoldOut && deposit > 0n && (

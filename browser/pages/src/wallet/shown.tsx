@@ -21,7 +21,7 @@ const useText = defineText(
   {
     title: 'Show this code at the till',
     code: 'Payment code',
-    hint: 'The till tells you whether it has worked. Do not pay again. If it cannot read the code, turn up the brightness.',
+    hint: 'Do not pay again. The till tells you whether it has worked. If it cannot read the code, turn up the brightness.',
     final: 'You pay even if no till scans this code. Only the payee can refund it.',
     number: 'Payment number',
     showEarlier: 'Show earlier codes',
@@ -39,7 +39,7 @@ const useText = defineText(
   {
     title: 'Code an der Kasse zeigen',
     code: 'Zahlungscode',
-    hint: 'Die Kasse sagt Ihnen, ob es geklappt hat. Zahlen Sie nicht noch einmal. Wird der Code nicht erkannt, stellen Sie den Bildschirm heller.',
+    hint: 'Zahlen Sie nicht noch einmal. Die Kasse sagt Ihnen, ob es geklappt hat. Wird der Code nicht erkannt, stellen Sie den Bildschirm heller.',
     final: 'Sie zahlen auch, wenn keine Kasse den Code scannt. Nur der Empfänger kann erstatten.',
     number: 'Zahlungsnummer',
     showEarlier: 'Frühere Codes zeigen',

@@ -35,11 +35,12 @@ final class DemoApi {
   private final DemoAuthorities authorities;
   private final ObjectNode settings = JsonMapper.shared().createObjectNode();
 
-  DemoApi(SiteFile site, Logins logins, DemoAuthorities authorities) {
+  DemoApi(SiteFile site, int exampleSales, Logins logins, DemoAuthorities authorities) {
     this.authorities = authorities;
     settings
         .put("cashier", logins.cashier(TrialSite.CASHIER).code())
         .put("organiser", logins.organiser(TrialSite.ORGANISER).code())
+        .put("exampleSales", exampleSales)
         .put("topUpUnits", Long.toString(topUpUnits(site)));
     ArrayNode tills = settings.putArray("tills");
     for (SiteFile.StallEntry stall : site.stalls()) {

@@ -206,6 +206,10 @@ public final class DemoCommand extends BaseCommand {
             site.stalls().size(),
             site.stalls().stream().mapToInt(each -> each.products().size()).sum(),
             site.event().token().symbol());
+    // A mistyped name makes another stall, which only this list reveals.
+    for (SiteFile.StallEntry stall : site.stalls()) {
+      out().printf("  %s: %d%n", stall.name(), stall.products().size());
+    }
     if (draft != null) {
       try {
         Files.writeString(Path.of(SiteFile.NAME), draft, StandardOpenOption.CREATE_NEW);

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 final class ExampleSales {
   static final Duration PERIOD = Duration.ofHours(8);
 
-  private static final int SALES = 100;
+  static final int SALES = 100;
   private static final int SALES_PER_UNITEMISED = 20;
   private static final long TIP_UNITS = 50;
   private static final long TOP_UP_UNITS = 120_000;

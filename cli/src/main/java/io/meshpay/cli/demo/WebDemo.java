@@ -57,23 +57,27 @@ final class WebDemo {
     out.flush();
     Path organiser = directory.resolve("site");
     CommitteeLayout files = new CommitteeLayout(directory.resolve("committee"));
+    Progress progress = Progress.onStderr();
     // The server comes first, so that a port in use is reported at once.
     try (DemoServer server = new DemoServer(listener);
-        LocalCommittee demo = DemoSite.start(site, organiser, files, Progress.onStderr());
+        LocalCommittee demo = DemoSite.start(site, organiser, files, progress);
         DemoWitnesses witnesses = new DemoWitnesses()) {
       WebConfig.Listener webNode = configure(files.webConfig(1));
       WebNodeProcess web = demo.startWebNode();
       Logins logins = Logins.read(organiser);
       String scriptLinks = "";
       if (isExample) {
+        progress.show("paying %d example sales".formatted(ExampleSales.SALES));
         scriptLinks = addExamples(demo, witnesses).links(server.origin(), logins);
       } else {
         witnesses.start(files.root());
       }
+      progress.show("starting the gateway and the web node");
       demo.startGateway().awaitReady();
       web.awaitReady();
+      progress.clear();
       DemoAuthorities authorities = new DemoAuthorities(demo.cluster());
-      DemoApi api = new DemoApi(site, logins, authorities);
+      DemoApi api = new DemoApi(site, isExample ? ExampleSales.SALES : 0, logins, authorities);
       server.serve(api, webNode);
       print(server.origin() + DemoServer.PAGE + "#" + api.secret(), scriptLinks);
       while (true) {
@@ -138,7 +142,8 @@ final class WebDemo {
     }
     out.printf("Open this link in your browser: %s%n%n", link);
     if (Loopback.includes(listener.host())) {
-      out.println("For a phone on the same network, add --host with this machine's address.");
+      out.println(
+          "Only this machine can open it. For a phone, give --host this machine's address in your network.");
     } else if (isTerminal) {
       QrCode.of(link).lines().forEach(out::println);
     }

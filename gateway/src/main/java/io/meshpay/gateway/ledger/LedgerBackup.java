@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +127,7 @@ public final class LedgerBackup {
     if (!Files.isRegularFile(source)) {
       throw new NoSuchFileException(source.toString());
     }
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + source)) {
+    try (Connection connection = StatementCachingDriver.connectUncached(source)) {
       var _ = Sql.query(connection, "SELECT 1 FROM credit LIMIT 1", _ -> true);
       Sql.update(connection, "VACUUM INTO ?", target.toString());
     } catch (SQLException e) {

@@ -253,7 +253,7 @@ public final class LedgerDatabase {
   public static boolean finalizeFile(Path file) throws IOException, LedgerException {
     // Each connection in WAL mode keeps a shared lock, even while idle
     // (https://www.sqlite.org/walformat.html).
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+    try (Connection connection = StatementCachingDriver.connectUncached(file);
         Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA busy_timeout = " + DISCONNECT_MILLIS);
       statement.execute("PRAGMA locking_mode = EXCLUSIVE");

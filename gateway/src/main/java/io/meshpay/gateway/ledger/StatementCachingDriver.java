@@ -53,6 +53,11 @@ public final class StatementCachingDriver extends JDBC {
     }
   }
 
+  /** Opens a connection without a cache. Use no other way, so that this class loads the library. */
+  public static Connection connectUncached(Path file) throws SQLException {
+    return DriverManager.getConnection("jdbc:sqlite:" + file);
+  }
+
   /** Returns the URL of a file. Calling this registers the driver. */
   public static String urlOf(Path file) {
     return URL_PREFIX + file;

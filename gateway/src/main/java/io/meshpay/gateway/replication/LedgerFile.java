@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.SiteFileTable;
 import io.meshpay.gateway.ledger.Sql;
+import io.meshpay.gateway.ledger.StatementCachingDriver;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -59,7 +59,7 @@ public record LedgerFile(Path file, Path writerFile, Map<String, Path> siteFiles
   }
 
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection("jdbc:sqlite:" + file);
+    return StatementCachingDriver.connectUncached(file);
   }
 
   private LedgerException unreadable(SQLException cause) {
