@@ -408,6 +408,11 @@ public final class XlsxWorkbook {
     return zeros + rounded.toPlainString();
   }
 
+  /** Removes the zeros that mark a number with three decimals, so that a message can quote it. */
+  public static String withoutDecimalMarker(String cell) {
+    return cell.replaceFirst("^(\\D*+)000(?=\\d++\\.\\d{3}\\D*+$)", "$1");
+  }
+
   /**
    * Converts a serial date: days since 1900, counting a 29 February in that year, or since 1904 in
    * Apple's programs.

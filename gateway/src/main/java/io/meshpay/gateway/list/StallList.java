@@ -101,9 +101,14 @@ public final class StallList {
    * A row of the list.
    *
    * @param settings its non-empty cells, by the names of their settings
+   * @param titles the quoted titles of the list's columns, by the names of their settings
    * @param problem why the row cannot be read, or null
    */
-  public record Line(long number, Map<String, String> settings, @Nullable String problem) {}
+  public record Line(
+      long number,
+      Map<String, String> settings,
+      Map<String, String> titles,
+      @Nullable String problem) {}
 
   private final Map<ListColumn, String> settingNames;
   private final ListColumn nameColumn;
@@ -162,7 +167,9 @@ public final class StallList {
     if (!ignored.isEmpty()) {
       warnings.accept("these columns are ignored: " + String.join(", ", ignored));
     }
-    return rows.stream().map(row -> line(row, token)).toList();
+    Map<String, String> titles = new HashMap<>();
+    header.columns().forEach((column, i) -> titles.put(settingNames.get(column), header.title(i)));
+    return rows.stream().map(row -> line(row, titles, token)).toList();
   }
 
   /** A merged cell has its text only in its first row, in a workbook as in its CSV export. */
@@ -180,7 +187,7 @@ public final class StallList {
     }
   }
 
-  private Line line(Row row, Token token) {
+  private Line line(Row row, Map<String, String> titles, Token token) {
     Map<String, String> settings = new HashMap<>();
     settingNames.forEach((column, name) -> settings.put(name, row.cell(column)));
     // A long name is often wrapped inside its cell.
@@ -201,9 +208,9 @@ public final class StallList {
           AmountParser.requireUnambiguous(row.cell(column), token);
         }
       }
-      return new Line(row.number(), settings, null);
+      return new Line(row.number(), settings, titles, null);
     } catch (IllegalArgumentException e) {
-      return new Line(row.number(), settings, e.getMessage());
+      return new Line(row.number(), settings, titles, e.getMessage());
     }
   }
 

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -129,11 +131,26 @@ final class DemoIT {
     assertTrue(demo.isAlive(), output());
     List<ProcessHandle> servers = demo.descendants().toList();
     assertEquals(5, servers.size(), "four authorities and a gateway");
+    if (OS.LINUX.isCurrentOs()) {
+      assertSqliteLibraryIsUnlinked(servers);
+    }
     demo.destroy();
     assertTrue(demo.waitFor(30, TimeUnit.SECONDS), output());
     for (ProcessHandle server : servers) {
       server.onExit().get(30, TimeUnit.SECONDS);
     }
     assertEquals(List.of(), leftovers());
+  }
+
+  /** A killed gateway cannot delete its copy of the library, so it must be gone from the start. */
+  private static void assertSqliteLibraryIsUnlinked(List<ProcessHandle> servers) throws Exception {
+    List<String> mappings = new ArrayList<>();
+    for (ProcessHandle server : servers) {
+      mappings.addAll(Files.readAllLines(Path.of("/proc/" + server.pid() + "/maps")));
+    }
+    mappings.removeIf(each -> !each.contains("libsqlitejdbc"));
+    assertTrue(
+        !mappings.isEmpty() && mappings.stream().allMatch(each -> each.endsWith("(deleted)")),
+        mappings.toString());
   }
 }

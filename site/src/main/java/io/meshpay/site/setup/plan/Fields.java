@@ -1,5 +1,10 @@
 package io.meshpay.site.setup.plan;
 
+import tools.jackson.databind.node.ObjectNode;
+import io.meshpay.node.http.JsonTrees;
+import io.meshpay.gateway.document.XlsxWorkbook;
+import io.meshpay.gateway.list.StallList;
+import java.util.Map;
 import io.meshpay.protocol.text.Spelling;
 import io.meshpay.site.setup.plan.Mistakes.Place;
 import java.util.ArrayList;
@@ -22,16 +27,28 @@ final class Fields {
   private final JsonNode node;
   private final String path;
   private final Function<String, Place> places;
+  private final Map<String, String> columnTitles;
   private final Mistakes mistakes;
   private final Set<String> known = new LinkedHashSet<>();
   private final List<String> missing = new ArrayList<>();
   private final List<Fields> children = new ArrayList<>();
 
   Fields(JsonNode node, String path, Function<String, Place> places, Mistakes mistakes) {
+    this(node, path, places, Map.of(), mistakes);
+  }
+
+  private Fields(JsonNode node, String path, Function<String, Place> places, Map<String, String> columnTitles, Mistakes mistakes) {
     this.node = node;
     this.path = path;
     this.places = places;
+    this.columnTitles = columnTitles;
     this.mistakes = mistakes;
+  }
+
+  static Fields ofRow(StallList.Line line, Place place, Mistakes mistakes) {
+    ObjectNode cells = JsonTrees.object();
+    line.settings().forEach(cells::put);
+    return new Fields(cells, "", _ -> place, line.titles(), mistakes);
   }
 
   boolean has(String key) {
@@ -142,13 +159,18 @@ final class Fields {
       }
     }
     for (String key : missing) {
-      reject(
-          key,
-          node.isMissingNode()
-              ? "%s is missing; add the heading [%s] with it".formatted(key, path)
-              : key + " is missing; add it here");
+      reject(key, missingText(key));
     }
     children.forEach(Fields::finish);
+  }
+
+  private String missingText(String key) {
+    if (columnTitles.containsKey(key)) {
+      return "the cell under %s is empty; fill it in, or delete the line".formatted(columnTitles.get(key));
+    }
+    return node.isMissingNode()
+        ? "%s is missing; add the heading [%s] with it".formatted(key, path)
+        : key + " is missing; add it here";
   }
 
   private <T> @Nullable T parse(String key, JsonNode value, Function<String, T> parser) {
@@ -162,7 +184,8 @@ final class Fields {
     try {
       return parser.apply(cleaned(text));
     } catch (IllegalArgumentException e) {
-      reject(key, "%s \"%s\": %s".formatted(key, shortened(text), e.getMessage()));
+      String typed = XlsxWorkbook.withoutDecimalMarker(text);
+      reject(key, "%s \"%s\": %s".formatted(key, shortened(typed), e.getMessage()));
       return null;
     }
   }

@@ -1,11 +1,11 @@
 package io.meshpay.site.setup.plan;
 
+import java.util.regex.Pattern;
 import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.list.StallList;
-import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
@@ -29,7 +29,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
 final class StallReader {
@@ -38,6 +37,7 @@ final class StallReader {
   private static final int PAYEE_BYTES_MAX = 70;
   private static final String ID = "(?!added-\\d+$)[a-z0-9][a-z0-9-]{0,39}";
   private static final String REFUND_LIMIT_DEFAULT = "50";
+  private static final Pattern TWO_PRICES = Pattern.compile("\\d[^\\d/|]*+[/|]\\D*+\\d");
   static final Function<String, String> NAME = Values.name(StallName.BYTES_MAX);
 
   private final Path directory;
@@ -201,11 +201,16 @@ final class StallReader {
   /** Returns null if the product has a mistake. */
   private @Nullable Product product(Fields fields) {
     String name = fields.required("name", NAME, "");
-    long price = fields.required("price", Values.amountOrZero(token), -1L);
+    long price = fields.required("price", this::price, -1L);
     long deposit = fields.optional("deposit", Values.amountOrZero(token), 0L);
     String category = appearance(fields, "category", NAME, name);
     String colour = appearance(fields, "colour", ProductColours::parse, name);
     return name.isEmpty() || price < 0 ? null : new Product(name, price, deposit, category, colour);
+  }
+
+  private long price(String text) {
+    Values.check(!TWO_PRICES.matcher(text).find(), "write one price; list each size as a product of its own");
+    return Values.amountOrZero(token).apply(text);
   }
 
   /** A wrong value is only a warning, because lists that 1.1.0 accepts may have such a column. */
@@ -241,9 +246,7 @@ final class StallReader {
           areNamesComplete &= list != StallList.STALLS;
           continue;
         }
-        ObjectNode cells = JsonTrees.object();
-        line.settings().forEach(cells::put);
-        Fields row = new Fields(cells, "", _ -> place, mistakes);
+        Fields row = Fields.ofRow(line, place, mistakes);
         action.accept(row);
         row.finish();
       }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
@@ -61,5 +63,19 @@ final class TrialSiteTest {
             .map(each -> each.replaceAll(".*menu.csv, (line \\d): .*", "$1"))
             .toList();
     assertEquals(List.of("line 2", "line 4", "line 5"), lines);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+    ";4,50 | the cell under \"Artikel\" is empty; fill it in",
+    "Pils; | the cell under \"Preis\" is empty; fill it in",
+    "Pils;3,50 € / 5,00 € | write one price; list each size",
+    // The workbook's reader marks a number with three decimals in this way.
+    "Pils;€ 0003.555 | price \"€ 3.555\": "
+  })
+  void describesAWrongCellAsTheOrganiserSeesIt(String row, String expected) throws Exception {
+    String draft = draft("Artikel;Preis\nTee;2\n" + row + "\n", "EUR");
+    String mistakes = assertThrows(CommandFailure.class, () -> TrialSite.of(draft, NOW)).toString();
+    assertTrue(mistakes.contains(expected), mistakes);
   }
 }
