@@ -185,7 +185,6 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
   for (const [address, amount, title, exit] of [
     [first, '20', 'Outcome unknown', /^Set aside/],
     [next, '20', 'Topped up', 'Done'],
-    [first, '5', 'Nothing was entered', 'Done'],
   ] as const) {
     await prepareTopUp(page, address, amount);
     await button(page, 'Confirm top-up').click();
@@ -193,6 +192,11 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
     await button(page, exit).click();
     await expectScreen(page, 'Cash desk');
   }
+
+  // The cashier learns of the earlier entry before taking any money.
+  await prepareTopUp(page, first, '5');
+  await expectScreen(page, 'Nothing was entered');
+  await button(page, 'Done').click();
 
   // The list stays in sight without the gateway, and the top-up arrives without a tap.
   expect(await creditsOf(site, first)).toHaveLength(0);

@@ -1,6 +1,6 @@
 import { parseAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { Address, Button, Card, Money, Notice, Party, Screen, useFormat } from '../common/index.js';
 import { type Account, type Payable, reversedKey, type Transaction } from './api.js';
 import { useCardText } from './card-text.js';
@@ -37,6 +37,7 @@ export function ConfirmScreen(props: {
   onBack: () => void;
 }): VNode {
   const { draft } = props;
+  useEffect(() => void props.start.check(draft).catch(console.error), [draft.key]);
   const t = useTextFor(undefined, draft.onTerminal, reversedKey(draft) !== undefined);
   const [title, hint, button] = {
     TOP_UP: [t.confirmTopUp, t.confirmTopUpHint, t.confirmTopUpButton] as const,

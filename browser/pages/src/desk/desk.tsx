@@ -115,6 +115,10 @@ export function Desk({ session }: { session: Session }): VNode {
     setTabOperation(operation.key);
     setView({ name: 'operation', operation, isNew, isEarlier: false });
   };
+  start.check = async (operation) => {
+    const earlier = await session.outbox.awaitedBy(operation);
+    if (earlier.length > 0) setView({ name: 'notStarted', earlier });
+  };
 
   function resume(operation: Operation): void {
     session.outbox.resume(operation).then(goHome, () => setView({ name: 'storageFailed' }));
@@ -213,9 +217,11 @@ export function Desk({ session }: { session: Session }): VNode {
           draft={view.draft}
           token={session.token}
           // The instruction to refund goes first, so that no reload shows it after its reversal.
-          start={(draft, isNew) =>
-            session.outbox.remove(view.refund).then(() => start(draft, isNew))
-          }
+          start={Object.assign(
+            (draft: Operation, isNew: boolean) =>
+              session.outbox.remove(view.refund).then(() => start(draft, isNew)),
+            { check: start.check },
+          )}
           onBack={goHome}
         />
       );

@@ -137,17 +137,18 @@ export function OperationScreen(props: {
       <Screen
         title={t.unknown}
         actions={
-          result.isRevoked ? (
-            <Button kind="quiet" onClick={session.logOut}>
-              {t.logOut}
-            </Button>
-          ) : (
-            operation.kind !== 'CLOSE_SHIFT' && (
+          <>
+            {operation.kind !== 'CLOSE_SHIFT' && (
               <Button kind="quiet" onClick={() => setAside(operation)}>
                 {t.setAside}
               </Button>
-            )
-          )
+            )}
+            {result.isRevoked && (
+              <Button kind="quiet" onClick={session.logOut}>
+                {t.logOut}
+              </Button>
+            )}
+          </>
         }
       >
         {earlier}
@@ -167,6 +168,7 @@ export function OperationScreen(props: {
           {subject}
           <p>{reasons[result.code]}</p>
         </Outcome>
+        {isEarlier && group === 'TOP_UP' && <Notice>{t.owedIfGone}</Notice>}
       </Screen>
     );
   }

@@ -131,6 +131,32 @@ test('a set-aside top-up is sent until it has an answer, but a cash-out is not',
   expect(await outbox.setAsideOperations()).toEqual([topUp, cashOut]);
 });
 
+test('only a block changes a card whose holder may have left', async () => {
+  const outbox = await outboxAnswered(503, '');
+  const kinds = [
+    'CARD_PIN',
+    'CARD_UNBLOCK',
+    'CARD_REPLACE',
+    'CARD_MOVE',
+    'CORRECTION',
+    'CARD_BLOCK',
+  ] as const;
+  for (const [index, kind] of kinds.entries()) {
+    const operation = {
+      ...topUp,
+      kind,
+      key: newKey(),
+      serial: `00000000000${index}`,
+      address: `mp1${index}`,
+    };
+    expect(await outbox.add(operation)).toEqual([]);
+    await outbox.setAside(operation);
+  }
+  await outbox.repeatSetAside();
+  const bodies = vi.mocked(fetch).mock.calls.map(([, init]) => init?.body);
+  expect(bodies).toEqual([expect.stringContaining('"CARD_BLOCK"')]);
+});
+
 test('a late refusal does not bring back an operation that the cashier has closed', async () => {
   const outbox = await outboxAnswered(503, '');
   vi.mocked(fetch).mockImplementationOnce(async () => {

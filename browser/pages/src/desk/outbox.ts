@@ -91,12 +91,13 @@ export class Outbox {
   }
 
   /**
-   * Sends the set-aside operations that may not have arrived. Otherwise their visitors would go to
-   * another cashier, who would enter them again. A cash-out waits, because it takes the visitor's money.
+   * Sends the set-aside top-ups and blocks that may not have arrived. Otherwise another cashier would
+   * enter a top-up again. All other operations wait, because they must not happen in the visitor's absence.
    */
   async repeatSetAside(): Promise<void> {
     for (const operation of await this.setAsideOperations()) {
-      if (operation.kind === 'CASH_OUT' || this.answered.has(operation.key)) continue;
+      const isUnattended = operation.kind === 'TOP_UP' || operation.kind === 'CARD_BLOCK';
+      if (!isUnattended || this.answered.has(operation.key)) continue;
       const result = await this.send(operation, false);
       if (result.kind !== 'unknown' || result.isRevoked) this.answered.add(operation.key);
     }
@@ -107,9 +108,14 @@ export class Outbox {
     return (await this.storage.get(this.prefix + operation.key)) !== undefined;
   }
 
+  /** Returns the set-aside operations that must be finished before this one. */
+  async awaitedBy(operation: Operation): Promise<VisitorOperation[]> {
+    return (await this.setAsideOperations()).filter((each) => mustWait(operation, each));
+  }
+
   /** Stores an operation, unless set-aside ones must be finished first. Returns those. */
   async add(operation: Operation): Promise<VisitorOperation[]> {
-    const earlier = (await this.setAsideOperations()).filter((each) => mustWait(operation, each));
+    const earlier = await this.awaitedBy(operation);
     if (earlier.length === 0) await this.store({ operation });
     return earlier;
   }

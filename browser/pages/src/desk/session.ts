@@ -11,5 +11,9 @@ export interface Session {
   readonly logOut: () => Promise<void>;
 }
 
-/** Stores an operation and shows its progress. `isNew` is false if it may have been sent before. */
-export type Start = (operation: Operation, isNew: boolean) => Promise<void>;
+export interface Start {
+  /** Stores an operation and shows its progress. `isNew` is false if it may have been sent before. */
+  (operation: Operation, isNew: boolean): Promise<void>;
+  /** Leaves the screen if the operation cannot start yet, so that the cashier takes no money for it. */
+  check: (operation: Operation) => Promise<void>;
+}

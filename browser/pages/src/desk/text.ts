@@ -83,9 +83,9 @@ export const useText = defineText(
     earlierCashOut: 'Earlier cash-out not closed',
     otherCode: 'This is not the code that you have just scanned. That one opens next.',
     earlierCashOutHint:
-      'This cash-out was recorded earlier. Do not pay it a second time. If it is still unpaid, the money belongs only to the visitor below.',
+      'This cash-out was recorded earlier. Do not pay it a second time. If it is still unpaid, pay it now, but only to the visitor below.',
     lateCashOutHint:
-      'This cash-out was interrupted, and was recorded only now. The money belongs only to the visitor below. If they have left, put it aside and tell the operator.',
+      'This cash-out was interrupted, and was recorded only now. Pay it now, but only to the visitor below. If they have left, put the cash aside and tell the operator.',
     closeEarlier: 'Close it and continue',
     recorded: 'Recorded',
     amount: 'Amount',
@@ -99,13 +99,14 @@ export const useText = defineText(
     retrying: 'This page keeps trying, also after a reload.',
     setAside: 'Set aside and serve others',
     setAsideList:
-      'The outcome of these entries is unknown. Tap each to finish it. Do not enter it again.',
+      'The outcome of these entries is unknown. Tap each to finish it while its visitor is here. Do not enter it again.',
     notStarted: 'Nothing was entered',
     notStartedHint:
       'First finish the earlier entry below. Then repeat this one, unless it is the same.',
     revokedMeanwhile: 'Your login is no longer valid. Show this screen to the operator.',
     reference: 'Reference',
     returnCash: 'Give the cash back.',
+    owedIfGone: 'If this visitor has left, show this screen to the operator before you close it.',
     shift: 'Your shift',
     topUps: (count: number) => `Top-ups (${count})`,
     cashOuts: (count: number) => `Cash-outs (${count})`,
@@ -229,9 +230,9 @@ export const useText = defineText(
     earlierCashOut: 'Frühere Auszahlung noch offen',
     otherCode: 'Das ist nicht der Code, den Sie gerade gescannt haben. Er öffnet sich danach.',
     earlierCashOutHint:
-      'Diese Auszahlung wurde früher gebucht. Zahlen Sie sie kein zweites Mal aus. Steht sie noch aus, gehört das Geld nur dem unten genannten Gast.',
+      'Diese Auszahlung wurde früher gebucht. Zahlen Sie sie kein zweites Mal aus. Steht sie noch aus, zahlen Sie sie jetzt aus, aber nur an den unten genannten Gast.',
     lateCashOutHint:
-      'Diese Auszahlung wurde unterbrochen und erst jetzt gebucht. Das Geld gehört nur dem unten genannten Gast. Ist er gegangen, legen Sie es beiseite und informieren Sie den Veranstalter.',
+      'Diese Auszahlung wurde unterbrochen und erst jetzt gebucht. Zahlen Sie sie jetzt aus, aber nur an den unten genannten Gast. Ist er gegangen, legen Sie das Geld beiseite und informieren Sie den Veranstalter.',
     closeEarlier: 'Schließen und weiter',
     recorded: 'Gebucht',
     amount: 'Betrag',
@@ -245,7 +246,7 @@ export const useText = defineText(
     retrying: 'Diese Seite versucht es weiter, auch nach dem Neuladen.',
     setAside: 'Zurückstellen und andere bedienen',
     setAsideList:
-      'Das Ergebnis dieser Buchungen ist unbekannt. Tippen Sie jede an, um sie abzuschließen. Geben Sie sie nicht erneut ein.',
+      'Das Ergebnis dieser Buchungen ist unbekannt. Tippen Sie jede an, um sie abzuschließen, solange ihr Gast da ist. Geben Sie sie nicht erneut ein.',
     notStarted: 'Nichts wurde gebucht',
     notStartedHint:
       'Schließen Sie zuerst die frühere Buchung unten ab. Wiederholen Sie dann diese, falls es nicht dieselbe ist.',
@@ -253,6 +254,8 @@ export const useText = defineText(
       'Ihre Anmeldung gilt nicht mehr. Zeigen Sie diesen Bildschirm dem Veranstalter.',
     reference: 'Referenz',
     returnCash: 'Geben Sie das Geld zurück.',
+    owedIfGone:
+      'Ist dieser Gast gegangen, zeigen Sie diesen Bildschirm dem Veranstalter, bevor Sie ihn schließen.',
     shift: 'Ihre Schicht',
     topUps: (count) => `Aufladungen (${count})`,
     cashOuts: (count) => `Auszahlungen (${count})`,
@@ -312,6 +315,8 @@ const useOnTerminalText = defineText(
     handOutOnce:
       'This refund was already recorded. If the terminal has made it, do not make it again.',
     earlierCashOut: 'Earlier refund to a bank card not closed',
+    earlierCashOutHint:
+      'This refund was recorded earlier. If the terminal has not made it, make it now, only for the visitor below. Give no cash.',
     lateCashOutHint:
       'This refund was interrupted, and was recorded only now. Make it on the terminal, only for the visitor below. If they have left, tell the operator.',
   },
@@ -330,6 +335,8 @@ const useOnTerminalText = defineText(
     handOutOnce:
       'Diese Erstattung war bereits gebucht. Hat das Terminal sie schon ausgeführt, wiederholen Sie sie nicht.',
     earlierCashOut: 'Frühere Erstattung auf eine Bankkarte noch offen',
+    earlierCashOutHint:
+      'Diese Erstattung wurde früher gebucht. Hat das Terminal sie noch nicht ausgeführt, holen Sie das jetzt nach, nur für den unten genannten Gast. Geben Sie kein Bargeld heraus.',
     lateCashOutHint:
       'Diese Erstattung wurde unterbrochen und erst jetzt gebucht. Führen Sie sie am Terminal aus, nur für den unten genannten Gast. Ist er gegangen, informieren Sie den Veranstalter.',
   },

@@ -115,7 +115,7 @@ final class Guides {
       </ul>
       <h2>If something goes wrong</h2>
       <ul>
-      <li><b>“Outcome unknown” or “Not in the wallet yet”:</b> do not enter it again. Keep the cash of a top-up, hand out none, and wait.</li>
+      <li><b>“Outcome unknown” or “Not in the wallet yet”:</b> do not enter it again. Keep the cash of a top-up, hand out none, and wait. Only you can finish it, so send the visitor to no other cashier.</li>
       <li><b>You topped up the wrong amount:</b> tap the entry under “Your shift”, and enter the right amount. The visitor scans your code and confirms, or you scan their card again. Give no cash back before “Top-up corrected”.</li>
       <li><b>Your phone or login card is lost:</b> tell the organiser at once.</li>
       </ul>
@@ -150,7 +150,7 @@ final class Guides {
       </ul>
       <h2>Wenn etwas schiefgeht</h2>
       <ul>
-      <li><b>„Ergebnis unbekannt“ oder „Noch nicht im Wallet“:</b> Nicht erneut eingeben. Behalten Sie das Geld einer Aufladung, zahlen Sie nichts aus und warten Sie.</li>
+      <li><b>„Ergebnis unbekannt“ oder „Noch nicht im Wallet“:</b> Nicht erneut eingeben. Behalten Sie das Geld einer Aufladung, zahlen Sie nichts aus und warten Sie. Schicken Sie den Gast an keinen anderen Schalter.</li>
       <li><b>Falscher Betrag aufgeladen:</b> Tippen Sie unter „Ihre Schicht“ auf den Eintrag und geben Sie den richtigen Betrag ein. Der Gast scannt Ihren Code und bestätigt; eine Karte scannen Sie noch einmal. Geben Sie Geld erst bei „Korrigiert“ zurück.</li>
       <li><b>Handy oder Anmeldekarte sind weg:</b> Melden Sie es sofort dem Veranstalter.</li>
       </ul>
