@@ -67,6 +67,18 @@ async function prepareTopUp(page: Page, code: string, amount: string): Promise<v
   await button(page, 'Continue').click();
 }
 
+/** Drops the top-ups that this tab sends for the addresses, until it is reloaded. */
+async function loseTopUps(page: Page, addresses: string[]): Promise<void> {
+  await page.evaluate((lost) => {
+    const send = fetch;
+    window.fetch = async (url, init) => {
+      const isLost =
+        url === '/api/desk/top-up' && lost.some((each) => (init?.body as string).includes(each));
+      return isLost ? Response.error() : send(url, init);
+    };
+  }, addresses);
+}
+
 /** Returns the one desk of two that may hand out the cash. */
 async function confirmCashOutAtOnce(desks: Page[]): Promise<Page> {
   await Promise.all(desks.map((desk) => button(desk, 'Confirm cash-out').click()));
@@ -175,13 +187,7 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
 }) => {
   const [first, next] = [newAccount().address, newAccount().address];
   await logIn(page, site);
-  await page.evaluate((address) => {
-    const send = fetch;
-    window.fetch = async (url, init) => {
-      const isLost = url === '/api/desk/top-up' && (init?.body as string).includes(address);
-      return isLost ? Response.error() : send(url, init);
-    };
-  }, first);
+  await loseTopUps(page, [first]);
   for (const [address, amount, title, exit] of [
     [first, '20', 'Outcome unknown', /^Set aside/],
     [next, '20', 'Topped up', 'Done'],
@@ -219,6 +225,44 @@ test('an unknown outcome is set aside for the next visitor, and credits once @ht
   await expect(page.getByText('60.00 USD')).toBeVisible();
   await expect(setAside).toBeHidden();
   expect(await creditsOf(site, first)).toHaveLength(1);
+});
+
+test('set-aside top-ups hold in a second tab, and stay listed after a revocation @https', async ({
+  page,
+  site,
+  context,
+}) => {
+  const visitors = [newAccount().address, newAccount().address];
+  const cashier = await logIn(page, site);
+  const otherTab = await context.newPage();
+  await otherTab.goto('/desk');
+  for (const tab of [page, otherTab]) await loseTopUps(tab, visitors);
+  // This tab reaches the confirmation while nothing is set aside yet.
+  await prepareTopUp(otherTab, visitors[0] as string, '20');
+  await expectScreen(otherTab, 'Take the cash');
+  for (const address of visitors) {
+    await prepareTopUp(page, address, '20');
+    await button(page, 'Confirm top-up').click();
+    await button(page, /^Set aside/).click();
+  }
+  await button(otherTab, 'Confirm top-up').click();
+  await expectStep(otherTab, 'Nothing was entered');
+  await otherTab.close();
+
+  const key = randomUUID().replaceAll('-', '');
+  await site.gatewayApi('/console/revoke-cashier', { key, name: cashier });
+  await page.reload();
+  await expect(button(page, 'Log out')).toBeVisible();
+  const entries = page.getByRole('region', { name: 'Outcome unknown' }).getByRole('button');
+  // The page cannot know that a top-up never arrived, so it must not say to give the cash back.
+  for (const index of visitors.keys()) {
+    await expect(entries).toHaveCount(visitors.length);
+    await entries.nth(index).click();
+    await expect(page.getByText('Your login is no longer valid')).toBeVisible();
+    await expectStep(page, 'Outcome unknown');
+    await button(page, /^Set aside/).click();
+  }
+  for (const address of visitors) expect(await creditsOf(site, address)).toEqual([]);
 });
 
 test('the node enforces the limit and a revocation @https', async ({ page, site, context }) => {
