@@ -85,10 +85,11 @@ make_certificate() {
 # Creates a committee as committee-create.md does, in a directory for each argument NAME=HOST. The first member also gets a gateway at
 # $GATEWAY_HOST and a web node at $WEB_HOST, as "Prepare the files" of containers.md describes.
 create_committee() {
-  local member first=${1%=*} directory
+  local member first=${1%=*} directory directories=()
   mkdir public
   for member; do
     directory=${member%=*}
+    directories+=("$directory/authority")
     mkdir -p "$directory/secrets/authority"
     (umask 077 && openssl rand -hex 16 >"$directory/secrets/authority/authority-passphrase")
     meshpay committee init --dir "$directory/authority" --name "$directory" --address "${member#*=}" \
@@ -101,7 +102,7 @@ create_committee() {
   meshpay committee assemble --dir public --token USD:2 --balance "$(<payer.address)=1000" ./*/{authority,gateway}/*.member.json
   meshpay mesh key create mesh.key
   cp public/committee.json .
-  for directory in ./*/authority "$first/gateway"; do
+  for directory in "${directories[@]}" "$first/gateway"; do
     meshpay committee join --dir "$directory" --from public --fingerprint "$(sha256sum <committee.json | cut -c 1-64)"
     install -m 600 mesh.key "$directory"
   done
