@@ -21,6 +21,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.state.epoch.EpochState;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,9 @@ public class NonMemberAssembly extends Assembly {
     return false;
   }
 
+  /** Opens further ports. It runs before the state leaves STARTING, for which scripts wait. */
+  protected void connect(Vertx vertx) throws OperatorException, InterruptedException {}
+
   @Override
   public void open() throws OperatorException, InterruptedException {
     boolean isStandby = waitReason != null || membership.role() == Membership.Role.STANDBY;
@@ -90,6 +94,7 @@ public class NonMemberAssembly extends Assembly {
     steps.add("network", millis -> VertxFutures.await(opened.close(), millis));
     String dismissal = dismissal();
     if (dismissal != null) {
+      connect(mesh.vertx());
       context.changeProgress().set(ChangeProgress.Phase.NONE);
       context.serviceState().leaveStarting(AuthorityState.RETIRED, dismissal);
       Authority.LOG.info("this machine is RETIRED and has erased its key: {}", dismissal);
@@ -100,6 +105,7 @@ public class NonMemberAssembly extends Assembly {
     if (isStandby) {
       AccountMap.warmUp(config.limits());
     }
+    connect(mesh.vertx());
     announce(isStandby);
     if (!isReadOnly && waitReason == null) {
       MeshSecurity security = NetworkComponent.security(config, membership.committee());

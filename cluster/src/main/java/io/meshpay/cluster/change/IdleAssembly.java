@@ -15,7 +15,6 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.epoch.EpochState;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +107,10 @@ public final class IdleAssembly extends NonMemberAssembly {
   public void open() throws OperatorException, InterruptedException {
     var _ = machine.readIdentity(context.config().data());
     super.open();
-    Vertx vertx = Objects.requireNonNull(network).loops().getFirst().owner();
+  }
+
+  @Override
+  protected void connect(Vertx vertx) throws OperatorException, InterruptedException {
     EpochSync opened =
         EpochSync.open(
             context,
