@@ -304,7 +304,8 @@ public final class MeshPay implements AutoCloseable {
    * Completes the pending payment and delivers missing certificates to lagging authorities. If no
    * other payment was pending, settles the open withdrawal, or voids it if it was cancelled.
    *
-   * @return the payment, or null if nothing was pending
+   * @return the payment, or null if there was nothing to complete. An earlier call may already have
+   *     returned it, so retry a particular payment with {@link #pay(long, String, String)}
    */
   public synchronized @Nullable Payment resume()
       throws NotPaidException, IOException, WalletException {

@@ -325,11 +325,10 @@ final class ClusterGrowthIT {
 
   /** Nine cold JVMs on two cores can outlast a wallet's timeout, and a test asserts no speed. */
   private static void payPatiently(MeshPay wallet, String payee) throws Exception {
+    long number = wallet.nextNumber();
     for (int attempt = 1; ; attempt++) {
       try {
-        if (wallet.resume() == null) {
-          var _ = wallet.pay(payee, "1 USD");
-        }
+        var _ = wallet.pay(number, payee, "1 USD");
         return;
       } catch (NotPaidException e) {
         if (attempt == 6) {
@@ -340,7 +339,11 @@ final class ClusterGrowthIT {
   }
 
   private void assertHistoryAndAudit() {
-    JsonNode history = site.runWallet(0, 1, "history", "--from-committee", "--sent", "--all");
+    // An authority indexes a payment shortly after it has executed it.
+    JsonNode history =
+        Poll.until(
+            () -> site.runWallet(0, 1, "history", "--from-committee", "--sent", "--all"),
+            found -> found.path("payments").size() >= rounds.get());
     assertEquals(rounds.get(), history.path("payments").size(), history::toString);
     site.stop(site.authorities());
     List<String> data =
