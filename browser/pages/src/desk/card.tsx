@@ -65,6 +65,7 @@ export function CardScreen(props: {
     });
   const startProven: Start = (operation, isNew) =>
     start(operation.kind === 'CLOSE_SHIFT' ? operation : { ...operation, holder }, isNew);
+  startProven.check = start.check;
 
   if (!WITHOUT_PROOF.includes(step.name) && !isProven(holder, card))
     return <ProofScreen {...common} holder={holder} card={card} onProven={setHolder} />;
