@@ -46,11 +46,11 @@ add_operator() {
   [ -z "${2:-}" ] || echo "{\"$1\": \"$2\"}" >>homes
 }
 
-# Pays twice a second through one client, which stops at the first payment that fails.
+# Pays twice a second through one client, which stops at the first payment that fails. The arguments are options of "pay".
 start_payer() {
   rm -f stop-paying
   until [ -e stop-paying ]; do
-    echo "pay --to $(<payee.address) --amount 0.01"
+    echo "pay --to $(<payee.address) --amount 0.01 $*"
     sleep 0.5
   done | meshpay shell --wallet payer.wallet --committee committee.json >payer.log 2>&1 &
   payer=$!
@@ -229,8 +229,14 @@ step_grow() {
     as $name kubectl meshpay run $AUTHORITY committee change approve --config authority.toml --plan /dev/stdin --yes <carol/change/plan.json >/dev/null
   done
   cp mesh.key carol/change
+  # A change pauses payments by design, for a time that depends on the machine. All other steps keep the wallet's default timeout.
+  stop_payer
+  start_payer --timeout 120
+  expect_payments
   meshpay committee change apply --dir carol/change --yes
   as carol kubectl meshpay run meshpay-authority-3 cluster status --config authority.toml --wait 120 --json </dev/null | jq --exit-status '.machines | length == 4'
+  stop_payer
+  start_payer
 }
 
 step_disrupt() {
