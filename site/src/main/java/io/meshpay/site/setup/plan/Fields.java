@@ -1,20 +1,20 @@
 package io.meshpay.site.setup.plan;
 
-import tools.jackson.databind.node.ObjectNode;
-import io.meshpay.node.http.JsonTrees;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.list.StallList;
-import java.util.Map;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.text.Spelling;
 import io.meshpay.site.setup.plan.Mistakes.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The values of a TOML table or a spreadsheet row. Unlike {@code TomlTable}, it records a mistake
@@ -37,7 +37,12 @@ final class Fields {
     this(node, path, places, Map.of(), mistakes);
   }
 
-  private Fields(JsonNode node, String path, Function<String, Place> places, Map<String, String> columnTitles, Mistakes mistakes) {
+  private Fields(
+      JsonNode node,
+      String path,
+      Function<String, Place> places,
+      Map<String, String> columnTitles,
+      Mistakes mistakes) {
     this.node = node;
     this.path = path;
     this.places = places;
@@ -166,7 +171,8 @@ final class Fields {
 
   private String missingText(String key) {
     if (columnTitles.containsKey(key)) {
-      return "the cell under %s is empty; fill it in, or delete the line".formatted(columnTitles.get(key));
+      return "the cell under %s is empty; fill it in, or delete the line"
+          .formatted(columnTitles.get(key));
     }
     return node.isMissingNode()
         ? "%s is missing; add the heading [%s] with it".formatted(key, path)

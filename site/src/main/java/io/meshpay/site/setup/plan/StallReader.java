@@ -1,6 +1,5 @@
 package io.meshpay.site.setup.plan;
 
-import java.util.regex.Pattern;
 import io.meshpay.client.request.StallName;
 import io.meshpay.gateway.bank.BankRecipient;
 import io.meshpay.gateway.bank.CreditTransfer;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the stalls and their products, by the same rules from TOML tables and from lists. */
@@ -209,7 +209,9 @@ final class StallReader {
   }
 
   private long price(String text) {
-    Values.check(!TWO_PRICES.matcher(text).find(), "write one price; list each size as a product of its own");
+    Values.check(
+        !TWO_PRICES.matcher(text).find(),
+        "write one price; list each size as a product of its own");
     return Values.amountOrZero(token).apply(text);
   }
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.site.accounts.plan.SitePlan.Product;
 import io.meshpay.site.setup.plan.SiteFile.StallEntry;
@@ -16,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 final class TrialSiteTest {
@@ -66,13 +66,15 @@ final class TrialSiteTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {
-    ";4,50 | the cell under \"Artikel\" is empty; fill it in",
-    "Pils; | the cell under \"Preis\" is empty; fill it in",
-    "Pils;3,50 € / 5,00 € | write one price; list each size",
-    // The workbook's reader marks a number with three decimals in this way.
-    "Pils;€ 0003.555 | price \"€ 3.555\": "
-  })
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        ";4,50 | the cell under \"Artikel\" is empty; fill it in",
+        "Pils; | the cell under \"Preis\" is empty; fill it in",
+        "Pils;3,50 € / 5,00 € | write one price; list each size",
+        // The workbook's reader marks a number with three decimals in this way.
+        "Pils;€ 0003.555 | price \"€ 3.555\": "
+      })
   void describesAWrongCellAsTheOrganiserSeesIt(String row, String expected) throws Exception {
     String draft = draft("Artikel;Preis\nTee;2\n" + row + "\n", "EUR");
     String mistakes = assertThrows(CommandFailure.class, () -> TrialSite.of(draft, NOW)).toString();
