@@ -71,9 +71,7 @@
     <tests.jvm/>
     <build.folder>target</build.folder>
 
-    <!-- If Maven runs on an older JDK, a toolchain supplies javac, java and jlink. The profile "maven-on-jdk-25" needs none. -->
-    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
-    <jdk.bin/>
+    <jdk.bin>${java.home}/bin/</jdk.bin>
 
     <!-- The quick tier, mvn verify, leaves out the costly tests and the static checks; the profiles "system" and "checks" add them. -->
     <excludedGroups>slow,system</excludedGroups>
@@ -83,52 +81,54 @@
     <japicmp.skip>true</japicmp.skip>
     <maven.compiler.proc>none</maven.compiler.proc>
 
-    <agrona.version>2.6.0</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <disruptor.version>4.0.0</disruptor.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <!-- Version 2026.3 depends on versions of its own libraries that Maven Central does not have. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <vertx.version>5.0.12</vertx.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <vertx.version>5.2.5</vertx.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- Must match the Prometheus client version that Micrometer depends on. -->
-    <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
+    <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <tink.version>1.24.0</tink.version>
-    <conscrypt.version>2.9.0</conscrypt.version>
+    <conscrypt.version>2.10.0</conscrypt.version>
     <accp.version>2.5.0</accp.version>
     <!-- Each ACCP jar holds one platform's native code under the same file names, so only one may be on the class path. -->
     <accp.classifier>linux-x86_64</accp.classifier>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The comments in the module raft name the parts of Ratis's source to check again after an upgrade. -->
-    <ratis.version>3.3.0</ratis.version>
-    <jackson.version>3.2.4</jackson.version>
+    <ratis.version>3.3.1</ratis.version>
+    <jackson.version>3.3.1</jackson.version>
     <!-- Vert.x depends on Jackson 2. -->
-    <jackson2.version>2.18.12</jackson2.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <jfr-converter.version>4.5</jfr-converter.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <!-- The latest version of fastexcel-reader, which must match that of the writer. -->
     <fastexcel.version>0.20.2</fastexcel.version>
-    <iban4j.version>3.2.11-RELEASE</iban4j.version>
-    <zxing.version>3.5.4</zxing.version>
+    <iban4j.version>3.2.14-RELEASE</iban4j.version>
+    <zxing.version>3.6.0</zxing.version>
     <hikari.version>7.1.0</hikari.version>
-    <flyway.version>12.4.0</flyway.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <sqlite.version>3.53.2.0</sqlite.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <chart-js.version>4.5.1</chart-js.version>
-    <hipparchus.version>4.0.3</hipparchus.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <flyway.version>13.15.0</flyway.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
+    <chart-js.version>4.6.4</chart-js.version>
+    <hipparchus.version>5.0</hipparchus.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.1</nullaway.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -502,12 +502,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- picocli's annotation processor writes this configuration for GraalVM, which MeshPay does not use. Without it, a
                  release has the same jars as the profile "checks", on which CI runs the tests. -->
@@ -519,7 +519,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -529,22 +529,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -554,28 +554,21 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <!-- Inside Maven's JVM, only this API passes -XDprocloader to javac's file manager. -->
             <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <!-- The -J options apply to a toolchain's javac, whose runs end before the optimising compiler pays off. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <!-- javac starts with an 8 MB heap and runs a full collection each time the heap grows. -->
-              <arg>-J-Xms384m</arg>
-            </compilerArgs>
             <annotationProcessorPaths>
               <path>
                 <groupId>org.openjdk.jmh</groupId>
@@ -588,7 +581,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@${root.dir}/.mvn/meshpay.jvmargs -Xmx2g ${tests.jvm}</argLine>
             <!-- Timeout for all tests of a module: long enough for a slow machine, and identifies a test that hangs. -->
@@ -612,7 +605,7 @@
                checks what japicmp does not know: record patterns and exhaustive switches. -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
           <configuration>
             <newVersion>
               <file>
@@ -727,7 +720,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@${root.dir}/.mvn/meshpay.jvmargs -Xmx2g ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -769,20 +762,25 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
         <executions>
           <execution>
-            <!-- Finds a JDK 25, regardless of the JVM that runs Maven. The plugin's error does not say how to fix a missing JDK,
-                 but it includes the execution id, which does. -->
-            <id>MeshPay needs a JDK 25 or newer; install one, for instance Eclipse Temurin 25</id>
-            <phase>validate</phase>
+            <id>require-tools</id>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
-              <useJdk>${toolchain.jdk.mode}</useJdk>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>MeshPay needs JDK 25 or newer. Install one, for instance Eclipse Temurin 25, and point JAVA_HOME to it.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>MeshPay needs Maven 3.10 or newer. Download it from maven.apache.org.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -791,20 +789,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- Compiles inside Maven's JVM, which saves starting and warming up javac twice for each module. -->
-      <id>maven-on-jdk-25</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <file>
-          <exists>${java.home}/bin/javac</exists>
-        </file>
-      </activation>
-      <properties>
-        <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
-        <jdk.bin>${java.home}/bin/</jdk.bin>
-      </properties>
-    </profile>
     <profile>
       <!-- Benchmarks, for instance: mvn -Pjmh package -pl ingest-pipeline -am -Djmh=VerifierBenchmark -->
       <id>jmh</id>
@@ -888,21 +872,8 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <compilerArgs combine.children="append">
-                  <!-- .mvn/jvm.config has the same exports for Maven's own JVM. -->
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                <compilerArgs>
+                  <!-- Error Prone needs the exports in .mvn/jvm.config. -->
                   <arg>-XDprocloader=SharedProcessorLoader</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

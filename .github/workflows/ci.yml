@@ -65,7 +65,11 @@ jobs:
           java-version: '25'
       - uses: actions/setup-node@v5
         with:
-          node-version: '20'
+          node-version: '26'
+      # Debian's Maven is too old.
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       # It installs geckodriver and actionlint, which Debian lacks.
       - if: startsWith(matrix.command, '.ci/run')
         uses: mamba-org/setup-micromamba@v2

@@ -36,7 +36,7 @@ normalize_metadata() {
 require_pages() {
   # A jar stores the names of its files uncompressed.
   if ! grep -qF io/meshpay/web/pages/index.html "cli/target/lib/browser-$version.jar"; then
-    echo 'packages: the browser pages were not built. Install Node.js 20.19 or newer, and build again.' >&2
+    echo 'packages: the browser pages were not built. Install Node.js 26 or newer, and build again.' >&2
     exit 1
   fi
 }

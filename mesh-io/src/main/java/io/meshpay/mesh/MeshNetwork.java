@@ -10,6 +10,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,7 +56,7 @@ public final class MeshNetwork {
     for (int i = 0; i < eventLoops; i++) {
       loops.add(vertx.createEventLoopContext());
     }
-    this.client = vertx.createNetClient(mesh.clientOptions());
+    this.client = mesh.meshSockets().createNetClient(new NetClientOptions().setMetricsName("mesh"));
     tcpCounters = new MeshCounters();
     udpCounters = new MeshCounters();
     servers = ConcurrentHashMap.newKeySet();
@@ -118,7 +119,7 @@ public final class MeshNetwork {
   public Future<MeshServer> listenTcp(
       InetSocketAddress address, FrameReceiver receiver, MeshLimits limits) {
     return MeshServer.listen(
-            vertx,
+            mesh.meshSockets(),
             loops,
             address,
             receiver,

@@ -4,8 +4,8 @@ import io.meshpay.mesh.transport.ConnectionBudget;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -58,7 +58,7 @@ public final class MeshServer {
   }
 
   static Future<MeshServer> listen(
-      VertxInternal vertx,
+      Vertx vertx,
       List<ContextInternal> loops,
       InetSocketAddress address,
       FrameReceiver receiver,
@@ -88,7 +88,7 @@ public final class MeshServer {
         : SocketAddress.inetSocketAddress(address.getPort(), host);
   }
 
-  private Future<Void> listenOn(VertxInternal vertx, ContextInternal loop, SocketAddress shared) {
+  private Future<Void> listenOn(Vertx vertx, ContextInternal loop, SocketAddress shared) {
     Promise<Void> done = Promise.promise();
     loop.runOnContext(
         now -> {

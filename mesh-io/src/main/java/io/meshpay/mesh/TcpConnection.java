@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * any other.
  *
  * <p>The channel reads one buffer at a time, on demand; auto-read is never toggled (see {@code
- * MeshVertxTransport}). Reading pauses while the window of frames in flight is full or the peer is
+ * MeshVertx.meshSockets}). Reading pauses while the window of frames in flight is full or the peer is
  * not reading its responses. It resumes when half of the window is free and the channel is
  * writable.
  */

@@ -64,11 +64,27 @@ public record GroupFiles(Path directory, UUID group) {
   }
 
   /**
-   * Returns Ratis's copy of the last applied configuration entry, which has no checksum. Ratis
-   * ignores a copy that it cannot read (RaftStorageImpl.readRaftConfiguration).
+   * Deletes the copies of a configuration that could stop Ratis from starting
+   * (ServerState.initialize): an unreadable one, which the log replaces, and that of the founders,
+   * which has no checksum and which every start supplies again.
+   */
+  void deleteUnusableConfigurations() throws IOException {
+    Files.deleteIfExists(current().resolve("raft-meta.bootstrap"));
+    if (configuration() == null) {
+      Files.deleteIfExists(configurationFile());
+    }
+  }
+
+  private Path configurationFile() {
+    return current().resolve("raft-meta.conf");
+  }
+
+  /**
+   * Returns Ratis's copy of the last applied configuration entry, which has no checksum, or null if
+   * it is missing or unreadable.
    */
   @Nullable RaftConfiguration configuration() throws IOException {
-    Path file = current().resolve("raft-meta.conf");
+    Path file = configurationFile();
     try {
       return Files.exists(file)
           ? LogProtoUtils.toRaftConfiguration(LogEntryProto.parseFrom(Files.readAllBytes(file)))

@@ -246,6 +246,7 @@ final class LogRecovery {
 
   /** Makes the log continue the checkpoint. */
   void repair(HighWaterMark mark) throws IOException {
+    files.deleteUnusableConfigurations();
     if (!continuesCheckpoint) {
       mark.lower(checkpoint.getIndex());
       discard();

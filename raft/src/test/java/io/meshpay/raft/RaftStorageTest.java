@@ -212,6 +212,17 @@ final class RaftStorageTest {
   }
 
   @Test
+  void theLogReplacesUnreadableCopiesOfTheConfiguration() throws Exception {
+    machine.commit(1, 1, 8);
+    machine.replica.stop();
+    for (String name : List.of("raft-meta.conf", "raft-meta.bootstrap")) {
+      Files.writeString(machine.groupFiles().current().resolve(name), "damaged");
+    }
+    restart();
+    assertEquals(List.of(1), machine.listener.numbers());
+  }
+
+  @Test
   void withoutTheMarkTheCheckpointShowsALoss() throws Exception {
     machine.commit(1, 2, 8);
     machine.replica.stop();

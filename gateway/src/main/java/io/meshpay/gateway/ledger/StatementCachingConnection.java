@@ -21,13 +21,9 @@ final class StatementCachingConnection extends JDBC4Connection {
   /** The statements that are not in use, least recently used first. */
   private final SequencedMap<String, CachedStatement> idle = new LinkedHashMap<>();
 
-  /** No other process can migrate such a database, so a statement keeps its column names. */
-  private final boolean isInMemory;
-
   /** Opens a database file, or {@code :memory:}. */
   StatementCachingConnection(String file, Properties settings) throws SQLException {
     super(JDBC.PREFIX + file, file, settings);
-    isInMemory = file.equals(":memory:");
   }
 
   @Override
@@ -47,11 +43,8 @@ final class StatementCachingConnection extends JDBC4Connection {
       if (pointer.isClosed()) {
         return;
       }
-      String[] columns = rs.colsMeta;
       // An open result would keep its read transaction open.
       rs.close();
-      // Otherwise JDBC3Statement.getResultSet fetches them again, with a native call for each.
-      rs.colsMeta = isInMemory ? columns : null;
       clearParameters();
       CachedStatement replaced = idle.put(sql, this);
       if (replaced != null && !replaced.equals(this)) {

@@ -9,30 +9,28 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.InternetProtocolFamily;
 import io.vertx.core.datagram.DatagramSocketOptions;
-import io.vertx.core.net.ClientOptionsBase;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /** The base of a Vert.x transport decorator: it forwards every call. */
 @SuppressWarnings("deprecation") // InternetProtocolFamily is part of Vert.x's interface
-public abstract class DelegatingTransport implements Transport {
+abstract class DelegatingTransport implements Transport {
   private final Transport delegate;
 
-  protected DelegatingTransport(Transport delegate) {
+  DelegatingTransport(Transport delegate) {
     this.delegate = delegate;
   }
 
   @Override
-  public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-    delegate.configure(options, domainSocket, bootstrap);
+  public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+    delegate.configure(config, domainSocket, bootstrap);
   }
 
   @Override
-  public void configure(
-      ClientOptionsBase options, int connectTimeout, boolean domainSocket, Bootstrap bootstrap) {
-    delegate.configure(options, connectTimeout, domainSocket, bootstrap);
+  public void configure(TcpConfig config, boolean domainSocket, Bootstrap bootstrap) {
+    delegate.configure(config, domainSocket, bootstrap);
   }
 
   @Override
@@ -76,8 +74,8 @@ public abstract class DelegatingTransport implements Transport {
   }
 
   @Override
-  public DatagramChannel datagramChannel() {
-    return delegate.datagramChannel();
+  public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+    return delegate.datagramChannelFactory();
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.meshpay.mesh.transport;
 
-import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.AbstractBootstrap;
+import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
-import io.vertx.core.net.NetClientOptions;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +86,7 @@ public final class MeshVertx {
       TransportInUse inUse = TransportInUse.choose(choice, interfaceName, remaining);
       try {
         Vertx vertx =
-            builder.withTransport(new NamedTransport(inUse.transport(), interfaceName)).build();
+            builder.withTransport(new NamedTransport(inUse.transport())).build();
         return new MeshVertx(vertx, inUse, interfaceName);
       } catch (IllegalStateException noEventLoop) { // thrown by Netty's event loop groups
         failed.put(inUse.transport(), NativeTransportProbe.rootCause(noEventLoop).getMessage());
@@ -107,15 +107,20 @@ public final class MeshVertx {
     return interfaceName;
   }
 
-  /** Returns options that mark a Vert.x client as a mesh client. */
-  public NetClientOptions clientOptions() {
-    NetClientOptions options = new NetClientOptions();
-    options.setMetricsName(MeshVertxTransport.CLIENT_METRICS_NAME);
-    return options;
+  /**
+   * Returns a view of Vert.x whose TCP sockets are bound to the interface and read only on demand.
+   * Toggling auto-read instead would cancel reads in flight, which can stall connections on
+   * io_uring (Netty issue 17049).
+   */
+  public Vertx meshSockets() {
+    return new BootstrapHook(
+        vertx,
+        server -> bindToInterface(server.childOption(ChannelOption.AUTO_READ, false)),
+        client -> bindToInterface(client.option(ChannelOption.AUTO_READ, false)));
   }
 
-  /** Binds a socket that Vert.x does not create to the configured interface. */
-  public void bindToInterface(Bootstrap bootstrap) {
+  /** Binds a socket to the configured interface. */
+  public void bindToInterface(AbstractBootstrap<?, ?> bootstrap) {
     if (interfaceName != null) {
       bootstrap.option(InterfaceBinding.OPTION, InterfaceBinding.value(interfaceName));
     }
@@ -129,8 +134,8 @@ public final class MeshVertx {
   private record NamedTransport(
       MeshTransport transport, io.vertx.core.spi.transport.Transport implementation)
       implements io.vertx.core.transport.Transport {
-    NamedTransport(MeshTransport transport, @Nullable String interfaceName) {
-      this(transport, new MeshVertxTransport(ofVertx(transport).implementation(), interfaceName));
+    NamedTransport(MeshTransport transport) {
+      this(transport, new GuardedTransport(ofVertx(transport).implementation()));
     }
 
     private static io.vertx.core.transport.Transport ofVertx(MeshTransport transport) {

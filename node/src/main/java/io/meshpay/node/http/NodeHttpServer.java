@@ -261,7 +261,7 @@ public final class NodeHttpServer implements AutoCloseable {
   }
 
   private HttpServer create() {
-    return new AcceptHook(vertx, connections::accept)
+    return AcceptHook.wrap(vertx, connections::accept)
         .createHttpServer(options)
         .connectionHandler(NodeHttpServer::onEstablished)
         .requestHandler(this::serve);

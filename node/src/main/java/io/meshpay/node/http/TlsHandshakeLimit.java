@@ -27,7 +27,7 @@ public final class TlsHandshakeLimit {
 
   /** Creates a server with this limit. */
   public static NetServer createServer(Vertx vertx, NetServerOptions options) {
-    return new AcceptHook(vertx, new TlsHandshakeLimit()::accept).createNetServer(options);
+    return AcceptHook.wrap(vertx, new TlsHandshakeLimit()::accept).createNetServer(options);
   }
 
   private void accept(Channel channel) {

@@ -54,7 +54,7 @@ public final class Pages {
     if (index == null) {
       throw OperatorException.configuration(
           "this build has no browser pages, because Node.js was missing when it was made. Install"
-              + " Node.js 20.19 or newer and run \"mvn package -DskipTests\", or install a MeshPay"
+              + " Node.js 26 or newer and run \"mvn package -DskipTests\", or install a MeshPay"
               + " package, which includes the pages");
     }
     return new Pages(
