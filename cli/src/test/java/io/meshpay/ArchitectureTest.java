@@ -605,10 +605,8 @@ final class ArchitectureTest {
   private static boolean holdsItsObjectWeakly(CodeUnitAccessTarget method) {
     return (method.getName().startsWith("gauge") && !method.getRawParameterTypes().isEmpty())
         || method.getRawParameterTypes().stream()
-            .anyMatch(
-                type ->
-                    type.isEquivalentTo(ToDoubleFunction.class)
-                        || type.isEquivalentTo(Number.class));
+            .anyMatch(type ->
+                type.isEquivalentTo(ToDoubleFunction.class) || type.isEquivalentTo(Number.class));
   }
 
   @ArchTest

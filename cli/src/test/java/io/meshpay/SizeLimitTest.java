@@ -87,19 +87,18 @@ final class SizeLimitTest {
       }
     }
     List<String> violations = new ArrayList<>();
-    sizes.forEach(
-        (part, size) -> {
-          Long limit = limits.remove(part);
-          if (limit == null || size > limit) {
-            violations.add(
-                "%s has %d %s, but %s"
-                    .formatted(
-                        part,
-                        size,
-                        part.equals("guides") ? "words" : "code lines",
-                        limit == null ? "no limit" : "may have " + limit));
-          }
-        });
+    sizes.forEach((part, size) -> {
+      Long limit = limits.remove(part);
+      if (limit == null || size > limit) {
+        violations.add(
+            "%s has %d %s, but %s"
+                .formatted(
+                    part,
+                    size,
+                    part.equals("guides") ? "words" : "code lines",
+                    limit == null ? "no limit" : "may have " + limit));
+      }
+    });
     limits.keySet().forEach(part -> violations.add(part + " has a limit, but does not exist"));
     return violations;
   }

@@ -36,10 +36,9 @@ public interface AssemblyProvider {
   static AssemblyProvider load() throws OperatorException {
     return ServiceLoader.load(AssemblyProvider.class)
         .findFirst()
-        .orElseThrow(
-            () ->
-                OperatorException.configuration(
-                    "the configuration has a [cluster] section, but this program was built without"
-                        + " the cluster module; start the machine with \"meshpay authority run\""));
+        .orElseThrow(() ->
+            OperatorException.configuration(
+                "the configuration has a [cluster] section, but this program was built without"
+                    + " the cluster module; start the machine with \"meshpay authority run\""));
   }
 }

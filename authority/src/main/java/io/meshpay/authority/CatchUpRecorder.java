@@ -35,13 +35,12 @@ final class CatchUpRecorder {
   void restore(Checkpoint checkpoint, AntiEntropy antiEntropy) {
     checkpoint
         .positions()
-        .forEach(
-            (key, position) -> {
-              int authority = committee.indexOf(key);
-              if (authority >= 0) {
-                antiEntropy.resume(authority, position);
-              }
-            });
+        .forEach((key, position) -> {
+          int authority = committee.indexOf(key);
+          if (authority >= 0) {
+            antiEntropy.resume(authority, position);
+          }
+        });
     checkpoint.furthest().forEach(antiEntropy::resume);
   }
 
@@ -56,10 +55,9 @@ final class CatchUpRecorder {
     List<Heartbeat> furthest = antiEntropy.furthestHeartbeats();
     return context
         .owner()
-        .executeBlocking(
-            () -> {
-              file.write(positions, furthest);
-              return null;
-            });
+        .executeBlocking(() -> {
+          file.write(positions, furthest);
+          return null;
+        });
   }
 }

@@ -192,18 +192,17 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
 
   /** Follows a later committee that was found in the committee file. Thread-safe. */
   void adopt(Committee later) {
-    service.execute(
-        () -> {
-          try {
-            Objects.requireNonNull(participant).adopt(later.chain());
-          } catch (InvalidLinkException e) {
-            Authority.LOG.error(
-                "committee file {} contradicts the links that {} has verified, and is ignored: {}",
-                config.committee(),
-                config.name(),
-                e.getMessage());
-          }
-        });
+    service.execute(() -> {
+      try {
+        Objects.requireNonNull(participant).adopt(later.chain());
+      } catch (InvalidLinkException e) {
+        Authority.LOG.error(
+            "committee file {} contradicts the links that {} has verified, and is ignored: {}",
+            config.committee(),
+            config.name(),
+            e.getMessage());
+      }
+    });
   }
 
   private void onResponse(AuthorityMember from, Message.Response response) {

@@ -101,12 +101,11 @@ final class DtnComponent implements Link, AutoCloseable {
   public void send(DirectBuffer buffer, int offset, int length) {
     try {
       if (MessageCodec.decode(buffer, offset, length) instanceof Message.Response response) {
-        radio.execute(
-            _ -> {
-              if (dtnService != null) {
-                dtnService.onResponse(response);
-              }
-            });
+        radio.execute(_ -> {
+          if (dtnService != null) {
+            dtnService.onResponse(response);
+          }
+        });
       }
     } catch (MalformedMessageException e) {
       throw new IllegalStateException("the pipeline sent a malformed response", e);

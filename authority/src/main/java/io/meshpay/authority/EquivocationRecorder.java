@@ -59,18 +59,16 @@ final class EquivocationRecorder {
           Address.format(known.getLast().payer()));
     }
     write(known)
-        .onComplete(
-            _ ->
-                context
-                    .owner()
-                    .setTimer(
-                        PAUSE_MILLIS,
-                        _ ->
-                            context.runOnContext(
-                                _ -> {
-                                  isPausing = false;
-                                  later.run();
-                                })));
+        .onComplete(_ ->
+            context
+                .owner()
+                .setTimer(
+                    PAUSE_MILLIS,
+                    _ ->
+                        context.runOnContext(_ -> {
+                          isPausing = false;
+                          later.run();
+                        })));
   }
 
   /** Writes any proofs that are not yet persisted. */
@@ -83,10 +81,9 @@ final class EquivocationRecorder {
     recorded = known;
     return context
         .owner()
-        .executeBlocking(
-            () -> {
-              file.write(known);
-              return null;
-            });
+        .executeBlocking(() -> {
+          file.write(known);
+          return null;
+        });
   }
 }

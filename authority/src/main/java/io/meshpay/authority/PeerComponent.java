@@ -204,22 +204,20 @@ public final class PeerComponent {
   public void start(int port) {
     CatchUpRecorder.Checkpoint checkpoint = catchUpRecorder.read();
     List<Equivocation> proofs = equivocationRecorder.read();
-    execute(
-        () -> {
-          isStarted = true;
-          catchUpRecorder.restore(checkpoint, antiEntropy);
-          equivocations.resume(proofs);
-          equivocationRecorder.resume(equivocations.known());
-          checkpointTimer =
-              context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoint));
-          links.open(config.committee());
-          discovery.start(
-              new AnnouncementSigner(
-                  files.committee(), files.index(), files.key(), port, clockMicros),
-              node -> execute(() -> links.moved(node)));
-          antiEntropy.start();
-          equivocations.start();
-        });
+    execute(() -> {
+      isStarted = true;
+      catchUpRecorder.restore(checkpoint, antiEntropy);
+      equivocations.resume(proofs);
+      equivocationRecorder.resume(equivocations.known());
+      checkpointTimer =
+          context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoint));
+      links.open(config.committee());
+      discovery.start(
+          new AnnouncementSigner(files.committee(), files.index(), files.key(), port, clockMicros),
+          node -> execute(() -> links.moved(node)));
+      antiEntropy.start();
+      equivocations.start();
+    });
   }
 
   /**
@@ -279,15 +277,14 @@ public final class PeerComponent {
         .setTimer(
             Math.max(1, millis),
             _ ->
-                execute(
-                    () -> {
-                      if (wakeAtMicros == dueMicros) {
-                        wakeAtMicros = Long.MAX_VALUE;
-                        antiEntropy.onTime();
-                        equivocations.onTime();
-                        chains.onTime();
-                      }
-                    }));
+                execute(() -> {
+                  if (wakeAtMicros == dueMicros) {
+                    wakeAtMicros = Long.MAX_VALUE;
+                    antiEntropy.onTime();
+                    equivocations.onTime();
+                    chains.onTime();
+                  }
+                }));
   }
 
   private Future<Void> saveCheckpoint() {

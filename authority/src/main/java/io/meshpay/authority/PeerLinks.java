@@ -78,10 +78,9 @@ final class PeerLinks {
 
   /** Connects to the peers, and stores the machines that they report in the committee file. */
   void open(Path committeeFile) {
-    streams.learnMachines(
-        list -> {
-          var _ = context.executeBlocking(Executors.callable(() -> list.saveTo(committeeFile)));
-        });
+    streams.learnMachines(list -> {
+      var _ = context.executeBlocking(Executors.callable(() -> list.saveTo(committeeFile)));
+    });
     IntStream.range(0, committee.members().size()).filter(i -> i != self).forEach(streams::open);
   }
 

@@ -132,11 +132,10 @@ class AuditEpochsTest {
     assertEquals(
         List.of("1 0 1 1 equal", "2 1 3 1 equal", "3 0 0 0 open"),
         IntStream.range(0, epochs.size())
-            .mapToObj(
-                index ->
-                    Stream.of("epoch", "carried", "executions", "heads", "ending")
-                        .map(field -> epochs.path(index).path(field).asString())
-                        .collect(Collectors.joining(" ")))
+            .mapToObj(index ->
+                Stream.of("epoch", "carried", "executions", "heads", "ending")
+                    .map(field -> epochs.path(index).path(field).asString())
+                    .collect(Collectors.joining(" ")))
             .toList());
     assertOutcome(
         0, "sound: the journal of authority-1 in epoch 2,", audit("verify", "--epoch", "2"));
@@ -187,13 +186,12 @@ class AuditEpochsTest {
             .out()
             .lines()
             .map(JsonTrees::parse)
-            .map(
-                row ->
-                    row.path("epoch").asString()
-                        + " "
-                        + row.path("kind").asString()
-                        + " "
-                        + row.path("amount").asString())
+            .map(row ->
+                row.path("epoch").asString()
+                    + " "
+                    + row.path("kind").asString()
+                    + " "
+                    + row.path("amount").asString())
             .sorted()
             .toList());
   }

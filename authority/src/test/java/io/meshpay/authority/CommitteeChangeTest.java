@@ -143,12 +143,11 @@ final class CommitteeChangeTest {
 
     ChangingCommittee.restore(unused, added.folder);
     added.start();
-    Await.until(
-        () -> {
-          AuthorityState state = added.authority().state();
-          assertNotEquals(VOTING, state);
-          return state == AuthorityState.RECOVERING;
-        });
+    Await.until(() -> {
+      AuthorityState state = added.authority().state();
+      assertNotEquals(VOTING, state);
+      return state == AuthorityState.RECOVERING;
+    });
     try (HttpProbe http = new HttpProbe(added.authority().httpPort())) {
       Await.until(() -> !"PARTITIONED".equals(http.json("/status").path("contact").asString()));
       JsonNode status = http.json("/status");

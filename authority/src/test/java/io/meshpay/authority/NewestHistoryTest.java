@@ -118,10 +118,9 @@ final class NewestHistoryTest {
   }
 
   private void awaitIndexed(TestClient client) throws Exception {
-    Await.until(
-        () ->
-            ask(client, payer, HistoryRoles.BOTH, 0, 1).payments().stream()
-                .anyMatch(payment -> payment.certificate().equals(paid.getLast())));
+    Await.until(() ->
+        ask(client, payer, HistoryRoles.BOTH, 0, 1).payments().stream()
+            .anyMatch(payment -> payment.certificate().equals(paid.getLast())));
   }
 
   private void assertHistory(Authority authority) throws Exception {

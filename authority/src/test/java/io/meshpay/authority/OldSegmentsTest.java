@@ -211,14 +211,13 @@ final class OldSegmentsTest {
         HttpProbe http = new HttpProbe(authority.httpPort())) {
       TestPayments payments = new TestPayments(folder, client);
       long[] paidNanos = {System.nanoTime() - SELDOM_NANOS};
-      Await.until(
-          () -> {
-            if (System.nanoTime() - paidNanos[0] > SELDOM_NANOS) {
-              pay(payments);
-              paidNanos[0] = System.nanoTime();
-            }
-            return !http.json("/status").path("archiveFailures").asString().equals("0");
-          });
+      Await.until(() -> {
+        if (System.nanoTime() - paidNanos[0] > SELDOM_NANOS) {
+          pay(payments);
+          paidNanos[0] = System.nanoTime();
+        }
+        return !http.json("/status").path("archiveFailures").asString().equals("0");
+      });
       assertTrue(Files.exists(firstSegment()));
       Files.move(aside, archive);
       Await.until(() -> !http.json("/status").path("segmentsArchived").asString().equals("0"));

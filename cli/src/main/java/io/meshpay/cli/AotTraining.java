@@ -50,16 +50,14 @@ public final class AotTraining {
   static boolean isDone(ArchiveBuilder archive) throws InterruptedException {
     AtomicBoolean isDone = new AtomicBoolean();
     try {
-      archive.make(
-          committee -> {
-            try {
-              new AotTraining(committee).run();
-              isDone.set(true);
-            } catch (IOException e) {
-              System.err.println(
-                  "no cache was built for faster command startup: " + e.getMessage());
-            }
-          });
+      archive.make(committee -> {
+        try {
+          new AotTraining(committee).run();
+          isDone.set(true);
+        } catch (IOException e) {
+          System.err.println("no cache was built for faster command startup: " + e.getMessage());
+        }
+      });
     } catch (IOException | ClusterException e) {
       System.err.println(
           "cannot build the class archive for faster authority startup: " + e.getMessage());

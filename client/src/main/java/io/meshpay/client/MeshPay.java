@@ -747,11 +747,10 @@ public final class MeshPay implements AutoCloseable {
         case HistoryEntry.Sent(Certificate sent) ->
             thawed
                 .paidBy(sent)
-                .forEach(
-                    order ->
-                        payments.add(
-                            Payment.of(committee(), order, sent)
-                                .withPayee(Wording.recipient(order, known))));
+                .forEach(order ->
+                    payments.add(
+                        Payment.of(committee(), order, sent)
+                            .withPayee(Wording.recipient(order, known))));
         case HistoryEntry.Received received ->
             payments.add(Payment.of(committee(), received.certificate()));
         case HistoryEntry.Superseded _, HistoryEntry.Acknowledged _ -> {
@@ -770,14 +769,13 @@ public final class MeshPay implements AutoCloseable {
    */
   public <T> CompletableFuture<T> async(Callable<T> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    calls.execute(
-        () -> {
-          try {
-            result.complete(call.call());
-          } catch (Exception failure) {
-            result.completeExceptionally(failure);
-          }
-        });
+    calls.execute(() -> {
+      try {
+        result.complete(call.call());
+      } catch (Exception failure) {
+        result.completeExceptionally(failure);
+      }
+    });
     return result;
   }
 

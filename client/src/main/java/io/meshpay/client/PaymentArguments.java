@@ -43,15 +43,14 @@ record PaymentArguments(PublicKey payee, Token token, long units) {
     return tokens.stream()
         .filter(token -> token.symbol().equals(symbol))
         .findFirst()
-        .orElseThrow(
-            () -> {
-              String known =
-                  ": this committee has "
-                      + tokens.stream().map(Token::symbol).collect(Collectors.joining(", "));
-              return symbol == null
-                  ? new IllegalArgumentException("the amount needs a token symbol" + known)
-                  : new UnknownTokenException("unknown token " + symbol + known);
-            });
+        .orElseThrow(() -> {
+          String known =
+              ": this committee has "
+                  + tokens.stream().map(Token::symbol).collect(Collectors.joining(", "));
+          return symbol == null
+              ? new IllegalArgumentException("the amount needs a token symbol" + known)
+              : new UnknownTokenException("unknown token " + symbol + known);
+        });
   }
 
   private static PublicKey payee(String address) {

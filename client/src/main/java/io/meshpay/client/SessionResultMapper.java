@@ -45,12 +45,11 @@ record SessionResultMapper(Supplier<Committee> committees) {
     return switch (result) {
       case UnfreezeResult.Unfrozen done ->
           done.orders().stream()
-              .map(
-                  each ->
-                      Payment.of(
-                          committees.get(),
-                          each,
-                          Objects.requireNonNullElse(done.receipt(each), done.thaw())))
+              .map(each ->
+                  Payment.of(
+                      committees.get(),
+                      each,
+                      Objects.requireNonNullElse(done.receipt(each), done.thaw())))
               .toList();
       case UnfreezeResult.Failed failed -> List.of(payment(failed.reason()));
       case UnfreezeResult.NotFrozen _, UnfreezeResult.Planned _ -> List.of();

@@ -46,12 +46,11 @@ final class ReleasedApiTest {
           try (ZipFile jar = new ZipFile(release.resolve("public-api.jar").toFile())) {
             for (ZipEntry entry : jar.stream().toList()) {
               Shape released = Shape.of(jar.getInputStream(entry));
-              checks.add(
-                  () ->
-                      assertEquals(
-                          released,
-                          Shape.of(ClassLoader.getSystemResourceAsStream(entry.getName())),
-                          entry.getName()));
+              checks.add(() ->
+                  assertEquals(
+                      released,
+                      Shape.of(ClassLoader.getSystemResourceAsStream(entry.getName())),
+                      entry.getName()));
             }
           }
         }

@@ -331,10 +331,8 @@ final class EpochPipelineTest {
   void everySignedResponsePrecedesTheStopCallback() throws Exception {
     List<Message> requests =
         IntStream.range(0, 8)
-            .<Message>mapToObj(
-                i ->
-                    new ConfirmationRequest(
-                        i, NOW.certificate(NOW.order(ALICE, BOB, 1, i), 0, 1, 2)))
+            .<Message>mapToObj(i ->
+                new ConfirmationRequest(i, NOW.certificate(NOW.order(ALICE, BOB, 1, i), 0, 1, 2)))
             .toList();
     for (int stopAt = 0; stopAt < requests.size(); stopAt++) {
       SteppedAuthority stopping = new SteppedAuthority(NOW, List.of(), random);

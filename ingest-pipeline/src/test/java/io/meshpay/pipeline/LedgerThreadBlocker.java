@@ -10,15 +10,14 @@ final class LedgerThreadBlocker implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The future completes when this blocker is closed.
   LedgerThreadBlocker(Pipeline pipeline) {
-    pipeline.read(
-        ledger -> {
-          reached.countDown();
-          try {
-            return released.await(1, TimeUnit.MINUTES);
-          } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-        });
+    pipeline.read(ledger -> {
+      reached.countDown();
+      try {
+        return released.await(1, TimeUnit.MINUTES);
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    });
   }
 
   /** Waits until the thread is blocked. */

@@ -109,24 +109,22 @@ final class OverloadTest {
     ThreadFactory late =
         task ->
             PipelineFixture.usualThreads()
-                .newThread(
-                    () -> {
-                      awaitBeginning(mayBegin);
-                      task.run();
-                    });
+                .newThread(() -> {
+                  awaitBeginning(mayBegin);
+                  task.run();
+                });
     PipelineFixture running = PipelineFixture.withThreads(late);
     running.send(new AccountInfoRequest(1, PipelineFixture.payer(0).publicKey()));
     CompletableFuture<Boolean> drained = new CompletableFuture<>();
     Thread draining =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  try {
-                    drained.complete(running.pipeline.drain(20_000));
-                  } catch (InterruptedException e) {
-                    drained.completeExceptionally(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                drained.complete(running.pipeline.drain(20_000));
+              } catch (InterruptedException e) {
+                drained.completeExceptionally(e);
+              }
+            });
     while (draining.getState() == Thread.State.RUNNABLE
         || draining.getState() == Thread.State.NEW) {
       Await.park(); // Wait until the draining thread blocks or ends.

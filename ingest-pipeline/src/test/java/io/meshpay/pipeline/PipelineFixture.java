@@ -245,17 +245,16 @@ public final class PipelineFixture implements AutoCloseable {
 
   private String readState() throws InterruptedException, ExecutionException {
     return pipeline
-        .read(
-            ledger -> {
-              UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
-              ledger.copyStateDigest(digest, 0);
-              return Digest.read(digest, 0)
-                  + " after "
-                  + ledger.journalPosition()
-                  + " changes of "
-                  + ledger.accounts()
-                  + " accounts";
-            })
+        .read(ledger -> {
+          UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
+          ledger.copyStateDigest(digest, 0);
+          return Digest.read(digest, 0)
+              + " after "
+              + ledger.journalPosition()
+              + " changes of "
+              + ledger.accounts()
+              + " accounts";
+        })
         .get();
   }
 

@@ -80,12 +80,9 @@ final class RecoveredStateHistory {
     ledger.readAccount(new UnsafeBuffer(account.toBytes()), 0, view);
     List<Balance> balances =
         IntStream.range(0, view.size())
-            .mapToObj(
-                i ->
-                    new Balance(
-                        view.token(i),
-                        view.balance(i).toBigInteger(),
-                        view.locked(i).toBigInteger()))
+            .mapToObj(i ->
+                new Balance(
+                    view.token(i), view.balance(i).toBigInteger(), view.locked(i).toBigInteger()))
             .toList();
     Order pending =
         view.pendingKind() == OrderKind.NONE

@@ -92,17 +92,15 @@ final class ShardedPipelineTest {
     }
     RecentRecipients paid = watch(destination);
     CompletableFuture<Long> watermark =
-        destination.pipeline.change(
-            (ledger, changes) -> {
-              ShardCredit credit = new ShardCredit();
-              for (int at = 0; at < length[0]; at += credit.length()) {
-                assertEquals(
-                    CreditResult.APPLIED,
-                    ledger.credits().apply(credit.wrap(credits, at, length[0])));
-                changes.appendCredit(credit);
-              }
-              return ledger.credits().watermark(0);
-            });
+        destination.pipeline.change((ledger, changes) -> {
+          ShardCredit credit = new ShardCredit();
+          for (int at = 0; at < length[0]; at += credit.length()) {
+            assertEquals(
+                CreditResult.APPLIED, ledger.credits().apply(credit.wrap(credits, at, length[0])));
+            changes.appendCredit(credit);
+          }
+          return ledger.credits().watermark(0);
+        });
     destination.finish();
 
     assertEquals(40, watermark.getNow(0L));

@@ -97,10 +97,8 @@ public final class TempJournalDirectory {
           });
     }
     return documents.stream()
-        .map(
-            bytes ->
-                assertDoesNotThrow(
-                    () -> Certificate.decode(new UnsafeBuffer(bytes), 0, bytes.length)))
+        .map(bytes ->
+            assertDoesNotThrow(() -> Certificate.decode(new UnsafeBuffer(bytes), 0, bytes.length)))
         .toList();
   }
 

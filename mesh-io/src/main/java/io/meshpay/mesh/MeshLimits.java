@@ -78,11 +78,10 @@ public record MeshLimits(
    * one frame.
    */
   public MeshLimits withFrameBytesMax(int bytes) {
-    return with(
-        builder -> {
-          builder.frameBytesMax = bytes;
-          builder.outboundBytesMax = Math.max(outboundBytesMax, bytes + TcpOutbox.PREFIX_BYTES);
-        });
+    return with(builder -> {
+      builder.frameBytesMax = bytes;
+      builder.outboundBytesMax = Math.max(outboundBytesMax, bytes + TcpOutbox.PREFIX_BYTES);
+    });
   }
 
   public MeshLimits withDatagramBytesMax(int bytes) {
@@ -98,11 +97,10 @@ public record MeshLimits(
    * datagrams}.
    */
   public MeshLimits withDatagramsUnderWayMax(int datagrams, int peers) {
-    return with(
-        builder -> {
-          builder.datagramsUnderWayMax = datagrams;
-          builder.datagramPeersMax = peers;
-        });
+    return with(builder -> {
+      builder.datagramsUnderWayMax = datagrams;
+      builder.datagramPeersMax = peers;
+    });
   }
 
   public MeshLimits withOutboundBytesMax(int bytes) {

@@ -143,16 +143,14 @@ public final class MeshNetwork {
     Promise<TcpLink> connected = Promise.promise();
     // Connect on the connection's own event loop, so that it is taken over before any other event.
     nextLoop()
-        .runOnContext(
-            now ->
-                client
-                    .connect(options)
-                    .map(
-                        socket ->
-                            TcpConnection.takeOver(
-                                socket, receiver, limits, limits::framesUnderWayMax, tcpCounters))
-                    .onSuccess(link -> remember(link, address.getAddress()))
-                    .onComplete(connected));
+        .runOnContext(now ->
+            client
+                .connect(options)
+                .map(socket ->
+                    TcpConnection.takeOver(
+                        socket, receiver, limits, limits::framesUnderWayMax, tcpCounters))
+                .onSuccess(link -> remember(link, address.getAddress()))
+                .onComplete(connected));
     return connected.future();
   }
 
@@ -164,11 +162,10 @@ public final class MeshNetwork {
       dialled.add(holder, link);
     }
     link.closeFuture()
-        .onComplete(
-            gone -> {
-              clients.remove(link);
-              dialled.remove(holder, link);
-            });
+        .onComplete(gone -> {
+          clients.remove(link);
+          dialled.remove(holder, link);
+        });
   }
 
   /**

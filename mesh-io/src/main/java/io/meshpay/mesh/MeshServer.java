@@ -90,22 +90,19 @@ public final class MeshServer {
 
   private Future<Void> listenOn(Vertx vertx, ContextInternal loop, SocketAddress shared) {
     Promise<Void> done = Promise.promise();
-    loop.runOnContext(
-        now -> {
-          NetServerOptions options =
-              new NetServerOptions().setTcpNoDelay(true).setReuseAddress(true);
-          NetServer part = vertx.createNetServer(options).connectHandler(this::accept);
-          part.listen(shared)
-              .map(
-                  listening -> {
-                    servers.add(part);
-                    if (address.getPort() == 0) {
-                      address = new InetSocketAddress(address.getHostString(), part.actualPort());
-                    }
-                    return (Void) null;
-                  })
-              .onComplete(done);
-        });
+    loop.runOnContext(now -> {
+      NetServerOptions options = new NetServerOptions().setTcpNoDelay(true).setReuseAddress(true);
+      NetServer part = vertx.createNetServer(options).connectHandler(this::accept);
+      part.listen(shared)
+          .map(listening -> {
+            servers.add(part);
+            if (address.getPort() == 0) {
+              address = new InetSocketAddress(address.getHostString(), part.actualPort());
+            }
+            return (Void) null;
+          })
+          .onComplete(done);
+    });
     return done.future();
   }
 
@@ -134,13 +131,12 @@ public final class MeshServer {
     links.add(link);
     group.add(holder, link);
     link.closeFuture()
-        .onComplete(
-            gone -> {
-              links.remove(link);
-              group.remove(holder, link);
-              windows.leave(holder);
-              connections.decrementAndGet();
-            });
+        .onComplete(gone -> {
+          links.remove(link);
+          group.remove(holder, link);
+          windows.leave(holder);
+          connections.decrementAndGet();
+        });
   }
 
   /** Returns the bound address, with the actual port if port 0 was requested. */
@@ -173,10 +169,9 @@ public final class MeshServer {
   /** Closes like {@link #close}, but waits neither for frames in flight nor for the peers. */
   public Future<Void> abort() {
     Future<Void> closing = close();
-    links.forEach(
-        link -> {
-          var _ = link.close();
-        });
+    links.forEach(link -> {
+      var _ = link.close();
+    });
     return closing;
   }
 

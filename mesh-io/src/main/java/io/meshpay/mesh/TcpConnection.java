@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * any other.
  *
  * <p>The channel reads one buffer at a time, on demand; auto-read is never toggled (see {@code
- * MeshVertx.meshSockets}). Reading pauses while the window of frames in flight is full or the peer is
- * not reading its responses. It resumes when half of the window is free and the channel is
+ * MeshVertx.meshSockets}). Reading pauses while the window of frames in flight is full or the peer
+ * is not reading its responses. It resumes when half of the window is free and the channel is
  * writable.
  */
 @SuppressWarnings(

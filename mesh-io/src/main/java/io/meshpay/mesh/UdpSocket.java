@@ -106,14 +106,13 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
               }
             })
         .bind(address)
-        .addListener(
-            (ChannelFuture bound) -> {
-              if (bound.isSuccess()) {
-                opened.complete(bound.channel().pipeline().get(UdpSocket.class));
-              } else {
-                opened.fail(bound.cause());
-              }
-            });
+        .addListener((ChannelFuture bound) -> {
+          if (bound.isSuccess()) {
+            opened.complete(bound.channel().pipeline().get(UdpSocket.class));
+          } else {
+            opened.fail(bound.cause());
+          }
+        });
     return opened.future();
   }
 
@@ -302,11 +301,10 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
   /** Writes the flushed messages and closes. Thread-safe. */
   Future<Void> close() {
     try {
-      loop.execute(
-          () -> {
-            onWake();
-            channel.close();
-          });
+      loop.execute(() -> {
+        onWake();
+        channel.close();
+      });
     } catch (RejectedExecutionException stopped) {
       closed.tryComplete();
     }

@@ -60,33 +60,31 @@ final class BackpressureWindowTest {
     CountDownLatch done = new CountDownLatch(1);
     Thread answering =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  for (long completed = 0; completed < frames; completed++) {
-                    while (handedOut.get() == completed) {
-                      Thread.onSpinWait(); // Parking would hide the race that this test provokes.
-                    }
-                    if (window.completedOffLoop(1)) {
-                      wakeUps.release();
-                    }
-                  }
-                });
+            .start(() -> {
+              for (long completed = 0; completed < frames; completed++) {
+                while (handedOut.get() == completed) {
+                  Thread.onSpinWait(); // Parking would hide the race that this test provokes.
+                }
+                if (window.completedOffLoop(1)) {
+                  wakeUps.release();
+                }
+              }
+            });
     Thread reading =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  for (long number = 0; number < frames; number++) {
-                    if (!window.hasCapacity() && !window.armWake(1)) {
-                      wakeUps.acquireUninterruptibly();
-                      wakeUps.drainPermits();
-                      number--;
-                      continue;
-                    }
-                    window.received();
-                    handedOut.incrementAndGet();
-                  }
-                  done.countDown();
-                });
+            .start(() -> {
+              for (long number = 0; number < frames; number++) {
+                if (!window.hasCapacity() && !window.armWake(1)) {
+                  wakeUps.acquireUninterruptibly();
+                  wakeUps.drainPermits();
+                  number--;
+                  continue;
+                }
+                window.received();
+                handedOut.incrementAndGet();
+              }
+              done.countDown();
+            });
     assertTrue(done.await(60, TimeUnit.SECONDS), () -> "stalled after " + handedOut);
     answering.join();
     reading.join();

@@ -72,18 +72,17 @@ final class SilentLinkTest {
                 disconnections.incrementAndGet();
               }
             });
-    context.runOnContext(
-        _ -> {
-          link.open();
-          context
-              .owner()
-              .setPeriodic(
-                  100,
-                  _ -> {
-                    link.send(Buffers.of(REQUEST), REQUEST.length, false);
-                    link.flush();
-                  });
-        });
+    context.runOnContext(_ -> {
+      link.open();
+      context
+          .owner()
+          .setPeriodic(
+              100,
+              _ -> {
+                link.send(Buffers.of(REQUEST), REQUEST.length, false);
+                link.flush();
+              });
+    });
   }
 
   @ParameterizedTest

@@ -150,18 +150,16 @@ final class TcpBackpressureTest {
         senders[i] = sendInBackground(peer, framesEach, new AtomicLong());
         readers[i] =
             Thread.ofPlatform()
-                .start(
-                    () -> {
-                      try (peer) {
-                        for (int number = 0; number < framesEach; number++) {
-                          assertArrayEquals(
-                              TestFrames.message(number, MESSAGE_BYTES), peer.receive());
-                          read.incrementAndGet();
-                        }
-                      } catch (IOException e) {
-                        throw new UncheckedIOException("after " + read + " frames", e);
-                      }
-                    });
+                .start(() -> {
+                  try (peer) {
+                    for (int number = 0; number < framesEach; number++) {
+                      assertArrayEquals(TestFrames.message(number, MESSAGE_BYTES), peer.receive());
+                      read.incrementAndGet();
+                    }
+                  } catch (IOException e) {
+                    throw new UncheckedIOException("after " + read + " frames", e);
+                  }
+                });
       }
       for (int i = 0; i < 3; i++) {
         senders[i].join();
@@ -327,35 +325,33 @@ final class TcpBackpressureTest {
 
   private static Thread sendInBackground(RawTcpClient peer, int frames, AtomicLong written) {
     return Thread.ofPlatform()
-        .start(
-            () -> {
-              try {
-                for (int number = 0; number < frames; number++) {
-                  peer.send(TestFrames.message(number, MESSAGE_BYTES));
-                  written.incrementAndGet();
-                }
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .start(() -> {
+          try {
+            for (int number = 0; number < frames; number++) {
+              peer.send(TestFrames.message(number, MESSAGE_BYTES));
+              written.incrementAndGet();
+            }
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   /** Starts a thread that responds in bursts of random size, like a pipeline. */
   private static Thread answerInBackground(
       QueueingReceiver holding, AtomicBoolean stopped, Random random) {
     return Thread.ofPlatform()
-        .start(
-            () -> {
-              while (!stopped.get()) {
-                boolean any = false;
-                for (int i = random.nextInt(5); i >= 0; i--) {
-                  any |= holding.respondToOne();
-                }
-                if (!any) {
-                  LockSupport.parkNanos(10_000);
-                }
-              }
-            });
+        .start(() -> {
+          while (!stopped.get()) {
+            boolean any = false;
+            for (int i = random.nextInt(5); i >= 0; i--) {
+              any |= holding.respondToOne();
+            }
+            if (!any) {
+              LockSupport.parkNanos(10_000);
+            }
+          }
+        });
   }
 
   /** Waits until a count has stopped changing. */

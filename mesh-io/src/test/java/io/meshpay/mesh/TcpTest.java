@@ -55,19 +55,18 @@ final class TcpTest {
         }
         byte[] all = TestFrames.concatenated(parts);
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    peer.out.write(all);
-                    for (int at = 0; at < all.length; ) {
-                      int length = Math.min(all.length - at, 1 + random.nextInt(9_000));
-                      peer.out.write(all, at, length);
-                      at += length;
-                    }
-                  } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                peer.out.write(all);
+                for (int at = 0; at < all.length; ) {
+                  int length = Math.min(all.length - at, 1 + random.nextInt(9_000));
+                  peer.out.write(all, at, length);
+                  at += length;
+                }
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
         for (int round = 0; round < 2; round++) {
           for (byte[] message : messages) {
             assertArrayEquals(message, peer.receive());

@@ -66,14 +66,13 @@ final class UdpTest {
       AtomicBoolean stopped = new AtomicBoolean();
       Thread answering =
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    while (!stopped.get()) {
-                      if (!server.respondToOne()) {
-                        LockSupport.parkNanos(10_000);
-                      }
-                    }
-                  });
+              .start(() -> {
+                while (!stopped.get()) {
+                  if (!server.respondToOne()) {
+                    LockSupport.parkNanos(10_000);
+                  }
+                }
+              });
       for (int burst = 0; burst < 100; burst++) {
         long first = burst * 20L;
         for (long number = first; number < first + 20; number++) {

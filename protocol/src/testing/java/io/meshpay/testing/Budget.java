@@ -29,13 +29,12 @@ public final class Budget {
     }
     String test =
         StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames
-                        .map(StackWalker.StackFrame::getClassName)
-                        .filter(name -> name.startsWith("io.meshpay."))
-                        .reduce((_, outer) -> outer)
-                        .orElseThrow());
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .filter(name -> name.startsWith("io.meshpay."))
+                    .reduce((_, outer) -> outer)
+                    .orElseThrow());
     try {
       Files.writeString(Path.of(log), kind + "\t" + test + "\n", APPEND);
     } catch (IOException e) {

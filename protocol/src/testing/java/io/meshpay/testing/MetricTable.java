@@ -79,12 +79,11 @@ public final class MetricTable {
         .forEach(
             pair -> labels.computeIfAbsent(pair.group(1), _ -> new TreeSet<>()).add(pair.group(2)));
     return labels.entrySet().stream()
-        .map(
-            label ->
-                OPEN_LABEL.matcher(label.getKey()).matches()
-                        || label.getValue().size() > LISTED_VALUES_MAX
-                    ? "`%s`".formatted(label.getKey())
-                    : "`%s`: %s".formatted(label.getKey(), String.join(", ", label.getValue())))
+        .map(label ->
+            OPEN_LABEL.matcher(label.getKey()).matches()
+                    || label.getValue().size() > LISTED_VALUES_MAX
+                ? "`%s`".formatted(label.getKey())
+                : "`%s`: %s".formatted(label.getKey(), String.join(", ", label.getValue())))
         .collect(Collectors.joining("; "));
   }
 }

@@ -83,12 +83,11 @@ public final class Seed {
   /** Returns the frame of the test itself, even if a fixture draws the seed for it. */
   private static StackFrame outermostCaller() {
     return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(
-            frames ->
-                frames
-                    .filter(frame -> frame.getClassName().startsWith("io.meshpay."))
-                    .reduce((_, outer) -> outer)
-                    .orElseThrow());
+        .walk(frames ->
+            frames
+                .filter(frame -> frame.getClassName().startsWith("io.meshpay."))
+                .reduce((_, outer) -> outer)
+                .orElseThrow());
   }
 
   /** Returns an empty string outside a git checkout, where the seeds are therefore constant. */

@@ -83,14 +83,13 @@ final class ProposalQueue {
       // A deposed leader fails its pending requests in LeaderStateImpl.stop.
       ((RaftClientAsynchronousProtocol) division)
           .submitClientRequestAsync(request)
-          .whenComplete(
-              (reply, failure) -> {
-                // A replica that is stopping skips the entries that it commits.
-                if (failure != null || !reply.isSuccess() || stopped.getAsBoolean()) {
-                  LOG.debug("A proposal failed: {}", failure != null ? failure : reply);
-                  onFailure.run();
-                }
-              });
+          .whenComplete((reply, failure) -> {
+            // A replica that is stopping skips the entries that it commits.
+            if (failure != null || !reply.isSuccess() || stopped.getAsBoolean()) {
+              LOG.debug("A proposal failed: {}", failure != null ? failure : reply);
+              onFailure.run();
+            }
+          });
     } catch (IOException | RuntimeException e) {
       LOG.debug("A proposal failed", e);
       onFailure.run();

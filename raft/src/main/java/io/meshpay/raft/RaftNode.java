@@ -314,12 +314,11 @@ public final class RaftNode implements AutoCloseable {
           }
         }
       }
-      silence.forEach(
-          (id, millis) -> {
-            if (millis >= RECONNECT_MILLIS) {
-              disconnect(id);
-            }
-          });
+      silence.forEach((id, millis) -> {
+        if (millis >= RECONNECT_MILLIS) {
+          disconnect(id);
+        }
+      });
     } catch (RuntimeException e) {
       LOG.debug("Cannot reconnect to a silent follower", e);
     }
@@ -395,11 +394,10 @@ public final class RaftNode implements AutoCloseable {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (RaftReplica replica : replicas.values()) {
         stops.add(
-            threads.submit(
-                () -> {
-                  replica.stop();
-                  return true;
-                }));
+            threads.submit(() -> {
+              replica.stop();
+              return true;
+            }));
       }
     }
     closeServer();

@@ -312,18 +312,15 @@ public final class RaftReplica implements ReplicatedLog {
             division ->
                 JavaUtils.callAsUnchecked(() -> request.apply(division), CompletionException::new),
             Thread.ofPlatform().daemon().name("raft-admin")::start)
-        .handle(
-            (reply, thrown) -> {
-              Throwable failure =
-                  thrown == null
-                      ? reply.getException()
-                      : JavaUtils.unwrapCompletionException(thrown);
-              if (failure != null) {
-                throw new CompletionException(
-                    new IOException("cannot " + action + ": " + reason(failure), failure));
-              }
-              return null;
-            });
+        .handle((reply, thrown) -> {
+          Throwable failure =
+              thrown == null ? reply.getException() : JavaUtils.unwrapCompletionException(thrown);
+          if (failure != null) {
+            throw new CompletionException(
+                new IOException("cannot " + action + ": " + reason(failure), failure));
+          }
+          return null;
+        });
   }
 
   private static String reason(Throwable failure) {

@@ -54,9 +54,8 @@ final class PendingTruncationsTest {
         RaftGroup.valueOf(
             RaftGroupId.randomId(),
             peers.stream()
-                .map(
-                    peer ->
-                        RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build())
+                .map(peer ->
+                    RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build())
                 .toList());
     Semaphore worker = new Semaphore(0);
     Path markFile = root.resolve("mark");

@@ -294,12 +294,11 @@ final class RaftGroupTest {
    */
   private void awaitIgnored(TestMachine machine, Role role) {
     long untilMillis = peerStatus(leader, third).silentMillis() + 800;
-    Await.until(
-        () -> {
-          assertEquals(Optional.empty(), machine.replica.leader());
-          return peerStatus(leader, third).silentMillis() > untilMillis
-              && machine.replica.status().role() == role;
-        });
+    Await.until(() -> {
+      assertEquals(Optional.empty(), machine.replica.leader());
+      return peerStatus(leader, third).silentMillis() > untilMillis
+          && machine.replica.status().role() == role;
+    });
     assertEquals(List.of(), machine.listener.numbers());
   }
 

@@ -90,11 +90,10 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
       List<Future<Boolean>> closed = new ArrayList<>();
       for (TestMachine machine : machines) {
         closed.add(
-            threads.submit(
-                () -> {
-                  machine.close();
-                  return true;
-                }));
+            threads.submit(() -> {
+              machine.close();
+              return true;
+            }));
       }
       for (Future<Boolean> each : closed) {
         each.get();

@@ -210,14 +210,13 @@ public final class SimulateCommand implements Callable<Integer> {
     EventTrace eventTrace = new EventTrace(out::println, line -> line.contains(wanted));
     Thread tracer =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    new Simulation(scenario, first, eventTrace).run();
-                  } catch (Invariant.ViolationException broken) {
-                    // The violation is reported with the result.
-                  }
-                });
+            .start(() -> {
+              try {
+                new Simulation(scenario, first, eventTrace).run();
+              } catch (Invariant.ViolationException broken) {
+                // The violation is reported with the result.
+              }
+            });
     try {
       tracer.join();
     } catch (InterruptedException e) {

@@ -55,12 +55,11 @@ final class SimulationRunner {
       // virtual threads.
       workers.add(
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    while (!hasEnoughFailures() && startedRuns.getAndIncrement() < count) {
-                      run(nextSeed(seeds), count);
-                    }
-                  }));
+              .start(() -> {
+                while (!hasEnoughFailures() && startedRuns.getAndIncrement() < count) {
+                  run(nextSeed(seeds), count);
+                }
+              }));
     }
     for (Thread worker : workers) {
       worker.join();

@@ -30,19 +30,17 @@ final class AotTrainingIT {
     try (LocalCommittee committee =
         LocalCommittee.start(folder.resolve("committee"), size, Commands.SILENT)) {
       assertTrue(
-          AotTraining.isDone(
-              use -> {
-                use.of(committee);
-                throw new IOException("the authority was killed while it wrote");
-              }));
+          AotTraining.isDone(use -> {
+            use.of(committee);
+            throw new IOException("the authority was killed while it wrote");
+          }));
       // The commands fail this time, because the wallet to create already exists.
       boolean[] isArchived = new boolean[1];
       assertFalse(
-          AotTraining.isDone(
-              use -> {
-                use.of(committee);
-                isArchived[0] = true;
-              }));
+          AotTraining.isDone(use -> {
+            use.of(committee);
+            isArchived[0] = true;
+          }));
       assertTrue(isArchived[0], "the archive is made all the same");
     }
     assertFalse(AotTraining.isDone(_ -> {}), "without a committee nothing was called");

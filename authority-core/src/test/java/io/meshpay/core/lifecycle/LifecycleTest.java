@@ -331,12 +331,11 @@ final class LifecycleTest {
     for (int steps = 0; !hasFinished; steps++) {
       LifecycleFixture killed = new LifecycleFixture(machine.random.split());
       AtomicInteger left = new AtomicInteger(steps);
-      killed.disk.beforeStep(
-          () -> {
-            if (left.getAndDecrement() <= 0) {
-              throw new CancellationException();
-            }
-          });
+      killed.disk.beforeStep(() -> {
+        if (left.getAndDecrement() <= 0) {
+          throw new CancellationException();
+        }
+      });
       int votes = 0;
       try {
         while (votes < 2) {

@@ -194,12 +194,11 @@ final class RecoveryFaultTest {
     Run run = machine.new Run(Mode.CLUSTER, Start.NORMAL);
     var _ = run.lifecycle.open(run.host::lock);
     run.lifecycle.checkForRollback(false, DATA);
-    machine.disk.beforeStep(
-        () -> {
-          if (run.host.calls.contains("loaded")) {
-            machine.disk.disk(run.host.folder()).failAfter(0);
-          }
-        });
+    machine.disk.beforeStep(() -> {
+      if (run.host.calls.contains("loaded")) {
+        machine.disk.disk(run.host.folder()).failAfter(0);
+      }
+    });
     assertThrows(IOException.class, () -> run.lifecycle.recover(spy(run, null)));
     assertEquals(List.of("discard"), calls);
     assertEquals(0, machine.disk.disk(run.host.folder().resolve("journal")).filesOpen());

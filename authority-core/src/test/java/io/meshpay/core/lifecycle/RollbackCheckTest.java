@@ -70,12 +70,11 @@ final class RollbackCheckTest {
   void outdatesCopiesBeforeItSavesTheAccountMap() throws IOException {
     Run run = machine.runTo(Phase.RUNNING);
     SimulatedDiskTree older = machine.backup();
-    machine.disk.beforeStep(
-        () -> {
-          if (run.host.calls.contains("force")) {
-            throw new CancellationException();
-          }
-        });
+    machine.disk.beforeStep(() -> {
+      if (run.host.calls.contains("force")) {
+        throw new CancellationException();
+      }
+    });
     assertThrows(CancellationException.class, () -> run.stop(false));
     machine.disk.crash();
     machine.disk.restore(older, DATA);

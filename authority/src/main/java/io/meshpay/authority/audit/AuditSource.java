@@ -96,12 +96,11 @@ final class AuditSource {
     return Stream.concat(
             Stream.of(beside),
             data.stream()
-                .map(
-                    given ->
-                        rootOf(given)
-                            .toAbsolutePath()
-                            .normalize()
-                            .resolveSibling(beside.getFileName())))
+                .map(given ->
+                    rootOf(given)
+                        .toAbsolutePath()
+                        .normalize()
+                        .resolveSibling(beside.getFileName())))
         .filter(Files::exists)
         .findFirst()
         .orElse(beside);
@@ -170,9 +169,8 @@ final class AuditSource {
     long number = each.epoch();
     List<EpochDirectories> roots =
         data.stream()
-            .map(
-                given ->
-                    new EpochDirectories(DataDirectory.DISK, rootOf(given), newest.genesisEpoch()))
+            .map(given ->
+                new EpochDirectories(DataDirectory.DISK, rootOf(given), newest.genesisEpoch()))
             .toList();
     Map<JournalCopy, Path> archives = new HashMap<>();
     if (archive != null) {

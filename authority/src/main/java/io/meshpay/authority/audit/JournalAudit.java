@@ -189,12 +189,10 @@ final class JournalAudit {
   List<CreditCheck.LastCredits> lastCredits() {
     CrossShardCredits credits = rules.ledger().credits();
     return IntStream.range(0, copy.shards())
-        .mapToObj(
-            other ->
-                other == copy.shard()
-                    ? new CreditCheck.LastCredits(0, 0)
-                    : new CreditCheck.LastCredits(
-                        credits.lastSent(other), credits.watermark(other)))
+        .mapToObj(other ->
+            other == copy.shard()
+                ? new CreditCheck.LastCredits(0, 0)
+                : new CreditCheck.LastCredits(credits.lastSent(other), credits.watermark(other)))
         .toList();
   }
 

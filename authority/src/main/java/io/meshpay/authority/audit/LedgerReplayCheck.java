@@ -127,12 +127,11 @@ final class LedgerReplayCheck {
   private static boolean isContained(AccountStore part, AccountStore whole) {
     boolean[] isContained = {true};
     AccountRecord found = new AccountRecord();
-    part.forEach(
-        (account, offset, slot, record) ->
-            isContained[0] &=
-                whole.load(account, offset, slot, found)
-                    ? isSame(slot, found, record)
-                    : slot == AccountStore.RECEIPT_SLOT);
+    part.forEach((account, offset, slot, record) ->
+        isContained[0] &=
+            whole.load(account, offset, slot, found)
+                ? isSame(slot, found, record)
+                : slot == AccountStore.RECEIPT_SLOT);
     return isContained[0];
   }
 

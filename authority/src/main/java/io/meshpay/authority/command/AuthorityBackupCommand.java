@@ -89,9 +89,8 @@ public final class AuthorityBackupCommand extends BaseCommand {
         backup.folder(), backup.positions().size(), shards, authority);
     backup
         .positions()
-        .forEach(
-            (replica, position) ->
-                out.printf("  shard %d up to position %d%s%n", replica.shard(), position, ofEpoch));
+        .forEach((replica, position) ->
+            out.printf("  shard %d up to position %d%s%n", replica.shard(), position, ofEpoch));
     if (backup.positions().size() < shards) {
       out.println("Also back up machines that have the other shards, each to its own directory.");
     }

@@ -77,15 +77,14 @@ final class AuthorityPassphraseCommand extends JsonCommand {
               .formatted(config.name(), holder));
     }
     return DirectoryLock.exclusive(data, "data directory")
-        .openOrRelease(
-            lock -> {
-              // The service user must be able to open lock files that root has just created.
-              if (System.getProperty("user.name").equals("root")) {
-                FileOwnership.copy(data, data.resolve(DirectoryLock.FILE));
-                FileOwnership.copy(data, data.resolve(DirectoryLock.SECOND));
-              }
-              return lock;
-            });
+        .openOrRelease(lock -> {
+          // The service user must be able to open lock files that root has just created.
+          if (System.getProperty("user.name").equals("root")) {
+            FileOwnership.copy(data, data.resolve(DirectoryLock.FILE));
+            FileOwnership.copy(data, data.resolve(DirectoryLock.SECOND));
+          }
+          return lock;
+        });
   }
 
   @Override

@@ -56,14 +56,13 @@ public record AuthorityFiles(Committee committee, int index, SigningKey key) {
       return List.of();
     }
     return config.journal().segments().deleteWithout().stream()
-        .map(
-            name ->
-                hasMember(committee, name)
-                    ? ("journal.deleteWithout names %s. If a committee change has replaced that"
-                            + " member, remove the name, or its successor may miss payments")
-                        .formatted(name)
-                    : "journal.deleteWithout names %s, which has left the committee: remove the name"
-                        .formatted(name))
+        .map(name ->
+            hasMember(committee, name)
+                ? ("journal.deleteWithout names %s. If a committee change has replaced that"
+                        + " member, remove the name, or its successor may miss payments")
+                    .formatted(name)
+                : "journal.deleteWithout names %s, which has left the committee: remove the name"
+                    .formatted(name))
         .toList();
   }
 

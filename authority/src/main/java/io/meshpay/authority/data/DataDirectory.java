@@ -189,12 +189,11 @@ public final class DataDirectory implements AutoCloseable {
     try {
       Path folder = wanted.toRealPath();
       return DirectoryLock.shared(folder, "data directory")
-          .openOrRelease(
-              lock -> {
-                DataDirectory directory = new DataDirectory(folder, lock, isBackup(folder), true);
-                directory.checkIdentity(identity);
-                return directory;
-              });
+          .openOrRelease(lock -> {
+            DataDirectory directory = new DataDirectory(folder, lock, isBackup(folder), true);
+            directory.checkIdentity(identity);
+            return directory;
+          });
     } catch (IOException e) {
       throw unusable(wanted, e);
     }

@@ -80,12 +80,11 @@ public final class ChangeLinks implements AuthoritySender {
   @Override
   public void send(AuthorityMember to, Message.Request request) {
     byte[] bytes = MessageCodec.encode(request);
-    context.runOnContext(
-        _ -> {
-          if (!isClosed) {
-            connections.computeIfAbsent(to, Connection::new).send(bytes);
-          }
-        });
+    context.runOnContext(_ -> {
+      if (!isClosed) {
+        connections.computeIfAbsent(to, Connection::new).send(bytes);
+      }
+    });
   }
 
   /** Returns a member's address, or null if it is unknown. */
@@ -141,11 +140,10 @@ public final class ChangeLinks implements AuthoritySender {
   /** Drops all connections, without waiting. */
   public void close() {
     context.owner().cancelTimer(idleTimer);
-    context.runOnContext(
-        _ -> {
-          isClosed = true;
-          List.copyOf(connections.values()).forEach(Connection::drop);
-        });
+    context.runOnContext(_ -> {
+      isClosed = true;
+      List.copyOf(connections.values()).forEach(Connection::drop);
+    });
   }
 
   private final class Connection implements AuthorityLink.ResponseEvents {

@@ -86,10 +86,9 @@ public final class EpochStore {
     try {
       return EpochDirectories.laterFolders(DataDirectory.DISK, data).reversed().stream()
           // An epoch with data was stored, even if its committee file has been lost since.
-          .filter(
-              folder ->
-                  Files.exists(folder.resolve(EpochDirectories.COMMITTEE))
-                      || (config.cluster() == null && !DataDirectory.isUninitialised(folder)))
+          .filter(folder ->
+              Files.exists(folder.resolve(EpochDirectories.COMMITTEE))
+                  || (config.cluster() == null && !DataDirectory.isUninitialised(folder)))
           .map(folder -> folder.resolve(EpochDirectories.COMMITTEE))
           .findFirst()
           .orElse(null);

@@ -182,15 +182,14 @@ final class ExternalSorter {
     long[] totals = new long[2];
     try (FileOutputStream file = new FileOutputStream(folder.resolve(nameOf(number)).toFile())) {
       DataOutputStream out = new DataOutputStream(new BufferedOutputStream(file, BUFFER_BYTES));
-      source.drainTo(
-          (key, record) -> {
-            out.writeLong(key);
-            out.writeInt(record.length);
-            out.write(record);
-            out.writeInt(checksum(key, record));
-            totals[0]++;
-            totals[1] += record.length;
-          });
+      source.drainTo((key, record) -> {
+        out.writeLong(key);
+        out.writeInt(record.length);
+        out.write(record);
+        out.writeInt(checksum(key, record));
+        totals[0]++;
+        totals[1] += record.length;
+      });
       out.flush();
       file.getFD().sync();
     }

@@ -156,12 +156,11 @@ public final class HistoryBackfill {
           e);
     }
     EpochState.parse(state)
-        .forEachAccount(
-            each -> {
-              if (each.nextSequenceNumber() > 0) {
-                payers.add(new HistoryDownload.Payer(each.account(), each.nextSequenceNumber()));
-              }
-            });
+        .forEachAccount(each -> {
+          if (each.nextSequenceNumber() > 0) {
+            payers.add(new HistoryDownload.Payer(each.account(), each.nextSequenceNumber()));
+          }
+        });
     return payers;
   }
 

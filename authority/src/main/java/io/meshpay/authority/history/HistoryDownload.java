@@ -250,9 +250,8 @@ final class HistoryDownload {
       List<Certificate> direct =
           offered().filter(each -> each.order().sequenceNumber() == next).toList();
       return (direct.isEmpty() ? offered().filter(this::thawsNext) : direct.stream())
-          .filter(
-              each ->
-                  VotingPower.exceedsFaulty(committee, member -> hasOffered(member, each.order())))
+          .filter(each ->
+              VotingPower.exceedsFaulty(committee, member -> hasOffered(member, each.order())))
           .filter(each -> check.checkAnyEpoch(each).isValid())
           .findFirst()
           .orElse(null);
@@ -261,12 +260,11 @@ final class HistoryDownload {
     private Stream<Certificate> offered() {
       return pages.values().stream()
           .flatMap(List::stream)
-          .filter(
-              each ->
-                  each.epoch() < openingEpoch
-                      && each.order().sequenceNumber() >= first
-                      && each.order().sequenceNumber() < payer.end()
-                      && each.order().payer().equals(payer.account()));
+          .filter(each ->
+              each.epoch() < openingEpoch
+                  && each.order().sequenceNumber() >= first
+                  && each.order().sequenceNumber() < payer.end()
+                  && each.order().payer().equals(payer.account()));
     }
 
     private boolean hasOffered(int member, Order order) {

@@ -389,13 +389,12 @@ public final class HistoryService implements MessageHandler {
         pipelineSlots.acquire();
         var sent = ledgerThread.read(answer, made -> answer(pending, made));
         var _ =
-            sent.whenComplete(
-                (_, failure) -> {
-                  pipelineSlots.release();
-                  if (failure instanceof NotLeaderException) {
-                    answer(pending, refusal(pending.request(), ErrorCode.NOT_VOTING, 0));
-                  }
-                });
+            sent.whenComplete((_, failure) -> {
+              pipelineSlots.release();
+              if (failure instanceof NotLeaderException) {
+                answer(pending, refusal(pending.request(), ErrorCode.NOT_VOTING, 0));
+              }
+            });
         if (!(sent.isCompletedExceptionally()
             && sent.exceptionNow() instanceof RejectedExecutionException)) {
           return;

@@ -328,21 +328,20 @@ public final class HistoryIndex implements AutoCloseable {
       throws IOException {
     HistoryResultPage page = page(entriesMax);
     DirectBuffer key = HistorySearchKey.account(account);
-    read(
-        view -> {
-          for (SortedRun run : view.runs()) {
-            if (!page.isFull()) {
-              run.sent(key, firstSequenceNumber, page);
-            }
-          }
-          HistoryMemtable sealed = view.sealed();
-          if (sealed != null && !page.isFull()) {
-            sealed.sent(key, firstSequenceNumber, page);
-          }
-          if (!page.isFull()) {
-            view.active().sent(key, firstSequenceNumber, page);
-          }
-        });
+    read(view -> {
+      for (SortedRun run : view.runs()) {
+        if (!page.isFull()) {
+          run.sent(key, firstSequenceNumber, page);
+        }
+      }
+      HistoryMemtable sealed = view.sealed();
+      if (sealed != null && !page.isFull()) {
+        sealed.sent(key, firstSequenceNumber, page);
+      }
+      if (!page.isFull()) {
+        view.active().sent(key, firstSequenceNumber, page);
+      }
+    });
     return page.entries();
   }
 
@@ -363,19 +362,18 @@ public final class HistoryIndex implements AutoCloseable {
     }
     HistoryResultPage page = page(entriesMax);
     DirectBuffer key = HistorySearchKey.account(account);
-    read(
-        view -> {
-          view.active().newest(key, filter, beforePosition, page);
-          HistoryMemtable sealed = view.sealed();
-          if (sealed != null && !page.isFull()) {
-            sealed.newest(key, filter, beforePosition, page);
-          }
-          for (SortedRun run : view.runs().reversed()) {
-            if (!page.isFull() && run.range().firstPosition() < beforePosition) {
-              run.newest(key, filter, beforePosition, page);
-            }
-          }
-        });
+    read(view -> {
+      view.active().newest(key, filter, beforePosition, page);
+      HistoryMemtable sealed = view.sealed();
+      if (sealed != null && !page.isFull()) {
+        sealed.newest(key, filter, beforePosition, page);
+      }
+      for (SortedRun run : view.runs().reversed()) {
+        if (!page.isFull() && run.range().firstPosition() < beforePosition) {
+          run.newest(key, filter, beforePosition, page);
+        }
+      }
+    });
     return page.entries();
   }
 

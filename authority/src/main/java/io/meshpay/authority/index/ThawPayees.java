@@ -38,10 +38,8 @@ final class ThawPayees {
   static List<PublicKey> of(DirectBuffer thaw, int offset) {
     PublicKey payer = PublicKey.read(thaw, offset + ThawOrder.PAYER_OFFSET);
     return IntStream.range(0, ThawOrder.orderCount(thaw, offset))
-        .mapToObj(
-            i ->
-                PublicKey.read(
-                    thaw, ThawOrder.orderOffset(offset, i) + TransferOrder.RECIPIENT_OFFSET))
+        .mapToObj(i ->
+            PublicKey.read(thaw, ThawOrder.orderOffset(offset, i) + TransferOrder.RECIPIENT_OFFSET))
         .filter(payee -> !payee.equals(payer))
         .map(ThawPayees::thawsTo)
         .toList();

@@ -59,14 +59,13 @@ final class DiskProbe implements AutoCloseable {
   /** Does not wait, because the disk may hang. */
   @Override
   public void close() {
-    thread.execute(
-        () -> {
-          try (FileChannel _ = file) {
-            file = null;
-          } catch (IOException ignored) {
-            // The file holds nothing.
-          }
-        });
+    thread.execute(() -> {
+      try (FileChannel _ = file) {
+        file = null;
+      } catch (IOException ignored) {
+        // The file holds nothing.
+      }
+    });
     thread.shutdown();
   }
 }

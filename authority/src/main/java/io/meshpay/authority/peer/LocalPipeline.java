@@ -153,11 +153,10 @@ public final class LocalPipeline implements LocalLedger {
         pipeline.read(
             ledger ->
                 conflicts.stream()
-                    .filter(
-                        each ->
-                            ledger
-                                .thaws()
-                                .isThawed(each.first().payer(), each.first().sequenceNumber()))
+                    .filter(each ->
+                        ledger
+                            .thaws()
+                            .isThawed(each.first().payer(), each.first().sequenceNumber()))
                     .toList(),
             thawed -> thread.accept(() -> use.accept(thawed)));
   }
@@ -165,11 +164,10 @@ public final class LocalPipeline implements LocalLedger {
   @Override
   public void prefer(Collection<TransferOrder> orders) {
     var _ =
-        pipeline.read(
-            ledger -> {
-              ledger.prefer(orders);
-              return orders.size();
-            });
+        pipeline.read(ledger -> {
+          ledger.prefer(orders);
+          return orders.size();
+        });
   }
 
   @Override

@@ -216,16 +216,15 @@ class JournalBackupTest {
             JournalFixture.SMALL,
             0)) {
       CompletableFuture<Void> writer =
-          CompletableFuture.runAsync(
-              () -> {
-                while (!enough.isDone()) {
-                  int next = (int) (journal.position() % changes.size());
-                  changes.get(next).appendTo(journal);
-                  if (next % 3 == 0) {
-                    journal.commit();
-                  }
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            while (!enough.isDone()) {
+              int next = (int) (journal.position() % changes.size());
+              changes.get(next).appendTo(journal);
+              if (next % 3 == 0) {
+                journal.commit();
+              }
+            }
+          });
       try {
         FileDisk to = FileDisk.open(temporary.resolve("backup"));
         for (int i = 0; i < LIVE_BACKUPS; i++) {

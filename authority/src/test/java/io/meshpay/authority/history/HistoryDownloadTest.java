@@ -56,10 +56,9 @@ final class HistoryDownloadTest {
     if (own != null) {
       List<Certificate> page =
           own.stream()
-              .filter(
-                  each ->
-                      index == ignoresFirstNumber
-                          || each.order().sequenceNumber() >= sync.firstSequenceNumber())
+              .filter(each ->
+                  index == ignoresFirstNumber
+                      || each.order().sequenceNumber() >= sync.firstSequenceNumber())
               .limit(1)
               .toList();
       replies.add(

@@ -265,11 +265,10 @@ final class HistoryServiceTest {
   void pagesAtAnyPositionReuseAFewReaders() throws Exception {
     AtomicLong opened = new AtomicLong();
     try (ExecutionPager pager =
-        new ExecutionPager(
-            () -> {
-              opened.incrementAndGet();
-              return JournalReader.open(journalDisk, state.rebuild().identity());
-            })) {
+        new ExecutionPager(() -> {
+          opened.incrementAndGet();
+          return JournalReader.open(journalDisk, state.rebuild().identity());
+        })) {
       for (int payments = 1; payments <= 12; payments++) {
         pay(payments - 1);
         for (int first = payments - 1; first >= 0; first--) {
@@ -408,10 +407,9 @@ final class HistoryServiceTest {
       journal.appendCredit(credit(source, 1 - source, certificate));
       journal.commit();
       service.close(TimeUnit.SECONDS.toMillis(30));
-      start(
-          () ->
-              HistoryReader.open(
-                  index, disk, null, identity, journal, Executors.newSingleThreadExecutor()));
+      start(() ->
+          HistoryReader.open(
+              index, disk, null, identity, journal, Executors.newSingleThreadExecutor()));
       awaitIndexed(1);
 
       HistoryResponse received = assertInstanceOf(HistoryResponse.class, ask(historyOf(payee)));

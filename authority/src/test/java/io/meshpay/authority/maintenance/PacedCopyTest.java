@@ -95,11 +95,10 @@ final class PacedCopyTest {
   private void executeWithoutJournal() throws Exception {
     TransferOrderDecoder order = decoder(order());
     pipeline
-        .read(
-            ledger -> {
-              ledger.restoreExecution(order);
-              return true;
-            })
+        .read(ledger -> {
+          ledger.restoreExecution(order);
+          return true;
+        })
         .get(60, TimeUnit.SECONDS);
   }
 

@@ -96,14 +96,10 @@ final class DemoApi {
     }
     vertx
         .executeBlocking(answer, /* ordered= */ false)
-        .onSuccess(
-            json -> {
-              var _ =
-                  request
-                      .response()
-                      .putHeader("Content-Type", "application/json")
-                      .end(json.toString());
-            })
+        .onSuccess(json -> {
+          var _ =
+              request.response().putHeader("Content-Type", "application/json").end(json.toString());
+        })
         .onFailure(cause -> DemoServer.refuse(request, 500, String.valueOf(cause.getMessage())));
   }
 }

@@ -47,11 +47,10 @@ final class DemoAuthorities {
     List<AuthorityProcess> authorities = current();
     List<CompletableFuture<Page>> pages =
         authorities.stream()
-            .map(
-                each ->
-                    each.isAlive()
-                        ? each.http().poll("/status", STATUS_TIMEOUT)
-                        : CompletableFuture.completedFuture(Page.NONE))
+            .map(each ->
+                each.isAlive()
+                    ? each.http().poll("/status", STATUS_TIMEOUT)
+                    : CompletableFuture.completedFuture(Page.NONE))
             .toList();
     ArrayNode json = JsonMapper.shared().createArrayNode();
     for (int i = 0; i < authorities.size(); i++) {

@@ -153,15 +153,14 @@ final class MeshJoinCommand extends MeshInterfaceCommand {
         Arrays.stream(MeshParameter.values())
             .filter(each -> each.text().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "--set "
-                            + name
-                            + ": no such parameter; use one of "
-                            + Arrays.stream(MeshParameter.values())
-                                .map(MeshParameter::text)
-                                .collect(Collectors.joining(", "))));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--set "
+                        + name
+                        + ": no such parameter; use one of "
+                        + Arrays.stream(MeshParameter.values())
+                            .map(MeshParameter::text)
+                            .collect(Collectors.joining(", "))));
     if (value < found.min() || value > found.max()) {
       throw new IllegalArgumentException(
           "--set %s must be %d to %d, not %d".formatted(name, found.min(), found.max(), value));

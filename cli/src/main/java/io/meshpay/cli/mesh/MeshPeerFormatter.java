@@ -92,18 +92,17 @@ final class MeshPeerFormatter {
         }
       }
     }
-    remaining.forEach(
-        (name, node) -> {
-          Endpoint endpoint = found.announced().get(node);
-          putMember(json.addObject(), name, endpoint);
-          lines.add(
-              "%-16s  %s"
-                  .formatted(
-                      name,
-                      endpoint == null
-                          ? "no announcement received"
-                          : "announced, but does not respond"));
-        });
+    remaining.forEach((name, node) -> {
+      Endpoint endpoint = found.announced().get(node);
+      putMember(json.addObject(), name, endpoint);
+      lines.add(
+          "%-16s  %s"
+              .formatted(
+                  name,
+                  endpoint == null
+                      ? "no announcement received"
+                      : "announced, but does not respond"));
+    });
     return lines;
   }
 

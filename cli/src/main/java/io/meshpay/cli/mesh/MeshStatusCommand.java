@@ -39,11 +39,10 @@ final class MeshStatusCommand extends KernelMeshCommand {
       lines.add(
           "Unauthenticated radios: %d; \"mesh peers\" lists them.".formatted(unauthenticated));
     }
-    parameters.forEach(
-        (parameter, value) -> {
-          set.put(parameter.text(), value);
-          lines.add("  %-20s %6d".formatted(parameter.text(), value));
-        });
+    parameters.forEach((parameter, value) -> {
+      set.put(parameter.text(), value);
+      lines.add("  %-20s %6d".formatted(parameter.text(), value));
+    });
     output.result(json, lines);
   }
 }

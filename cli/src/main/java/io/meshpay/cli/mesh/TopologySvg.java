@@ -29,15 +29,14 @@ final class TopologySvg {
         tree.branches().stream().collect(Collectors.groupingBy(TopologyTree.Branch::depth));
     int rows = columns.values().stream().mapToInt(List::size).max().orElseThrow();
     Map<MacAddress, Point> points = new HashMap<>();
-    columns.forEach(
-        (depth, column) -> {
-          int top = (rows - column.size() + 1) * ROW_PIXELS / 2;
-          for (int row = 0; row < column.size(); row++) {
-            points.put(
-                column.get(row).peer().mac(),
-                new Point(depth * COLUMN_PIXELS + COLUMN_PIXELS / 2, top + row * ROW_PIXELS));
-          }
-        });
+    columns.forEach((depth, column) -> {
+      int top = (rows - column.size() + 1) * ROW_PIXELS / 2;
+      for (int row = 0; row < column.size(); row++) {
+        points.put(
+            column.get(row).peer().mac(),
+            new Point(depth * COLUMN_PIXELS + COLUMN_PIXELS / 2, top + row * ROW_PIXELS));
+      }
+    });
     StringBuilder drawn = new StringBuilder();
     for (MeshTopology.Edge edge : map.edges()) {
       drawn.append(
@@ -50,17 +49,17 @@ final class TopologySvg {
       drawn.append(node(peer, tree.title(peer), requireNonNull(points.get(peer.mac()))));
     }
     return """
-        <svg xmlns="http://www.w3.org/2000/svg" width="%s" height="%s" text-anchor="middle">
-        <title>Mesh topology</title>
-        <style>
-        path { fill: none; stroke: #8a94a0; stroke-width: 1.5 }
-        text { font: 12px sans-serif; fill: #1c2430; stroke: #fff; stroke-width: 4; paint-order: stroke }
-        circle { fill: #8a94a0 } .authority { fill: #1667c9 } .gateway { fill: #c76a00 }
-        .carrier, .client { fill: #1f8a4c } .far { stroke-dasharray: 5 }
-        </style>
-        <rect width="100%%" height="100%%" fill="#fff"/>
-        %s</svg>
-        """
+    <svg xmlns="http://www.w3.org/2000/svg" width="%s" height="%s" text-anchor="middle">
+    <title>Mesh topology</title>
+    <style>
+    path { fill: none; stroke: #8a94a0; stroke-width: 1.5 }
+    text { font: 12px sans-serif; fill: #1c2430; stroke: #fff; stroke-width: 4; paint-order: stroke }
+    circle { fill: #8a94a0 } .authority { fill: #1667c9 } .gateway { fill: #c76a00 }
+    .carrier, .client { fill: #1f8a4c } .far { stroke-dasharray: 5 }
+    </style>
+    <rect width="100%%" height="100%%" fill="#fff"/>
+    %s</svg>
+    """
         .formatted(columns.size() * COLUMN_PIXELS, rows * ROW_PIXELS + ROW_PIXELS / 4, drawn);
   }
 

@@ -122,14 +122,12 @@ final class TopologyTree {
     }
     List<String> crossLinks = new ArrayList<>();
     edgesOf(branch.peer.mac())
-        .forEach(
-            (mac, edge) -> {
-              Branch other = requireNonNull(branches.get(mac));
-              if (!edge.equals(branch.parentEdge) && !edge.equals(other.parentEdge)) {
-                crossLinks.add(
-                    other.peer.members().isEmpty() ? mac.toString() : other.peer.title());
-              }
-            });
+        .forEach((mac, edge) -> {
+          Branch other = requireNonNull(branches.get(mac));
+          if (!edge.equals(branch.parentEdge) && !edge.equals(other.parentEdge)) {
+            crossLinks.add(other.peer.members().isEmpty() ? mac.toString() : other.peer.title());
+          }
+        });
     if (!crossLinks.isEmpty()) {
       remarks.add("also hears " + String.join(", ", crossLinks));
     }

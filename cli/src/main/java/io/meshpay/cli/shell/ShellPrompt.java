@@ -50,11 +50,10 @@ final class ShellPrompt {
     LineReader reader =
         LineReaderBuilder.builder()
             .terminal(terminal)
-            .completer(
-                (_, line, candidates) ->
-                    session
-                        .completions(line.words().subList(0, line.wordIndex()))
-                        .forEach(word -> candidates.add(new Candidate(word))))
+            .completer((_, line, candidates) ->
+                session
+                    .completions(line.words().subList(0, line.wordIndex()))
+                    .forEach(word -> candidates.add(new Candidate(word))))
             // Disable history expansion, so that a "!" in an argument cannot repeat an earlier
             // payment.
             .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)

@@ -124,15 +124,14 @@ final class ShellSession {
     // The leading "meshpay" is removed.
     List<String> arguments = new ArrayList<>(List.of(called.qualifiedName().split(" ")));
     arguments.removeFirst();
-    presets.forEach(
-        (option, value) -> {
-          boolean isTyped =
-              rest.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
-          // Skip "wallet defaults", which would save the presets.
-          if (called.findOption(option) != null && !isTyped && !called.name().equals("defaults")) {
-            arguments.add(option + "=" + value);
-          }
-        });
+    presets.forEach((option, value) -> {
+      boolean isTyped =
+          rest.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
+      // Skip "wallet defaults", which would save the presets.
+      if (called.findOption(option) != null && !isTyped && !called.name().equals("defaults")) {
+        arguments.add(option + "=" + value);
+      }
+    });
     arguments.addAll(rest);
     String[] all = arguments.toArray(String[]::new);
     CommandLine root = commands.create(all);
@@ -161,13 +160,11 @@ final class ShellSession {
   }
 
   private int help() {
-    commandsByName.forEach(
-        (name, command) -> {
-          if (!GROUPS.contains(name)) {
-            out.printf(
-                "  %-12s %s%n", name, command.getCommandSpec().usageMessage().description()[0]);
-          }
-        });
+    commandsByName.forEach((name, command) -> {
+      if (!GROUPS.contains(name)) {
+        out.printf("  %-12s %s%n", name, command.getCommandSpec().usageMessage().description()[0]);
+      }
+    });
     out.println("help COMMAND shows its options, --json prints JSON, and exit or Ctrl-D quits.");
     out.flush();
     return ExitCode.DONE;

@@ -85,9 +85,8 @@ final class CommandsDocumentTest {
     // An option can have several descriptions, of which only the most frequent is shared.
     Map<String, Row> shared = new TreeMap<>();
     counts.keySet().stream()
-        .filter(
-            row ->
-                row.label().startsWith("--") && counts.getOrDefault(row, 0L) >= SHARED_COMMANDS_MIN)
+        .filter(row ->
+            row.label().startsWith("--") && counts.getOrDefault(row, 0L) >= SHARED_COMMANDS_MIN)
         .sorted(
             Comparator.comparingLong((Row row) -> -counts.getOrDefault(row, 0L))
                 .thenComparing(Row::text))

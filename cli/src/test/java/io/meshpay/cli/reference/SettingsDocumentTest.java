@@ -39,18 +39,17 @@ final class SettingsDocumentTest {
     StringBuilder table =
         new StringBuilder(
             "| key | type and range | default | description |\n| --- | --- | --- | --- |\n");
-    descriptions.forEach(
-        (key, description) -> {
-          Setting setting = Objects.requireNonNull(settings.get(key));
-          String fallback = setting.fallback();
-          table.append(
-              "| `%s` | %s | %s | %s |\n"
-                  .formatted(
-                      key,
-                      type(setting.form()),
-                      fallback.matches("required|none") ? fallback : "`" + fallback + "`",
-                      description));
-        });
+    descriptions.forEach((key, description) -> {
+      Setting setting = Objects.requireNonNull(settings.get(key));
+      String fallback = setting.fallback();
+      table.append(
+          "| `%s` | %s | %s | %s |\n"
+              .formatted(
+                  key,
+                  type(setting.form()),
+                  fallback.matches("required|none") ? fallback : "`" + fallback + "`",
+                  description));
+    });
     GeneratedPage.check(PAGE, file, table.toString());
   }
 

@@ -78,12 +78,8 @@ final class ChangeCommandTest {
     assertEquals(
         List.of("authority-2 1 new", "authority-3 2 stays", "authority-4 1 stays", "extra 1 new"),
         plan.members().stream()
-            .map(
-                each ->
-                    each.name()
-                        + " "
-                        + each.votingPower()
-                        + (each.key() == null ? " stays" : " new"))
+            .map(each ->
+                each.name() + " " + each.votingPower() + (each.key() == null ? " stays" : " new"))
             .toList());
     assertEquals(PublicKey.fromHex(key), plan.members().getLast().key());
     assertEquals(new Token(2, "PTS", 0), plan.tokens().getLast());
@@ -97,14 +93,14 @@ final class ChangeCommandTest {
       delimiter = '|',
       textBlock =
           """
-      --replace authority-9               | no authority named authority-9
-      --add authority-1=127.0.0.1:1       | exists already
-      --add ../up=127.0.0.1:1             | a name has 1 to 32 characters
-      --weight authority-1=0              | at least 1
-      --key authority-1=00                | only for authorities named in
-      --revoke-gateway gateway-1          | it has none
-      --add-token USD:2                   | exists already
-      """)
+          --replace authority-9               | no authority named authority-9
+          --add authority-1=127.0.0.1:1       | exists already
+          --add ../up=127.0.0.1:1             | a name has 1 to 32 characters
+          --weight authority-1=0              | at least 1
+          --key authority-1=00                | only for authorities named in
+          --revoke-gateway gateway-1          | it has none
+          --add-token USD:2                   | exists already
+          """)
   void planRefusesImpossibleEditsAndWritesNothing(String edits, String expected)
       throws IOException {
     CommandRun run = plan(edits);

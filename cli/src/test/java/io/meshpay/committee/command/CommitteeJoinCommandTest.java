@@ -121,16 +121,16 @@ final class CommitteeJoinCommandTest {
       delimiter = '|',
       textBlock =
           """
-      alice | committee.json | '"decimals": 2'                         | '"decimals": 3'           | 1 | do not have the fingerprint
-      alice | committee.json | '"votingPower": "1"'                    | '"votingPower": "2"'      | 1 | do not have the fingerprint
-      alice | committee.json | '"name": "desk"'                        | '"name": "bank"'          | 1 | do not have the fingerprint
-      alice | committee.json | '("bob".*?)127.0.0.1'                   | $1elsewhere               | 1 | do not have the fingerprint
-      bob   | committee.json | '("bob".*?)127.0.0.1'                   | $1elsewhere               | 1 | do not list authority bob
-      bob   | committee.json | '"name": "bob"'                         | '"name": "eve"'           | 1 | do not list authority bob
-      desk  | committee.json | '("desk".*?)127.0.0.1'                  | $1elsewhere               | 1 | do not list gateway desk
-      alice | committee.json | '"tokens"'                              | tokens                    | 2 | is invalid
-      alice | genesis.json   | '"1000"'                                | '"1001"'                  | 2 | does not match
-      """)
+          alice | committee.json | '"decimals": 2'                         | '"decimals": 3'           | 1 | do not have the fingerprint
+          alice | committee.json | '"votingPower": "1"'                    | '"votingPower": "2"'      | 1 | do not have the fingerprint
+          alice | committee.json | '"name": "desk"'                        | '"name": "bank"'          | 1 | do not have the fingerprint
+          alice | committee.json | '("bob".*?)127.0.0.1'                   | $1elsewhere               | 1 | do not have the fingerprint
+          bob   | committee.json | '("bob".*?)127.0.0.1'                   | $1elsewhere               | 1 | do not list authority bob
+          bob   | committee.json | '"name": "bob"'                         | '"name": "eve"'           | 1 | do not list authority bob
+          desk  | committee.json | '("desk".*?)127.0.0.1'                  | $1elsewhere               | 1 | do not list gateway desk
+          alice | committee.json | '"tokens"'                              | tokens                    | 2 | is invalid
+          alice | genesis.json   | '"1000"'                                | '"1001"'                  | 2 | does not match
+          """)
   void refusesAlteredFilesAndChangesNothing(
       String name, String file, String from, String to, int exitCode, String message)
       throws IOException {
@@ -147,14 +147,14 @@ final class CommitteeJoinCommandTest {
       delimiter = '|',
       textBlock =
           """
-      '"epoch": "1"'            | '"epoch": "9223372036854775807"'
-      '"requires": .*'          | ''
-      '"votingPower": "1"'      | '"votingPower": "2"'
-      '"name": "bob"'           | '$0, "machines": ["x:1"]'
-      '("bob".*)127.0.0.1'      | $1elsewhere
-      '"name": "desk"'          | '"name": "bob"'
-      '("desk".*?), "endp.*'    | $1}
-      """)
+          '"epoch": "1"'            | '"epoch": "9223372036854775807"'
+          '"requires": .*'          | ''
+          '"votingPower": "1"'      | '"votingPower": "2"'
+          '"name": "bob"'           | '$0, "machines": ["x:1"]'
+          '("bob".*)127.0.0.1'      | $1elsewhere
+          '"name": "desk"'          | '"name": "bob"'
+          '("desk".*?), "endp.*'    | $1}
+          """)
   void refusesWhatOnlyADishonestAssemblerWritesAlsoWithItsFingerprint(String from, String to)
       throws IOException {
     Path altered = root.resolve("public/committee.json");

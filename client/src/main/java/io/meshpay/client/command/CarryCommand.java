@@ -165,13 +165,12 @@ public final class CarryCommand extends WalletSubcommand {
       wallet.checkLedger(committee);
       TransferOrder wanted = wanted(committee, wallet);
       try (DtnService radio = open(security, discovery)) {
-        radio.execute(
-            dtnNode -> {
-              dtnNode.ownAccount(wallet.account());
-              if (wanted != null) {
-                var _ = dtnNode.add(wanted, DtnService.nowMicros());
-              }
-            });
+        radio.execute(dtnNode -> {
+          dtnNode.ownAccount(wallet.account());
+          if (wanted != null) {
+            var _ = dtnNode.add(wanted, DtnService.nowMicros());
+          }
+        });
         return carry(output, committee, radio, wallet, wanted);
       }
     }

@@ -190,9 +190,8 @@ final class RemoteHistoryPrinter {
     return answered.payments().reversed().stream()
         .map(ExecutedPayment::certificate)
         .filter(certificate -> request.isReceived(certificate.order()))
-        .filter(
-            certificate ->
-                !request.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
+        .filter(certificate ->
+            !request.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
         .toList();
   }
 

@@ -54,11 +54,10 @@ final class UnfreezeReport {
     ArrayNode totals = json.putArray("totals");
     List<String> sums = new ArrayList<>();
     plan.totals()
-        .forEach(
-            (token, units) -> {
-              ResultFormatter.putAmount(totals.addObject(), committee, token, units);
-              sums.add(Wording.amount(committee, token, units));
-            });
+        .forEach((token, units) -> {
+          ResultFormatter.putAmount(totals.addObject(), committee, token, units);
+          sums.add(Wording.amount(committee, token, units));
+        });
     lines.add(
         "Total: "
             + String.join(" and ", sums)

@@ -158,14 +158,13 @@ final class WalletRefundCommand extends WalletFileSubcommand {
           found.stream()
               .limit(LISTED_MATCHES_MAX)
               .map(Certificate::order)
-              .map(
-                  each ->
-                      "%n  --order %s  %s from %s at %s"
-                          .formatted(
-                              ResultFormatter.shortDigest(each),
-                              ResultFormatter.amount(committee, each),
-                              Address.format(each.payer()),
-                              Wording.time(each.timestampMicros())))
+              .map(each ->
+                  "%n  --order %s  %s from %s at %s"
+                      .formatted(
+                          ResultFormatter.shortDigest(each),
+                          ResultFormatter.amount(committee, each),
+                          Address.format(each.payer()),
+                          Wording.time(each.timestampMicros())))
               .toList();
       throw CommandFailure.usage(
           ("%d payments have an order id or digest that begins with %s; select one by"

@@ -106,10 +106,9 @@ final class WalletTakingsCommand extends WalletFileSubcommand {
       Committee newest = committeeOption.read();
       show(output, newest, view, sums, reader.damagedBytes(), isComplete);
       // A payer's wrong clock can move a payment to another day, but must not hide it.
-      otherDays.forEach(
-          (token, sum) ->
-              output.note(
-                  "Received on other days: " + Wording.amount(newest, token, sum.units()) + "."));
+      otherDays.forEach((token, sum) ->
+          output.note(
+              "Received on other days: " + Wording.amount(newest, token, sum.units()) + "."));
     }
     return isComplete || isOffline ? ExitCode.DONE : ExitCode.NO_QUORUM;
   }
@@ -131,11 +130,10 @@ final class WalletTakingsCommand extends WalletFileSubcommand {
               TimeUnit.SECONDS.toMicros(start.getEpochSecond()), Connection.epochMicros());
       withoutReceipt = incoming.withoutReceipt();
       if (hasAll
-          && shared.write(
-              open -> {
-                output.warn(next().notice(open));
-                return connection.session(open, next().resume()).recoverSentHistory() == null;
-              })) {
+          && shared.write(open -> {
+            output.warn(next().notice(open));
+            return connection.session(open, next().resume()).recoverSentHistory() == null;
+          })) {
         return true;
       }
     } catch (WalletException | IOException e) {
@@ -161,23 +159,20 @@ final class WalletTakingsCommand extends WalletFileSubcommand {
     json.put("zone", day.zoneOfDay().getId());
     ArrayNode takings = json.putArray("takings");
     List<String> lines = new ArrayList<>();
-    sums.forEach(
-        (token, sum) -> {
-          ObjectNode each = takings.addObject();
-          ResultFormatter.putAmount(each, committee, token, sum.units());
-          each.put("payments", sum.payments());
-          each.put("refunds", sum.refunds());
-          each.put("refundedUnits", sum.refundedUnits().toString());
-          lines.add(
-              Wording.amount(committee, token, sum.units())
-                  + (sum.payments() == 1 ? " in 1 payment" : " in " + sum.payments() + " payments")
-                  + when
-                  + (sum.refunds() == 0
-                      ? ""
-                      : "; "
-                          + Wording.amount(committee, token, sum.refundedUnits())
-                          + " refunded"));
-        });
+    sums.forEach((token, sum) -> {
+      ObjectNode each = takings.addObject();
+      ResultFormatter.putAmount(each, committee, token, sum.units());
+      each.put("payments", sum.payments());
+      each.put("refunds", sum.refunds());
+      each.put("refundedUnits", sum.refundedUnits().toString());
+      lines.add(
+          Wording.amount(committee, token, sum.units())
+              + (sum.payments() == 1 ? " in 1 payment" : " in " + sum.payments() + " payments")
+              + when
+              + (sum.refunds() == 0
+                  ? ""
+                  : "; " + Wording.amount(committee, token, sum.refundedUnits()) + " refunded"));
+    });
     if (damagedBytes > 0) {
       json.put("damagedBytes", damagedBytes);
     }

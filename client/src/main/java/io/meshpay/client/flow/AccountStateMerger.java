@@ -112,10 +112,9 @@ final class AccountStateMerger {
   }
 
   private long powerEqualTo(AccountInfo candidate) {
-    return power(
-        info ->
-            info.nextSequenceNumber() == candidate.nextSequenceNumber()
-                && nonZeroBalances(info).equals(nonZeroBalances(candidate)));
+    return power(info ->
+        info.nextSequenceNumber() == candidate.nextSequenceNumber()
+            && nonZeroBalances(info).equals(nonZeroBalances(candidate)));
   }
 
   private long powerAtLeast(long sequenceNumber) {
@@ -123,10 +122,9 @@ final class AccountStateMerger {
   }
 
   private long powerHolding(long sequenceNumber, int token, BigInteger amount) {
-    return power(
-        info ->
-            info.nextSequenceNumber() >= sequenceNumber
-                && balance(info, token).balance().compareTo(amount) >= 0);
+    return power(info ->
+        info.nextSequenceNumber() >= sequenceNumber
+            && balance(info, token).balance().compareTo(amount) >= 0);
   }
 
   private Set<Integer> tokens() {

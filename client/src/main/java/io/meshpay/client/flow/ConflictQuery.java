@@ -103,13 +103,12 @@ public final class ConflictQuery extends ReceiptInquiry<ConflictOutcome> {
 
   /** Returns whether an honest authority is known to carry several orders under the number. */
   boolean isSeveralCarried() {
-    return isProven(
-        response ->
-            response.orders().stream()
-                    .filter(order -> order.sequenceNumber() == number)
-                    .distinct()
-                    .count()
-                > 1);
+    return isProven(response ->
+        response.orders().stream()
+                .filter(order -> order.sequenceNumber() == number)
+                .distinct()
+                .count()
+            > 1);
   }
 
   /** Returns the orders with the requested number that have been reported so far. */
@@ -149,21 +148,18 @@ public final class ConflictQuery extends ReceiptInquiry<ConflictOutcome> {
             .filter(Objects::nonNull)
             .filter(thaw -> thaw.sequenceNumber() == sequenceNumber + 1)
             .distinct()
-            .filter(
-                thaw ->
-                    orders.stream()
-                            .allMatch(each -> thaw.lists(each) || each instanceof WithdrawalOrder)
-                        || votes(thaw) > committee.faultyMax())
+            .filter(thaw ->
+                orders.stream()
+                        .allMatch(each -> thaw.lists(each) || each instanceof WithdrawalOrder)
+                    || votes(thaw) > committee.faultyMax())
             .sorted(Comparator.comparingLong(this::votes).reversed())
             .toList();
     Map<Order, Long> votes = new HashMap<>();
     for (Order order : orders) {
       votes.put(
           order,
-          power(
-              response ->
-                  !response.orders().isEmpty()
-                      && response.orders().stream().allMatch(order::equals)));
+          power(response ->
+              !response.orders().isEmpty() && response.orders().stream().allMatch(order::equals)));
     }
     return new ConflictOutcome.Found(
         sequenceNumber, orders, thaws, votes, countedPower - committee.quorum());

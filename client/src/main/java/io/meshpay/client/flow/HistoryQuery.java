@@ -314,10 +314,8 @@ public final class HistoryQuery implements Flow {
   private HistoryOutcome answered(int authority, HistoryPageAccumulator given) {
     boolean lacksOlder =
         peers.stream()
-            .anyMatch(
-                peer ->
-                    peer.authority == authority
-                        && peer.lastRefusal == ErrorCode.HISTORY_UNAVAILABLE);
+            .anyMatch(peer ->
+                peer.authority == authority && peer.lastRefusal == ErrorCode.HISTORY_UNAVAILABLE);
     return new HistoryOutcome.Answered(
         authority, given.payments(), given.beforePosition(), lacksOlder);
   }

@@ -86,10 +86,9 @@ public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
    */
   public static long prunedPower(Committee committee, List<AuthorityAnswer> answers) {
     return answers.stream()
-        .filter(
-            each ->
-                each.state() == AuthorityAnswer.State.REFUSED
-                    && each.code() == ErrorCode.HISTORY_UNAVAILABLE)
+        .filter(each ->
+            each.state() == AuthorityAnswer.State.REFUSED
+                && each.code() == ErrorCode.HISTORY_UNAVAILABLE)
         .mapToLong(each -> committee.members().get(each.authority()).votingPower())
         .sum();
   }

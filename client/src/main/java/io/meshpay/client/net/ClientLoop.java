@@ -95,10 +95,9 @@ public final class ClientLoop {
   private MeshDiscovery discover(Committee committee) {
     MeshDiscovery discovery = MeshDiscovery.of(security(committee), interfaceName);
     discovery.advertiseClient();
-    discovery.onLaterEpoch(
-        () ->
-            context.runOnContext(
-                _ -> clientsOf(committee).forEach(CommitteeClient::onLaterEpochNodes)));
+    discovery.onLaterEpoch(() ->
+        context.runOnContext(
+            _ -> clientsOf(committee).forEach(CommitteeClient::onLaterEpochNodes)));
     discovery.start(
         null,
         node -> context.runOnContext(_ -> clientsOf(committee).forEach(each -> each.moved(node))));
@@ -180,9 +179,8 @@ public final class ClientLoop {
       List<CommitteeClient> some =
           stopped.subList(from, Math.min(stopped.size(), from + CLOSES_AT_ONCE));
       closed =
-          closed.transform(
-              done ->
-                  Future.join(some.stream().map(CommitteeClient::closeLinks).toList()).mapEmpty());
+          closed.transform(done ->
+              Future.join(some.stream().map(CommitteeClient::closeLinks).toList()).mapEmpty());
     }
     return closed;
   }

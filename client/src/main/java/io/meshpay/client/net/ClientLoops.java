@@ -85,10 +85,9 @@ public final class ClientLoops implements AutoCloseable {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     try {
       loop.context()
-          .runOnContext(
-              now -> {
-                var _ = loop.closeClients().onComplete(done -> stopped.complete(null));
-              });
+          .runOnContext(now -> {
+            var _ = loop.closeClients().onComplete(done -> stopped.complete(null));
+          });
     } catch (RejectedExecutionException closed) {
       stopped.complete(null);
     }

@@ -190,11 +190,10 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   @Override
   public void adopt(Committee newer) {
     Succession.requireSameLedger(committee(), newer);
-    execute(
-        () -> {
-          runner.adopt(newer);
-          tickLater();
-        });
+    execute(() -> {
+      runner.adopt(newer);
+      tickLater();
+    });
   }
 
   @Override
@@ -310,11 +309,10 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
 
   private void begin(FlowListener listener, Runnable flow) {
     try {
-      execute(
-          () -> {
-            flow.run();
-            tickLater();
-          });
+      execute(() -> {
+        flow.run();
+        tickLater();
+      });
     } catch (RejectedExecutionException closed) {
       listener.onFailed(closed);
       listener.onEnded();
@@ -327,11 +325,10 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
    */
   public CompletableFuture<Void> whenDelivered() {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    execute(
-        () -> {
-          deliveries.add(done);
-          tickLater();
-        });
+    execute(() -> {
+      deliveries.add(done);
+      tickLater();
+    });
     return done;
   }
 
@@ -387,11 +384,10 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       return;
     }
     CompletableFuture<Void> stopped = new CompletableFuture<>();
-    context.runOnContext(
-        now -> {
-          stop();
-          var _ = closeLinks().onComplete(done -> stopped.complete(null));
-        });
+    context.runOnContext(now -> {
+      stop();
+      var _ = closeLinks().onComplete(done -> stopped.complete(null));
+    });
     stopped.orTimeout(CLOSE_SECONDS_MAX, TimeUnit.SECONDS).handle((done, cause) -> cause).join();
   }
 

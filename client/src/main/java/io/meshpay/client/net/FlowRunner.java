@@ -533,12 +533,11 @@ public final class FlowRunner implements CommitteeFlows {
     monitor.onEpochEntered(now);
     succession.announce();
     finished.forEach(ActiveFlow::ended);
-    restarted.forEach(
-        (active, effects) -> {
-          if (flows.containsKey(number(active))) {
-            step(active, effects);
-          }
-        });
+    restarted.forEach((active, effects) -> {
+      if (flows.containsKey(number(active))) {
+        step(active, effects);
+      }
+    });
   }
 
   /** Returns whether the flow talks to this node. Only withdrawals involve gateways. */

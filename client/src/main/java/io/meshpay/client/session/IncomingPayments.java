@@ -265,9 +265,8 @@ public final class IncomingPayments {
       HistoryQuestion query, HistoryOutcome.Answered page) {
     return page.payments().stream()
         .map(ExecutedPayment::certificate)
-        .filter(
-            certificate ->
-                !query.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
+        .filter(certificate ->
+            !query.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
         .toList();
   }
 }

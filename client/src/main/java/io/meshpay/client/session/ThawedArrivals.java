@@ -113,14 +113,12 @@ final class ThawedArrivals {
   private boolean isStored(ThawOrder thaw, TransferOrder payment)
       throws IOException, WalletException {
     return !wallet
-        .read(
-            view ->
-                view.history()
-                    .received(
-                        order ->
-                            order instanceof TransferOrder listed
-                                && thaw.lists(listed)
-                                && thaw.paymentFor(listed).equals(payment)))
+        .read(view ->
+            view.history()
+                .received(order ->
+                    order instanceof TransferOrder listed
+                        && thaw.lists(listed)
+                        && thaw.paymentFor(listed).equals(payment)))
         .isEmpty();
   }
 

@@ -61,9 +61,8 @@ public sealed interface UnfreezeResult {
     public SortedMap<Integer, BigInteger> totals() {
       SortedMap<Integer, BigInteger> totals = new TreeMap<>();
       payments()
-          .forEach(
-              each ->
-                  totals.merge(each.token(), BigInteger.valueOf(each.amount()), BigInteger::add));
+          .forEach(each ->
+              totals.merge(each.token(), BigInteger.valueOf(each.amount()), BigInteger::add));
       return totals;
     }
   }

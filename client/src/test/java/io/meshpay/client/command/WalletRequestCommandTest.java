@@ -207,16 +207,15 @@ final class WalletRequestCommandTest extends WalletCommandFixture {
             .setOut(new PrintWriter(printed, true))
             .setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     CompletableFuture<Integer> exitCode =
-        CompletableFuture.supplyAsync(
-            () ->
-                till.execute(
-                    "request",
-                    "--wallet=" + bob,
-                    "--committee=" + committee,
-                    "--amount=12.50",
-                    "--token=USD",
-                    "--for=table 7",
-                    "--wait=60"));
+        CompletableFuture.supplyAsync(() ->
+            till.execute(
+                "request",
+                "--wallet=" + bob,
+                "--committee=" + committee,
+                "--amount=12.50",
+                "--token=USD",
+                "--for=table 7",
+                "--wait=60"));
     assertEquals(0, pay("1").exitCode(), "another payment is not it");
     String waiting = reader.readLine();
     String second = request("--json").text("request");

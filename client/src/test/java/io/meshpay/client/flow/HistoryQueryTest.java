@@ -400,9 +400,8 @@ final class HistoryQueryTest {
       case 1 -> Collections.shuffle(payments, random);
       case 2 -> payments.removeIf(payment -> random.nextBoolean());
       case 3 ->
-          payments.replaceAll(
-              payment ->
-                  new ExecutedPayment(payment.position(), paid.get(random.nextInt(paid.size()))));
+          payments.replaceAll(payment ->
+              new ExecutedPayment(payment.position(), paid.get(random.nextInt(paid.size()))));
       case 4 -> {
         return List.of(withNext(response, random.nextInt(20) - 2));
       }

@@ -41,10 +41,9 @@ final class RetiredGatewayTest {
     for (int i = 0; i < 4; i++) {
       nodes.add(authority(i, null));
     }
-    nodes.add(
-        _ -> {
-          throw new AssertionError("the retired gateway was asked");
-        });
+    nodes.add(_ -> {
+      throw new AssertionError("the retired gateway was asked");
+    });
     nodes.add(request -> List.of(new SettlementResponse(LIVE.withRequestId(request.requestId()))));
   }
 

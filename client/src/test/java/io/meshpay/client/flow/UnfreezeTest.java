@@ -50,18 +50,16 @@ final class UnfreezeTest {
   private void add(int count, long next, @Nullable ThawOrder thaw, Order... orders) {
     for (int i = 0; i < count; i++) {
       int index = nodes.size();
-      nodes.add(
-          request -> {
-            long id = request.requestId();
-            if (request instanceof ConflictRequest) {
-              return List.of(
-                  new ConflictResponse(id, ALICE.publicKey(), next, List.of(orders), thaw));
-            }
-            AccountInfo info =
-                new AccountInfo(
-                    id, ALICE.publicKey(), next, List.of(), orders.length == 0 ? null : orders[0]);
-            return List.of(new AccountInfoResponse(COMMITTEE.seal(index, info), info));
-          });
+      nodes.add(request -> {
+        long id = request.requestId();
+        if (request instanceof ConflictRequest) {
+          return List.of(new ConflictResponse(id, ALICE.publicKey(), next, List.of(orders), thaw));
+        }
+        AccountInfo info =
+            new AccountInfo(
+                id, ALICE.publicKey(), next, List.of(), orders.length == 0 ? null : orders[0]);
+        return List.of(new AccountInfoResponse(COMMITTEE.seal(index, info), info));
+      });
     }
   }
 

@@ -103,21 +103,19 @@ public final class ClosingShard {
   private CompletableFuture<byte[]> drain() {
     return pipeline
         .readAsLeader(Ledger::journalPosition)
-        .thenCompose(
-            position ->
-                credits
-                    .delivered(shard, position)
-                    .thenApply(_ -> new FieldWriter().i64(position).toBytes()));
+        .thenCompose(position ->
+            credits
+                .delivered(shard, position)
+                .thenApply(_ -> new FieldWriter().i64(position).toBytes()));
   }
 
   private CompletableFuture<byte[]> export(long position) {
     exported = null;
     return pipeline
-        .readAsLeader(
-            read ->
-                read.journalPosition() == position
-                    ? Optional.of(new Contents(EpochState.export(read), read.pendingOrders()))
-                    : Optional.<Contents>empty())
+        .readAsLeader(read ->
+            read.journalPosition() == position
+                ? Optional.of(new Contents(EpochState.export(read), read.pendingOrders()))
+                : Optional.<Contents>empty())
         .thenComposeAsync(
             contents ->
                 pipeline.treeHead().thenApplyAsync(head -> keep(position, contents, head), worker),

@@ -107,11 +107,10 @@ public final class ClusterApproval {
   private static @Nullable Offer find(
       OfferStore offers, ChangePlan plan, @Nullable Approval published) throws IOException {
     return offers.list().stream()
-        .filter(
-            offer ->
-                published == null
-                    ? offer.plan().id().equals(plan.id()) && offers.hasKeyFile(offer)
-                    : offer.approval().equals(published))
+        .filter(offer ->
+            published == null
+                ? offer.plan().id().equals(plan.id()) && offers.hasKeyFile(offer)
+                : offer.approval().equals(published))
         .findFirst()
         .orElse(null);
   }

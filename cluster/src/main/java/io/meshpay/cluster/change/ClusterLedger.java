@@ -105,17 +105,16 @@ public final class ClusterLedger implements ChangeLedger {
 
   @Override
   public void execute(List<Message.Request> requests, Runnable done) {
-    worker.execute(
-        () -> {
-          try {
-            executeByShard(requests);
-          } catch (IOException e) {
-            LOG.warn(
-                "Cannot pass certificates to a shard for the committee change: {}", e.getMessage());
-          } finally {
-            participant.execute(done);
-          }
-        });
+    worker.execute(() -> {
+      try {
+        executeByShard(requests);
+      } catch (IOException e) {
+        LOG.warn(
+            "Cannot pass certificates to a shard for the committee change: {}", e.getMessage());
+      } finally {
+        participant.execute(done);
+      }
+    });
   }
 
   private void executeByShard(List<Message.Request> requests) throws IOException {
@@ -141,11 +140,10 @@ public final class ClusterLedger implements ChangeLedger {
 
   @Override
   public void export(Consumer<@Nullable Export> done) {
-    worker.execute(
-        () -> {
-          Export export = exportOrNull();
-          participant.execute(() -> done.accept(export));
-        });
+    worker.execute(() -> {
+      Export export = exportOrNull();
+      participant.execute(() -> done.accept(export));
+    });
   }
 
   private @Nullable Export exportOrNull() {
@@ -178,9 +176,8 @@ public final class ClusterLedger implements ChangeLedger {
     List<Optional<Integer>> lengths =
         callAll(
             IntStream.range(0, count)
-                .mapToObj(
-                    shard ->
-                        new ShardRequest(Kind.EXPORT, shard, positions.get(shard), 0, List.of())),
+                .mapToObj(shard ->
+                    new ShardRequest(Kind.EXPORT, shard, positions.get(shard), 0, List.of())),
             EXPORT_MILLIS,
             in -> Optional.ofNullable(in.optional(FieldReader::i32)));
     if (lengths.contains(Optional.empty())) {

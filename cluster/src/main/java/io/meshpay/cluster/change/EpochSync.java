@@ -372,14 +372,13 @@ final class EpochSync {
   private Map<Integer, Inventory> askOthers() {
     Map<Integer, Inventory> answers = new TreeMap<>();
     callOthers(Kind.INVENTORY)
-        .forEach(
-            (machine, response) -> {
-              try {
-                answers.put(machine, Pieces.parse(waiter.await(response), Inventory::read));
-              } catch (IOException e) {
-                LOG.trace("{} did not send its inventory", contact(machine), e);
-              }
-            });
+        .forEach((machine, response) -> {
+          try {
+            answers.put(machine, Pieces.parse(waiter.await(response), Inventory::read));
+          } catch (IOException e) {
+            LOG.trace("{} did not send its inventory", contact(machine), e);
+          }
+        });
     return answers;
   }
 
@@ -391,9 +390,8 @@ final class EpochSync {
     List<Integer> sources = new ArrayList<>(others.keySet());
     sources.removeIf(machine -> !Objects.requireNonNull(others.get(machine)).hasReached(epochMin));
     sources.sort(
-        Comparator.comparing(
-                (Integer machine) ->
-                    Objects.requireNonNull(Objects.requireNonNull(others.get(machine)).epoch()))
+        Comparator.comparing((Integer machine) ->
+                Objects.requireNonNull(Objects.requireNonNull(others.get(machine)).epoch()))
             .reversed());
     for (int machine : sources) {
       Inventory theirs = Objects.requireNonNull(others.get(machine));

@@ -102,11 +102,10 @@ final class MachineEpochs {
   private static boolean hasRetired(EpochDirectories directories, Committee newest) {
     return newest.chain().committees().stream()
         .map(Committee::epoch)
-        .anyMatch(
-            epoch ->
-                epoch != newest.genesisEpoch()
-                    && Files.exists(directories.committee(epoch))
-                    && !Files.exists(directories.opening(epoch)));
+        .anyMatch(epoch ->
+            epoch != newest.genesisEpoch()
+                && Files.exists(directories.committee(epoch))
+                && !Files.exists(directories.opening(epoch)));
   }
 
   MachineConfig machine() {

@@ -131,18 +131,17 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
 
   /** Follows a later committee that was found in a committee file. Thread-safe. */
   void adopt(Committee later) {
-    service.execute(
-        () -> {
-          try {
-            participant.adopt(later.chain());
-          } catch (InvalidLinkException e) {
-            LOG.error(
-                "committee file {} contradicts the links that {} has verified, and is ignored: {}",
-                context.config().committee(),
-                context.config().name(),
-                e.getMessage());
-          }
-        });
+    service.execute(() -> {
+      try {
+        participant.adopt(later.chain());
+      } catch (InvalidLinkException e) {
+        LOG.error(
+            "committee file {} contradicts the links that {} has verified, and is ignored: {}",
+            context.config().committee(),
+            context.config().name(),
+            e.getMessage());
+      }
+    });
   }
 
   @Override

@@ -77,17 +77,16 @@ public final class CreditRequest {
     require(
         request.queryBytes >= 0 && request.queryBytes <= bytes.length - QUERY_OFFSET,
         "the capacity query is truncated");
-    request.forEachWhile(
-        credit -> {
-          require(
-              credit.source() == source && credit.destination() == destination,
-              "a credit is for another pair of shards");
-          require(
-              !credit.isBatched() || BatchedCertificate.isWellFormed(credit.certificate()),
-              "a batched certificate is invalid");
-          request.credits++;
-          return true;
-        });
+    request.forEachWhile(credit -> {
+      require(
+          credit.source() == source && credit.destination() == destination,
+          "a credit is for another pair of shards");
+      require(
+          !credit.isBatched() || BatchedCertificate.isWellFormed(credit.certificate()),
+          "a batched certificate is invalid");
+      request.credits++;
+      return true;
+    });
     return request;
   }
 

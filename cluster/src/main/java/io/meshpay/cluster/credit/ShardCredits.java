@@ -132,9 +132,8 @@ public final class ShardCredits implements Closeable {
     CrossShardCredits credits = ledger.credits();
     changes.reserve(request.credits(), request.bytes());
     try {
-      request.forEachWhile(
-          credit ->
-              written.hasSpaceAfter(ledger.journalPosition()) && apply(credit, credits, changes));
+      request.forEachWhile(credit ->
+          written.hasSpaceAfter(ledger.journalPosition()) && apply(credit, credits, changes));
       long watermark = credits.watermark(request.source());
       CompletableFuture<byte[]> report = credits.report(request.query());
       return () -> report.thenApply(bytes -> new CreditResponse(watermark, bytes).encode());
@@ -243,11 +242,10 @@ public final class ShardCredits implements Closeable {
   /** Handles the outcome of a future in the next call of {@link #poll}. */
   private <T> void onOutcome(CompletableFuture<T> future, Outcome<T> handler) {
     var _ =
-        future.whenComplete(
-            (result, _) -> {
-              events.add(nowNanos -> handler.accept(result, nowNanos));
-              ports.wake().run();
-            });
+        future.whenComplete((result, _) -> {
+          events.add(nowNanos -> handler.accept(result, nowNanos));
+          ports.wake().run();
+        });
   }
 
   private void completeWaiters() {

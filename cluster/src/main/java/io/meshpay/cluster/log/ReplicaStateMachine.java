@@ -139,25 +139,23 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
    * Has a started pipeline replay the entries that it lacks, and lead if this replica is elected.
    */
   public void attach(Pipeline started) {
-    update(
-        () -> {
-          pipeline = started;
-          if (phase == Phase.DETACHED) {
-            phase = Phase.FOLLOWING;
-          }
-          proposeTakeover();
-        });
+    update(() -> {
+      pipeline = started;
+      if (phase == Phase.DETACHED) {
+        phase = Phase.FOLLOWING;
+      }
+      proposeTakeover();
+    });
   }
 
   /** Ends any leadership, so that the pipeline can be closed. Entries are kept for the next one. */
   public void detach() {
-    update(
-        () -> {
-          stopIn(Phase.DETACHED);
-          pipeline = null;
-          port = null;
-          backlog.rewind();
-        });
+    update(() -> {
+      stopIn(Phase.DETACHED);
+      pipeline = null;
+      port = null;
+      backlog.rewind();
+    });
   }
 
   /**
@@ -165,16 +163,15 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
    * while detached.
    */
   public void reset(Checkpoint copied) {
-    update(
-        () -> {
-          if (copied.index() < delivered.index()) {
-            throw new IllegalArgumentException(
-                "the copy is older than the entries that this replica has received");
-          }
-          delivered = copied;
-          backlog.advanceTo(copied);
-          backlog.trim(copied.position(), this::completeLater);
-        });
+    update(() -> {
+      if (copied.index() < delivered.index()) {
+        throw new IllegalArgumentException(
+            "the copy is older than the entries that this replica has received");
+      }
+      delivered = copied;
+      backlog.advanceTo(copied);
+      backlog.trim(copied.position(), this::completeLater);
+    });
   }
 
   /** Returns the latest checkpoint whose effects are durable on this replica. */
@@ -190,25 +187,23 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
    */
   public CompletableFuture<Void> resign() {
     CompletableFuture<Void> resigned = new CompletableFuture<>();
-    update(
-        () -> {
-          hasResigned = true;
-          resignations.add(resigned);
-          if (phase == Phase.LEADING) {
-            Objects.requireNonNull(lead).changes().drain();
-            settle();
-          }
-        });
+    update(() -> {
+      hasResigned = true;
+      resignations.add(resigned);
+      if (phase == Phase.LEADING) {
+        Objects.requireNonNull(lead).changes().drain();
+        settle();
+      }
+    });
     return resigned;
   }
 
   /** Cancels {@link #resign}, because no other replica has taken over. */
   public void resume() {
-    update(
-        () -> {
-          hasResigned = false;
-          proposeTakeover();
-        });
+    update(() -> {
+      hasResigned = false;
+      proposeTakeover();
+    });
   }
 
   /**
@@ -220,23 +215,21 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
 
   @Override
   public void onElected() {
-    update(
-        () -> {
-          isElected = true;
-          hasResigned = false;
-          proposeTakeover();
-        });
+    update(() -> {
+      isElected = true;
+      hasResigned = false;
+      proposeTakeover();
+    });
   }
 
   @Override
   public void onDeposed() {
-    update(
-        () -> {
-          isElected = false;
-          proposedTakeover = null;
-          wonToken = NONE;
-          endLeadership();
-        });
+    update(() -> {
+      isElected = false;
+      proposedTakeover = null;
+      wonToken = NONE;
+      endLeadership();
+    });
   }
 
   @Override
@@ -372,9 +365,8 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
     proposedTakeover = takeover;
     Runnable onFailure =
         () ->
-            update(
-                () ->
-                    proposedTakeover = takeover.equals(proposedTakeover) ? null : proposedTakeover);
+            update(() ->
+                proposedTakeover = takeover.equals(proposedTakeover) ? null : proposedTakeover);
     effects.add(() -> Objects.requireNonNull(log).propose(takeover.encode(), onFailure));
   }
 
@@ -403,12 +395,11 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
         .propose(
             entry,
             () ->
-                update(
-                    () -> {
-                      if (lead != null && lead.changes().fencingToken() == token) {
-                        endLeadership();
-                      }
-                    }));
+                update(() -> {
+                  if (lead != null && lead.changes().fencingToken() == token) {
+                    endLeadership();
+                  }
+                }));
   }
 
   private void endLeadership() {
@@ -431,12 +422,11 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
 
   /** Runs on the commit thread after the last slot that the leadership may have decided. */
   private void onSettled(ReplicatedCommit settled) {
-    update(
-        () -> {
-          if (settled.equals(port) && phase == Phase.SETTLING) {
-            stopIn(Phase.FOLLOWING);
-          }
-        });
+    update(() -> {
+      if (settled.equals(port) && phase == Phase.SETTLING) {
+        stopIn(Phase.FOLLOWING);
+      }
+    });
   }
 
   private void stopIn(Phase next) {

@@ -82,15 +82,14 @@ final class AdminService implements MachineCalls.Handler {
       return refuse("%s does not know format level %d".formatted(name(shards.self()), number));
     }
     // The fsync must not block an event loop.
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            formats.raise(level);
-            return "The upgrade of %s is finalized.".formatted(name(shards.self()));
-          } catch (OperatorException e) {
-            throw new CompletionException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        formats.raise(level);
+        return "The upgrade of %s is finalized.".formatted(name(shards.self()));
+      } catch (OperatorException e) {
+        throw new CompletionException(e);
+      }
+    });
   }
 
   /** Handing all shards over precedes maintenance, so the machine then claims none. */
@@ -106,13 +105,12 @@ final class AdminService implements MachineCalls.Handler {
         .filter(_ -> request.target() != shards.self())
         .forEach(each -> released.add(each.shard()));
     return handOver(request)
-        .thenApply(
-            text -> {
-              if (request.target() != shards.self()) {
-                released.addAll(concerned);
-              }
-              return text;
-            });
+        .thenApply(text -> {
+          if (request.target() != shards.self()) {
+            released.addAll(concerned);
+          }
+          return text;
+        });
   }
 
   boolean hasReleased(int shard) {
@@ -224,10 +222,8 @@ final class AdminService implements MachineCalls.Handler {
     }
     boolean isCurrent =
         replica.raft().status().peers().stream()
-            .anyMatch(
-                peer ->
-                    peer.id().equals(status.peerId())
-                        && peer.lagEntries() <= TARGET_LAG_ENTRIES_MAX);
+            .anyMatch(peer ->
+                peer.id().equals(status.peerId()) && peer.lagEntries() <= TARGET_LAG_ENTRIES_MAX);
     return isCurrent ? null : "is still catching up";
   }
 

@@ -249,11 +249,10 @@ final class ClusterAssembly extends Assembly {
   private MachineStorage openStorage(AuthorityFiles files, Lifecycle lifecycle)
       throws OperatorException, IOException {
     MachineStorage storage =
-        lifecycle.open(
-            () -> {
-              lockRoot();
-              return new MachineStorage(machine, membership, files, lifecycle);
-            });
+        lifecycle.open(() -> {
+          lockRoot();
+          return new MachineStorage(machine, membership, files, lifecycle);
+        });
     steps.add("key", _ -> lifecycle.close());
     storage.check();
     EpochStore.finish(context.config(), membership, context.keys());

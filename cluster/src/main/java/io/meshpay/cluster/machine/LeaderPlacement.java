@@ -67,10 +67,9 @@ final class LeaderPlacement {
   /** Returns why a replica has not joined its group, or null if no request has failed. */
   @Nullable String joinFailure() {
     return joinFailures.entrySet().stream()
-        .map(
-            each ->
-                "its replica of shard %d cannot join its group: %s"
-                    .formatted(each.getKey(), each.getValue()))
+        .map(each ->
+            "its replica of shard %d cannot join its group: %s"
+                .formatted(each.getKey(), each.getValue()))
         .findFirst()
         .orElse(null);
   }
@@ -124,17 +123,15 @@ final class LeaderPlacement {
 
   private CompletableFuture<?> join(int shard, int leader) {
     return send(leader, new Join(shard, shards.self(), peerId))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                String reason =
-                    FailureText.describe(Objects.requireNonNullElse(failure.getCause(), failure));
-                if (!reason.equals(joinFailures.put(shard, reason))) {
-                  LOG.warn(
-                      "cannot join the group of shard {} yet, and will retry: {}", shard, reason);
-                }
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            String reason =
+                FailureText.describe(Objects.requireNonNullElse(failure.getCause(), failure));
+            if (!reason.equals(joinFailures.put(shard, reason))) {
+              LOG.warn("cannot join the group of shard {} yet, and will retry: {}", shard, reason);
+            }
+          }
+        });
   }
 
   private CompletableFuture<?> send(int machine, AdminRequest request) {

@@ -91,31 +91,28 @@ final class MachinePages implements Telemetry.Pipelines {
     }
     return Future.fromCompletionStage(opened.treeHeads().refresh(), vertx.getOrCreateContext())
         .compose(_ -> status())
-        .map(
-            body -> {
-              ShardTreeHead head = opened.treeHeads().latestWithShard();
-              return head == null
-                  ? body
-                  : body.set(
-                      TreeHeadJson.STATUS_FIELD,
-                      JsonTrees.parse(TreeHeadJson.writeWithShard(head)));
-            });
+        .map(body -> {
+          ShardTreeHead head = opened.treeHeads().latestWithShard();
+          return head == null
+              ? body
+              : body.set(
+                  TreeHeadJson.STATUS_FIELD, JsonTrees.parse(TreeHeadJson.writeWithShard(head)));
+        });
   }
 
   private Future<ObjectNode> status() {
     sumDiskUsage();
     return telemetry
         .status()
-        .map(
-            body -> {
-              for (ReplicaPipeline replica : opened()) {
-                String damage = replica.scrubber().corruption();
-                if (damage != null) {
-                  body.put("journalDamage", damage);
-                }
-              }
-              return body.set("cluster", cluster());
-            });
+        .map(body -> {
+          for (ReplicaPipeline replica : opened()) {
+            String damage = replica.scrubber().corruption();
+            if (damage != null) {
+              body.put("journalDamage", damage);
+            }
+          }
+          return body.set("cluster", cluster());
+        });
   }
 
   private Future<PrometheusExposition> metrics(@Nullable String accept) {

@@ -100,14 +100,13 @@ final class MemberLedger implements MachineCalls.Handler {
     }
     return calls
         .call(leader, Service.STATISTICS, new byte[] {(byte) shard}, TIMEOUT_MILLIS)
-        .thenCompose(
-            bytes -> {
-              try {
-                return CompletableFuture.completedFuture(Part.parse(bytes));
-              } catch (InvalidChangeException e) {
-                return CompletableFuture.<Part>failedFuture(e);
-              }
-            })
+        .thenCompose(bytes -> {
+          try {
+            return CompletableFuture.completedFuture(Part.parse(bytes));
+          } catch (InvalidChangeException e) {
+            return CompletableFuture.<Part>failedFuture(e);
+          }
+        })
         .exceptionallyCompose(_ -> readLocal(shard));
   }
 

@@ -171,10 +171,9 @@ final class RunLog {
       nextGeneration = isNew ? Math.max(reportedGeneration + 1, nowMillis) : generation;
       text.append("generation ").append(nextGeneration).append('\n');
       text.append("count ").append(count + step).append('\n');
-      heard.forEach(
-          (machine, last) ->
-              text.append("heard " + machine + " #" + last.incarnation())
-                  .append(" " + last.generation() + " " + last.run() + " " + last.count() + "\n"));
+      heard.forEach((machine, last) ->
+          text.append("heard " + machine + " #" + last.incarnation())
+              .append(" " + last.generation() + " " + last.run() + " " + last.count() + "\n"));
       replaced.forEach(each -> text.append("replaced ").append(each).append('\n'));
     }
     DurableFiles.replace(file, withChecksum(text.toString()));

@@ -82,11 +82,10 @@ final class DirectiveLease {
 
   private void apply() {
     targets.keySet().forEach(target -> target.setWithdrawing(current.isWithdrawing()));
-    targets.replaceAll(
-        (target, last) ->
-            last.orders().equals(current.preferred()) && !last.result().isCompletedExceptionally()
-                ? last
-                : prefer(target));
+    targets.replaceAll((target, last) ->
+        last.orders().equals(current.preferred()) && !last.result().isCompletedExceptionally()
+            ? last
+            : prefer(target));
   }
 
   private Update prefer(Target target) {

@@ -194,9 +194,8 @@ final class HeartbeatRounds {
       calls[machine] =
           client
               .callMachine(machine, LedgerCall.DIRECT, directive)
-              .thenAccept(
-                  echoed ->
-                      thread.accept(() -> reportedPosition = Math.max(reportedPosition, echoed)));
+              .thenAccept(echoed ->
+                  thread.accept(() -> reportedPosition = Math.max(reportedPosition, echoed)));
     }
     var _ =
         CompletableFuture.allOf(calls)

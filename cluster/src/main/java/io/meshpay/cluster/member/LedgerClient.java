@@ -65,10 +65,9 @@ final class LedgerClient {
     SortedMap<Integer, R> responses = new ConcurrentSkipListMap<>();
     return CompletableFuture.allOf(
             IntStream.range(0, map().shards())
-                .mapToObj(
-                    shard ->
-                        callShard(shard, call, LedgerCall.Empty.VALUE)
-                            .thenAccept(response -> responses.put(shard, response)))
+                .mapToObj(shard ->
+                    callShard(shard, call, LedgerCall.Empty.VALUE)
+                        .thenAccept(response -> responses.put(shard, response)))
                 .toArray(CompletableFuture<?>[]::new))
         .handle((_, _) -> responses);
   }
@@ -84,29 +83,24 @@ final class LedgerClient {
     Map<Integer, CompletableFuture<Iterator<R>>> parts = new HashMap<>();
     items.stream()
         .collect(Collectors.groupingBy(shardOf))
-        .forEach(
-            (shard, part) ->
-                parts.put(shard, callShard(shard, call, part).thenApply(List::iterator)));
+        .forEach((shard, part) ->
+            parts.put(shard, callShard(shard, call, part).thenApply(List::iterator)));
     return CompletableFuture.allOf(parts.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ ->
-                items.stream()
-                    .map(
-                        item ->
-                            Objects.requireNonNull(parts.get(shardOf.apply(item))).join().next())
-                    .toList());
+        .thenApply(_ ->
+            items.stream()
+                .map(item -> Objects.requireNonNull(parts.get(shardOf.apply(item))).join().next())
+                .toList());
   }
 
   private <R> CompletableFuture<R> call(int machine, LedgerCall<?, R> call, byte[] request) {
     return calls
         .call(machine, MachineCalls.Service.LEDGER, request, TIMEOUT_MILLIS)
-        .thenApply(
-            response -> {
-              try {
-                return call.decodeResponse(response);
-              } catch (InvalidChangeException e) {
-                throw new CompletionException(e);
-              }
-            });
+        .thenApply(response -> {
+          try {
+            return call.decodeResponse(response);
+          } catch (InvalidChangeException e) {
+            throw new CompletionException(e);
+          }
+        });
   }
 }

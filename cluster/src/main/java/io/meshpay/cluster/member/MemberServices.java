@@ -94,11 +94,10 @@ public final class MemberServices implements LeaderService, AutoCloseable {
     service.serve(
         LedgerCall.START_ROUND,
         (shard, round) ->
-            offEventLoop(
-                () -> {
-                  confirmations().start(shard, round);
-                  return LedgerCall.Empty.VALUE;
-                }));
+            offEventLoop(() -> {
+              confirmations().start(shard, round);
+              return LedgerCall.Empty.VALUE;
+            }));
     context.calls().serve(MachineCalls.Service.LEDGER, service);
     timer =
         context
@@ -298,11 +297,10 @@ public final class MemberServices implements LeaderService, AutoCloseable {
 
     @Override
     public CompletableFuture<?> prefer(List<TransferOrder> orders) {
-      return pipeline.read(
-          ledger -> {
-            ledger.prefer(orders);
-            return orders.size();
-          });
+      return pipeline.read(ledger -> {
+        ledger.prefer(orders);
+        return orders.size();
+      });
     }
   }
 }

@@ -157,10 +157,9 @@ final class ShardedLedger implements LocalLedger {
                 client.map().shardOf(payer),
                 LedgerCall.SUBMIT,
                 new LedgerCall.Submission(isCatchUp, request))
-            .exceptionally(
-                _ ->
-                    new ErrorMessage(
-                        request.requestId(), ErrorCode.OVERLOADED, request.templateId(), 0)),
+            .exceptionally(_ ->
+                new ErrorMessage(
+                    request.requestId(), ErrorCode.OVERLOADED, request.templateId(), 0)),
         callback);
   }
 

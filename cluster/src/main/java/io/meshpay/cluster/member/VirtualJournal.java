@@ -147,9 +147,8 @@ final class VirtualJournal {
           (earlier, later) -> new LedgerCall.Range(earlier.first(), later.last()));
     }
     Map<Integer, CompletableFuture<Deque<Listed>>> shards = new HashMap<>();
-    ranges.forEach(
-        (shard, range) ->
-            shards.put(shard, fetchAvailable(shard, range).thenApply(ArrayDeque::new)));
+    ranges.forEach((shard, range) ->
+        shards.put(shard, fetchAvailable(shard, range).thenApply(ArrayDeque::new)));
     List<Listed> merged = new ArrayList<>(window.listed());
     List<LedgerCall.Range> holes = new ArrayList<>(window.holes());
     long runStart = first;

@@ -58,12 +58,11 @@ final class CallServer {
     var _ =
         invoke(request, epochMismatch)
             .thenApply(CallServer::checkSize)
-            .whenComplete(
-                (body, failure) ->
-                    respond.accept(
-                        failure == null
-                            ? new CallMessage(request.id(), CallMessage.SUCCEEDED, body)
-                            : new CallMessage(request.id(), CallMessage.FAILED, text(failure))));
+            .whenComplete((body, failure) ->
+                respond.accept(
+                    failure == null
+                        ? new CallMessage(request.id(), CallMessage.SUCCEEDED, body)
+                        : new CallMessage(request.id(), CallMessage.FAILED, text(failure))));
   }
 
   private CompletableFuture<byte[]> invoke(CallMessage request, @Nullable String epochMismatch) {

@@ -63,9 +63,8 @@ final class Dialer implements MachineConnection.Owner {
       connect
           .get()
           .onSuccess(socket -> open.accept(socket, this))
-          .onFailure(
-              failure ->
-                  failed(MachineConnection.kindOf(failure), MachineConnection.describe(failure)));
+          .onFailure(failure ->
+              failed(MachineConnection.kindOf(failure), MachineConnection.describe(failure)));
     }
   }
 

@@ -91,9 +91,8 @@ public final class MachineNetwork implements AddressedCalls, MachineStreams, Aut
     machines.forEach(machine -> clients.add(new CallClient(vertx, machine, self)));
     if (self.machine() != Handshake.COMMAND) {
       CallClient own = clients.get(self.machine());
-      own.connectLocally(
-          request ->
-              services.handle(request, null, response -> execute(() -> own.onResponse(response))));
+      own.connectLocally(request ->
+          services.handle(request, null, response -> execute(() -> own.onResponse(response))));
     }
   }
 
@@ -109,22 +108,21 @@ public final class MachineNetwork implements AddressedCalls, MachineStreams, Aut
 
   /** Binds this machine's port, and then connects to the other machines. */
   public CompletableFuture<Void> listen(InetSocketAddress address) {
-    return onLoop(
-        () -> {
-          NetServerOptions options =
-              new NetServerOptions()
-                  .setSsl(true)
-                  .setClientAuth(ClientAuth.REQUIRED)
-                  .setKeyCertOptions(keys)
-                  .setTrustOptions(trust)
-                  .setEnabledSecureTransportProtocols(TLS_VERSIONS);
-          server = TlsHandshakeLimit.createServer(vertx, options);
-          return server
-              .connectHandler(socket -> open(socket, new Hello(Lane.CALLS, self), new Acceptor()))
-              .exceptionHandler(failure -> LOG.debug("refused a TLS connection", failure))
-              .listen(SocketAddress.inetSocketAddress(address))
-              .onSuccess(_ -> connectAll());
-        });
+    return onLoop(() -> {
+      NetServerOptions options =
+          new NetServerOptions()
+              .setSsl(true)
+              .setClientAuth(ClientAuth.REQUIRED)
+              .setKeyCertOptions(keys)
+              .setTrustOptions(trust)
+              .setEnabledSecureTransportProtocols(TLS_VERSIONS);
+      server = TlsHandshakeLimit.createServer(vertx, options);
+      return server
+          .connectHandler(socket -> open(socket, new Hello(Lane.CALLS, self), new Acceptor()))
+          .exceptionHandler(failure -> LOG.debug("refused a TLS connection", failure))
+          .listen(SocketAddress.inetSocketAddress(address))
+          .onSuccess(_ -> connectAll());
+    });
   }
 
   private void connectAll() {
@@ -158,11 +156,10 @@ public final class MachineNetwork implements AddressedCalls, MachineStreams, Aut
     }
     CompletableFuture<byte[]> result = new CompletableFuture<>();
     boolean isQueued =
-        execute(
-            () -> {
-              connect(machine, Lane.CALLS);
-              target.call(service, request, timeoutMillis, result);
-            });
+        execute(() -> {
+          connect(machine, Lane.CALLS);
+          target.call(service, request, timeoutMillis, result);
+        });
     return isQueued ? result : failure(Kind.UNREACHABLE, "the machine network is closed");
   }
 
@@ -278,19 +275,18 @@ public final class MachineNetwork implements AddressedCalls, MachineStreams, Aut
 
   /** Closes the port and all connections, and fails all calls. */
   public CompletableFuture<Void> shutdown() {
-    return onLoop(
-        () -> {
-          isClosed = true;
-          vertx.cancelTimer(ticker);
-          dialers.clear();
-          clients.forEach(CallClient::close);
-          List.copyOf(connections)
-              .forEach(each -> each.end(Kind.UNREACHABLE, "the machine network is closed"));
-          if (client != null) {
-            var _ = client.close();
-          }
-          return server == null ? Future.succeededFuture() : server.close();
-        });
+    return onLoop(() -> {
+      isClosed = true;
+      vertx.cancelTimer(ticker);
+      dialers.clear();
+      clients.forEach(CallClient::close);
+      List.copyOf(connections)
+          .forEach(each -> each.end(Kind.UNREACHABLE, "the machine network is closed"));
+      if (client != null) {
+        var _ = client.close();
+      }
+      return server == null ? Future.succeededFuture() : server.close();
+    });
   }
 
   /** Starts a {@link #shutdown} without waiting for it. */

@@ -125,41 +125,38 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
             stateMachine.resign(),
             timeoutMillis,
             context + "a majority of the replicas did not commit the accepted requests")
-        .thenCompose(
-            _ ->
-                within(
-                    raft.transferLeadership(peerId),
-                    timeoutMillis,
-                    context + "Raft did not complete the transfer"))
-        .whenComplete(
-            (_, failed) -> {
-              if (failed != null) {
-                stateMachine.resume();
-              }
-            });
+        .thenCompose(_ ->
+            within(
+                raft.transferLeadership(peerId),
+                timeoutMillis,
+                context + "Raft did not complete the transfer"))
+        .whenComplete((_, failed) -> {
+          if (failed != null) {
+            stateMachine.resume();
+          }
+        });
   }
 
   /** Limits a step of a handover, and adds the next action to its failure. */
   private static CompletableFuture<Void> within(
       CompletableFuture<Void> step, long millis, String timeoutText) {
     return step.orTimeout(millis, TimeUnit.MILLISECONDS)
-        .exceptionallyCompose(
-            failed -> {
-              Throwable cause =
-                  failed instanceof CompletionException && failed.getCause() != null
-                      ? failed.getCause()
-                      : failed;
-              String reason =
-                  cause instanceof TimeoutException
-                      ? "%s within %d ms".formatted(timeoutText, millis)
-                      : cause.getMessage();
-              return CompletableFuture.failedFuture(
-                  new IOException(
-                      reason
-                          + ". Check `meshpay cluster status` and the machines' disks and logs,"
-                          + " then repeat the handover",
-                      cause));
-            });
+        .exceptionallyCompose(failed -> {
+          Throwable cause =
+              failed instanceof CompletionException && failed.getCause() != null
+                  ? failed.getCause()
+                  : failed;
+          String reason =
+              cause instanceof TimeoutException
+                  ? "%s within %d ms".formatted(timeoutText, millis)
+                  : cause.getMessage();
+          return CompletableFuture.failedFuture(
+              new IOException(
+                  reason
+                      + ". Check `meshpay cluster status` and the machines' disks and logs,"
+                      + " then repeat the handover",
+                  cause));
+        });
   }
 
   /** Commits the accepted requests if a majority responds in time, which avoids a rebuild. */

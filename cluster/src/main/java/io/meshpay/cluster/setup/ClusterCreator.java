@@ -101,11 +101,10 @@ public final class ClusterCreator {
             .map(AuthorityMember::endpoint)
             .findFirst()
             .or(this::convertedEndpoint)
-            .orElseThrow(
-                () ->
-                    OperatorException.configuration(
-                        "committee file %s has no authority named %s, and no plan beside it adds one"
-                            .formatted(config.committee(), config.name())));
+            .orElseThrow(() ->
+                OperatorException.configuration(
+                    "committee file %s has no authority named %s, and no plan beside it adds one"
+                        .formatted(config.committee(), config.name())));
   }
 
   /** A new member that is converted already has no key, by which its plan would be found. */

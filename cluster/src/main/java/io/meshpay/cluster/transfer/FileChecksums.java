@@ -127,10 +127,9 @@ public final class FileChecksums {
   private void write() throws IOException {
     List<Stored> all =
         prefixes.entrySet().stream()
-            .map(
-                each ->
-                    new Stored(
-                        each.getKey(), each.getValue().length, each.getValue().checksum.getValue()))
+            .map(each ->
+                new Stored(
+                    each.getKey(), each.getValue().length, each.getValue().checksum.getValue()))
             .toList();
     DurableFiles.replace(file, fields(all).i64(checksumOf(all)).toBytes());
   }

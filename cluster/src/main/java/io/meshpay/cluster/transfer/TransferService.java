@@ -83,14 +83,13 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
     try {
       ReplicaFileRequest request = ReplicaFileRequest.parse(bytes);
       (request.area() == Area.ARCHIVE ? archiveReader : reader)
-          .execute(
-              () -> {
-                try {
-                  response.complete(respond(request));
-                } catch (IOException | RuntimeException failure) {
-                  response.completeExceptionally(failure);
-                }
-              });
+          .execute(() -> {
+            try {
+              response.complete(respond(request));
+            } catch (IOException | RuntimeException failure) {
+              response.completeExceptionally(failure);
+            }
+          });
     } catch (InvalidChangeException e) {
       response.completeExceptionally(e);
     } catch (RejectedExecutionException e) {

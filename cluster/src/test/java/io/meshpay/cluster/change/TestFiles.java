@@ -62,14 +62,13 @@ final class TestFiles implements ReplicatedFiles {
   @Override
   public CompletableFuture<Void> write(String name, long offset, byte[] bytes) {
     assertTrue(bytes.length <= CHANGE_BYTES_MAX);
-    return commit(
-        () -> {
-          byte[] old =
-              disk.exists(name) ? ChangeFiles.read(disk, name, 0, Integer.MAX_VALUE) : new byte[0];
-          byte[] joined = Arrays.copyOf(old, Math.max(old.length, (int) offset + bytes.length));
-          System.arraycopy(bytes, 0, joined, (int) offset, bytes.length);
-          disk.write(name, joined);
-        });
+    return commit(() -> {
+      byte[] old =
+          disk.exists(name) ? ChangeFiles.read(disk, name, 0, Integer.MAX_VALUE) : new byte[0];
+      byte[] joined = Arrays.copyOf(old, Math.max(old.length, (int) offset + bytes.length));
+      System.arraycopy(bytes, 0, joined, (int) offset, bytes.length);
+      disk.write(name, joined);
+    });
   }
 
   @Override

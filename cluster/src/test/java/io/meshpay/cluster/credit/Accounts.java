@@ -14,13 +14,12 @@ final class Accounts {
 
   private static final List<SigningKey> KEYS =
       IntStream.range(0, MAP.shards())
-          .mapToObj(
-              shard ->
-                  IntStream.iterate(0, number -> number + 1)
-                      .mapToObj(TestCommittee::key)
-                      .filter(key -> MAP.shardOf(key.publicKey()) == shard)
-                      .findFirst()
-                      .orElseThrow())
+          .mapToObj(shard ->
+              IntStream.iterate(0, number -> number + 1)
+                  .mapToObj(TestCommittee::key)
+                  .filter(key -> MAP.shardOf(key.publicKey()) == shard)
+                  .findFirst()
+                  .orElseThrow())
           .toList();
 
   private Accounts() {}

@@ -70,11 +70,10 @@ final class CreditRelayTest implements CreditRelay.Effects {
             new JournalSettings(bytes, bytes, JournalSync.COMMIT),
             0);
     tail =
-        new JournalTail(
-            () -> {
-              readersOpened++;
-              return JournalReader.open(disk, IDENTITY);
-            });
+        new JournalTail(() -> {
+          readersOpened++;
+          return JournalReader.open(disk, IDENTITY);
+        });
     relay = newRelay();
   }
 

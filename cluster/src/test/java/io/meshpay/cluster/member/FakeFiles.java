@@ -45,17 +45,16 @@ final class FakeFiles implements ReplicatedFiles {
       return CompletableFuture.failedFuture(new IOException("deposed"));
     }
     CompletableFuture<Void> done = new CompletableFuture<>();
-    uncommitted.add(
-        () -> {
-          try (FileChannel file =
-              FileChannel.open(
-                  folder.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            file.write(ByteBuffer.wrap(bytes), offset);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-          done.complete(null);
-        });
+    uncommitted.add(() -> {
+      try (FileChannel file =
+          FileChannel.open(
+              folder.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        file.write(ByteBuffer.wrap(bytes), offset);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      done.complete(null);
+    });
     if (isCommitting) {
       commit();
     }

@@ -251,12 +251,11 @@ final class MachineNetworkTest {
             "its shard count is 2", command(new Handshake.Epoch(1, 4, KEY)),
             "its member key", command(new Handshake.Epoch(1, 2, TestCommittee.key(2).publicKey())),
             "does not take part", command(null))
-        .forEach(
-            (cause, caller) -> {
-              assertFails(Kind.MISMATCH, cause, call(caller, Service.CREDITS));
-              assertArrayEquals(REQUEST, call(caller, Service.STATUS).join());
-              assertTrue(String.valueOf(caller.problem(0)).contains(cause));
-            });
+        .forEach((cause, caller) -> {
+          assertFails(Kind.MISMATCH, cause, call(caller, Service.CREDITS));
+          assertArrayEquals(REQUEST, call(caller, Service.STATUS).join());
+          assertTrue(String.valueOf(caller.problem(0)).contains(cause));
+        });
     assertEquals(4, handled.get());
   }
 

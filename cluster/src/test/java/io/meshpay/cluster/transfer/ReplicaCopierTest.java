@@ -221,13 +221,12 @@ final class ReplicaCopierTest implements TransferService.Source {
     for (int calls = 0; calls < 5; calls++) {
       int[] left = {calls};
       ReplicaCopier cut =
-          copier(
-              request -> {
-                if (left[0]-- == 0) {
-                  throw new IOException("the connection is lost");
-                }
-                return call(request);
-              });
+          copier(request -> {
+            if (left[0]-- == 0) {
+              throw new IOException("the connection is lost");
+            }
+            return call(request);
+          });
       assertThrows(IOException.class, () -> cut.copy(-1));
     }
     assertRefused(durableCheckpoint().index() + 1, "behind this replica");

@@ -55,13 +55,12 @@ public record AuthorityHealthReport(
       }
       List<Readiness> answers = poller.view().members();
       return IntStream.range(0, answers.size())
-          .mapToObj(
-              each ->
-                  new AuthorityHealthReport(
-                      committee.members().get(each),
-                      answering.contains(each),
-                      answers.get(each),
-                      MissingNode.getInstance()))
+          .mapToObj(each ->
+              new AuthorityHealthReport(
+                  committee.members().get(each),
+                  answering.contains(each),
+                  answers.get(each),
+                  MissingNode.getInstance()))
           .toList();
     }
   }
@@ -120,10 +119,9 @@ public record AuthorityHealthReport(
         .forEach(name -> problems.add("reports that " + name.asString("") + " has lost data"));
     status
         .path("deletionHeldBy")
-        .forEach(
-            name ->
-                problems.add(
-                    "keeps old journal segments until " + name.asString("") + " confirms them"));
+        .forEach(name ->
+            problems.add(
+                "keeps old journal segments until " + name.asString("") + " confirms them"));
     return problems;
   }
 

@@ -79,10 +79,8 @@ final class ChangeDraft {
     Endpoint endpoint = member(name).endpoint();
     if (!endpoint.equals(old.endpoint())
         && base.members().stream()
-            .anyMatch(
-                each ->
-                    each.name().equals(name)
-                        && endpoint.equals(base.originalEndpoint(each.key())))) {
+            .anyMatch(each ->
+                each.name().equals(name) && endpoint.equals(base.originalEndpoint(each.key())))) {
       // The link would show no change, so everybody would keep the address that it has moved to.
       throw new IllegalArgumentException(
           "%s has moved away from %s in this epoch, so clients would not return there; give another port"

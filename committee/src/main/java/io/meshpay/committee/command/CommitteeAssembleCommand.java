@@ -197,10 +197,8 @@ final class CommitteeAssembleCommand extends JsonCommand {
         tokens.stream()
             .filter(each -> symbol == null || each.symbol().equals(symbol))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "invalid --balance: no --token is named " + symbol));
+            .orElseThrow(() ->
+                new IllegalArgumentException("invalid --balance: no --token is named " + symbol));
     try {
       return new OpeningBalance(
           Address.parse(parts.group("address")),

@@ -182,11 +182,10 @@ final class CommitteeJoinCommand extends ChangeSubcommand {
         switch (own.role()) {
           case AUTHORITY ->
               plan.newMembers().stream()
-                  .anyMatch(
-                      each ->
-                          each.key().equals(own.key())
-                              && each.name().equals(own.name())
-                              && each.endpoint().equals(own.endpoint()));
+                  .anyMatch(each ->
+                      each.key().equals(own.key())
+                          && each.name().equals(own.name())
+                          && each.endpoint().equals(own.endpoint()));
           case GATEWAY ->
               plan.gateways().contains(own.asGateway()) && !base.issuers().contains(own.key());
         });

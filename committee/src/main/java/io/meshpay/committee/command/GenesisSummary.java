@@ -64,10 +64,9 @@ record GenesisSummary(Committee committee, Genesis genesis, Digest fingerprint) 
   private List<String> warnings() {
     return committee.members().stream()
         .filter(each -> each.votingPower() > committee.faultyMax())
-        .map(
-            each ->
-                "the committee tolerates no fault of %s, which has a third of the voting power or more"
-                    .formatted(each.name()))
+        .map(each ->
+            "the committee tolerates no fault of %s, which has a third of the voting power or more"
+                .formatted(each.name()))
         .toList();
   }
 

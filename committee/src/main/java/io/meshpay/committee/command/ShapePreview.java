@@ -59,12 +59,11 @@ record ShapePreview(ClusterFile cluster, int shards, List<String> problems, List
     Placement planned = after.placement(next.shards());
     List<Integer> unavailable =
         IntStream.range(0, next.shards())
-            .filter(
-                shard ->
-                    planned.machinesOf(shard).stream()
-                            .filter(index -> failures.get(index).isEmpty())
-                            .count()
-                        < planned.majority())
+            .filter(shard ->
+                planned.machinesOf(shard).stream()
+                        .filter(index -> failures.get(index).isEmpty())
+                        .count()
+                    < planned.majority())
             .boxed()
             .toList();
     if (!unavailable.isEmpty()) {
@@ -75,10 +74,9 @@ record ShapePreview(ClusterFile cluster, int shards, List<String> problems, List
     Placement placement = before.placement(current.shards());
     List<Integer> orphans =
         IntStream.range(0, current.shards())
-            .filter(
-                shard ->
-                    placement.machinesOf(shard).stream()
-                        .noneMatch(index -> after.lists(before.machines().get(index).id())))
+            .filter(shard ->
+                placement.machinesOf(shard).stream()
+                    .noneMatch(index -> after.lists(before.machines().get(index).id())))
             .boxed()
             .toList();
     if (!orphans.isEmpty()) {
@@ -117,11 +115,10 @@ record ShapePreview(ClusterFile cluster, int shards, List<String> problems, List
         replies.add(
             network
                 .call(machine, MachineCalls.Service.STATUS, new byte[0], STATUS_TIMEOUT_MILLIS)
-                .handle(
-                    (_, failure) ->
-                        failure == null
-                            ? ""
-                            : SavedText.printable(String.valueOf(failure.getMessage()))));
+                .handle((_, failure) ->
+                    failure == null
+                        ? ""
+                        : SavedText.printable(String.valueOf(failure.getMessage()))));
       }
       return replies.stream().map(CompletableFuture::join).toList();
     } finally {

@@ -128,11 +128,10 @@ public final class CommitteeCreator {
     try {
       IntStream.range(0, count)
           .parallel()
-          .forEach(
-              i -> {
-                accounts[i] = writeWallet(files.wallet(i + 1, count), passphrase);
-                progress.update("wallets", written.incrementAndGet(), count);
-              });
+          .forEach(i -> {
+            accounts[i] = writeWallet(files.wallet(i + 1, count), passphrase);
+            progress.update("wallets", written.incrementAndGet(), count);
+          });
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -143,12 +142,11 @@ public final class CommitteeCreator {
   private Stream<PublicKey> idleAccounts() {
     return IntStream.range(0, idleAccounts)
         .parallel()
-        .mapToObj(
-            _ ->
-                Stream.generate(CommitteeCreator::randomKey)
-                    .filter(AccountKeys::isAcceptable)
-                    .findFirst()
-                    .orElseThrow());
+        .mapToObj(_ ->
+            Stream.generate(CommitteeCreator::randomKey)
+                .filter(AccountKeys::isAcceptable)
+                .findFirst()
+                .orElseThrow());
   }
 
   private static PublicKey randomKey() {

@@ -41,14 +41,13 @@ final class ClusterViewTest {
   private static ClusterView view(Reply... replies) {
     List<Machine> machines =
         PEERS.stream()
-            .map(
-                name ->
-                    new Machine(
-                        PEERS.indexOf(name),
-                        name,
-                        new Endpoint(name, 1),
-                        new Endpoint(name, 2),
-                        new Endpoint(name, 3)))
+            .map(name ->
+                new Machine(
+                    PEERS.indexOf(name),
+                    name,
+                    new Endpoint(name, 1),
+                    new Endpoint(name, 2),
+                    new Endpoint(name, 3)))
             .toList();
     return new ClusterView(
         new ClusterFile(new UUID(0, 1), "authority-1", 3, 700, machines), List.of(replies));

@@ -17,10 +17,9 @@ final class HostListTest {
   /** Formats each authority as its endpoint, bind address and HTTP address. */
   private static List<String> places(String hosts) {
     return parse(hosts).places().stream()
-        .map(
-            place ->
-                "%s %s %s:%d"
-                    .formatted(place.endpoint(), place.host(), place.httpHost(), place.httpPort()))
+        .map(place ->
+            "%s %s %s:%d"
+                .formatted(place.endpoint(), place.host(), place.httpHost(), place.httpPort()))
         .toList();
   }
 

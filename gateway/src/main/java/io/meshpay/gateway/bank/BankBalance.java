@@ -128,11 +128,9 @@ public record BankBalance(
                 Collectors.toMap(
                     Balances::account, Balances::closingDay, (a, b) -> a.isAfter(b) ? a : b));
     return reports.stream()
-        .filter(
-            each ->
-                !intraday.contains(each.report())
-                    || each.closingDay()
-                        .isAfter(closed.getOrDefault(each.account(), LocalDate.MIN)))
+        .filter(each ->
+            !intraday.contains(each.report())
+                || each.closingDay().isAfter(closed.getOrDefault(each.account(), LocalDate.MIN)))
         .toList();
   }
 
@@ -220,12 +218,11 @@ public record BankBalance(
             .flatMap(List::stream)
             .collect(Collectors.toSet());
     return reports.stream()
-        .filter(
-            each ->
-                chain.contains(each)
-                    || each.openingDay().equals(from)
-                    || (!repeated.contains(each.report())
-                        && chain.stream().noneMatch(each::liesInside)))
+        .filter(each ->
+            chain.contains(each)
+                || each.openingDay().equals(from)
+                || (!repeated.contains(each.report())
+                    && chain.stream().noneMatch(each::liesInside)))
         .toList();
   }
 

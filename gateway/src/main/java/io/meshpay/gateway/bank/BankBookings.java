@@ -455,10 +455,9 @@ public record BankBookings(
     require(Long.signum(grossUnits) == Long.signum(units(entry)), "the charge is too large");
     List<Long> recorded =
         list.openDeposits().stream()
-            .filter(
-                each ->
-                    each.channel() == decision.choice().source()
-                        && each.token().equals(entry.line().currency()))
+            .filter(each ->
+                each.channel() == decision.choice().source()
+                    && each.token().equals(entry.line().currency()))
             .map(Posting::units)
             .toList();
     if (recorded.contains(grossUnits)) {

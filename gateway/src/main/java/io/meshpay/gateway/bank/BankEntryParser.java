@@ -96,10 +96,9 @@ final class BankEntryParser {
         || EntryAmounts.details(entry, "Btch").stream()
             .anyMatch(each -> each.text("PmtInfId", "MsgId").startsWith("MP-"))
         || payments.stream()
-            .anyMatch(
-                each ->
-                    isReversal(entry, each)
-                        || !PayoutEndToEndId.hashIn(each.text("Refs/EndToEndId")).isEmpty());
+            .anyMatch(each ->
+                isReversal(entry, each)
+                    || !PayoutEndToEndId.hashIn(each.text("Refs/EndToEndId")).isEmpty());
   }
 
   private static boolean isReversal(XmlElement entry, XmlElement details) {

@@ -134,10 +134,9 @@ final class BankHistory {
     LineIndex earlier =
         new LineIndex(
             equal.stream()
-                .filter(
-                    each ->
-                        each.line().account().equals(first.account())
-                            && !undecided.contains(each.line()))
+                .filter(each ->
+                    each.line().account().equals(first.account())
+                        && !undecided.contains(each.line()))
                 .flatMap(each -> each.lines.stream())
                 .toList());
     Set<StatementEntry> taken = new HashSet<>();

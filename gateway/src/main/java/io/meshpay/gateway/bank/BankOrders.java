@@ -193,12 +193,11 @@ public record BankOrders(
   public @Nullable Written create(String key, String caller, Debtor debtor) throws LedgerException {
     return ledger
         .transactions()
-        .atomically(
-            () -> {
-              List<Payment> payments = next(PAYMENTS_MAX);
-              return Optional.ofNullable(
-                  payments.isEmpty() ? null : store(key, caller, debtor, payments));
-            })
+        .atomically(() -> {
+          List<Payment> payments = next(PAYMENTS_MAX);
+          return Optional.ofNullable(
+              payments.isEmpty() ? null : store(key, caller, debtor, payments));
+        })
         .orElse(null);
   }
 

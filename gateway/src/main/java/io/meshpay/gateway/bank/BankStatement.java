@@ -92,10 +92,8 @@ public final class BankStatement {
     }
     accounts().stream()
         .filter(list::isOtherAccount)
-        .forEach(
-            each ->
-                result.advise(
-                    "Warning: " + each + " is not the account that your bank orders debit."));
+        .forEach(each ->
+            result.advise("Warning: " + each + " is not the account that your bank orders debit."));
     return list;
   }
 

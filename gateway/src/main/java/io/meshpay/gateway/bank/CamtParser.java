@@ -192,10 +192,9 @@ final class CamtParser {
       String id, String account, Format format, XmlElement report, @Nullable List<BankLine> lines) {
     List<XmlElement> booked =
         Stream.of("OPBD", "PRCD", "ITBD", "CLBD")
-            .flatMap(
-                code ->
-                    report.all("Bal").stream()
-                        .filter(each -> each.text("Tp/CdOrPrtry/Cd", "Tp/Cd").equals(code)))
+            .flatMap(code ->
+                report.all("Bal").stream()
+                    .filter(each -> each.text("Tp/CdOrPrtry/Cd", "Tp/Cd").equals(code)))
             .toList();
     boolean hasBoth = booked.size() > 1 && format == Format.STATEMENT;
     if (booked.isEmpty() || (!hasBoth && lines == null)) {

@@ -162,10 +162,9 @@ final class CreditIndex {
   boolean mayBeLegacy(BankLine topUp) {
     return legacyByAddress.getOrDefault(topUp.subject(), List.of()).stream()
         .filter(each -> fits(each, topUp) && !claimed.contains(each))
-        .anyMatch(
-            each ->
-                baseKey(each).equals(BANK + topUp.legacyId())
-                    || (topUp.format() != BankLine.Format.STATEMENT && !isBefore(each, topUp, 1)));
+        .anyMatch(each ->
+            baseKey(each).equals(BANK + topUp.legacyId())
+                || (topUp.format() != BankLine.Format.STATEMENT && !isBefore(each, topUp, 1)));
   }
 
   /** How many credits that a restore recovered without their keys may be this top-up. */

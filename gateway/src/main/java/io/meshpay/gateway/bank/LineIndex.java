@@ -35,11 +35,10 @@ final class LineIndex {
     List<Integer> hashes(BankLine line) {
       return values.apply(line).stream()
           .filter(each -> !each.isEmpty())
-          .map(
-              each ->
-                  each.codePoints()
-                      .map(letter -> Character.toLowerCase(Character.toUpperCase(letter)))
-                      .reduce(1, (hash, letter) -> 1_000_003 * hash + letter))
+          .map(each ->
+              each.codePoints()
+                  .map(letter -> Character.toLowerCase(Character.toUpperCase(letter)))
+                  .reduce(1, (hash, letter) -> 1_000_003 * hash + letter))
           .distinct()
           .toList();
     }
@@ -62,14 +61,13 @@ final class LineIndex {
       int own = field.scope.applyAsInt(line);
       List<Collection<Integer>> found = new ArrayList<>();
       hashes.forEach(each -> found.add(byValue.getOrDefault(each + own, List.of())));
-      byScope.forEach(
-          (scope, all) -> {
-            if (scope != own || (field.isOptional && hashes.isEmpty())) {
-              found.add(all);
-            } else if (field.isOptional) {
-              found.add(byValue.getOrDefault(NO_VALUE + own, List.of()));
-            }
-          });
+      byScope.forEach((scope, all) -> {
+        if (scope != own || (field.isOptional && hashes.isEmpty())) {
+          found.add(all);
+        } else if (field.isOptional) {
+          found.add(byValue.getOrDefault(NO_VALUE + own, List.of()));
+        }
+      });
       return found;
     }
 

@@ -40,15 +40,14 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
   public boolean reserve(long id, Payer payer) throws LedgerException {
     return ledger
         .transactions()
-        .atomically(
-            () -> {
-              BookedWithdrawal withdrawal = ledger.withdrawals().find(id);
-              if (withdrawal == null || !ledger.payouts().reserve(id, payer)) {
-                return false;
-              }
-              log(ActionKind.PAYOUT_RESERVED, withdrawal, payer);
-              return true;
-            });
+        .atomically(() -> {
+          BookedWithdrawal withdrawal = ledger.withdrawals().find(id);
+          if (withdrawal == null || !ledger.payouts().reserve(id, payer)) {
+            return false;
+          }
+          log(ActionKind.PAYOUT_RESERVED, withdrawal, payer);
+          return true;
+        });
   }
 
   /**
@@ -58,25 +57,24 @@ public record ManualPayouts(PrimaryLedger ledger, LongSupplier clockMillis) {
   public Recording record(long id, Payer payer) throws LedgerException {
     return ledger
         .transactions()
-        .atomically(
-            () -> {
-              BookedWithdrawal withdrawal = ledger.withdrawals().find(id);
-              if (withdrawal == null || !withdrawal.isUnpaid()) {
-                return Recording.NOT_OWED;
-              }
-              Payout open = ledger.payouts().live(id);
-              boolean isOpenTransfer = open != null && isSame(payer, withdrawal, open);
-              if (!isOpenTransfer && namesFailedTransfer(payer, withdrawal)) {
-                return Recording.FAILED_TRANSFER;
-              }
-              if (!((open != null && isOpenTransfer)
-                  ? ledger.payouts().confirm(open, payer.reference())
-                  : ledger.payouts().record(id, payer))) {
-                return Recording.NOT_OWED;
-              }
-              log(ActionKind.PAYOUT_RECORDED, withdrawal, payer);
-              return open == null || isOpenTransfer ? Recording.RECORDED : Recording.BESIDE_ORDER;
-            });
+        .atomically(() -> {
+          BookedWithdrawal withdrawal = ledger.withdrawals().find(id);
+          if (withdrawal == null || !withdrawal.isUnpaid()) {
+            return Recording.NOT_OWED;
+          }
+          Payout open = ledger.payouts().live(id);
+          boolean isOpenTransfer = open != null && isSame(payer, withdrawal, open);
+          if (!isOpenTransfer && namesFailedTransfer(payer, withdrawal)) {
+            return Recording.FAILED_TRANSFER;
+          }
+          if (!((open != null && isOpenTransfer)
+              ? ledger.payouts().confirm(open, payer.reference())
+              : ledger.payouts().record(id, payer))) {
+            return Recording.NOT_OWED;
+          }
+          log(ActionKind.PAYOUT_RECORDED, withdrawal, payer);
+          return open == null || isOpenTransfer ? Recording.RECORDED : Recording.BESIDE_ORDER;
+        });
   }
 
   private static boolean isSame(Payer payer, BookedWithdrawal withdrawal, Payout transfer) {

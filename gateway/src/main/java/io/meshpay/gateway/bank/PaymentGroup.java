@@ -169,12 +169,11 @@ final class PaymentGroup {
     return !counted.contains(line)
         && index
             .candidates(line, fields)
-            .noneMatch(
-                each ->
-                    !BankLineComparison.areDistinct(each, line)
-                        && (BankLineComparison.shareReference(each, line)
-                            || (format() == Format.STATEMENT
-                                && !BankLineComparison.haveOtherBankReferences(each, line))));
+            .noneMatch(each ->
+                !BankLineComparison.areDistinct(each, line)
+                    && (BankLineComparison.shareReference(each, line)
+                        || (format() == Format.STATEMENT
+                            && !BankLineComparison.haveOtherBankReferences(each, line))));
   }
 
   /**
@@ -194,12 +193,11 @@ final class PaymentGroup {
                 * Integer.signum(other.format().compareTo(format()));
     return Math.abs(shiftDays) <= SHIFT_DAYS_MAX
         && payments.stream()
-            .anyMatch(
-                a ->
-                    other
-                        .index
-                        .candidates(a, BankLineComparison.UNLESS_DISTINCT)
-                        .anyMatch(b -> mayBeSame(a, b, shiftDays)));
+            .anyMatch(a ->
+                other
+                    .index
+                    .candidates(a, BankLineComparison.UNLESS_DISTINCT)
+                    .anyMatch(b -> mayBeSame(a, b, shiftDays)));
   }
 
   private static boolean mayBeSame(BankLine one, BankLine other, long shiftDays) {

@@ -44,14 +44,9 @@ public final class Reconciliation {
   /** Returns the {@link #credits} with their idempotency keys. */
   public List<Credit> keyedCredits() {
     return credits.stream()
-        .map(
-            each ->
-                new Credit(
-                    BATCH + ": " + each.id(),
-                    each.address(),
-                    each.token(),
-                    each.amount(),
-                    each.name()))
+        .map(each ->
+            new Credit(
+                BATCH + ": " + each.id(), each.address(), each.token(), each.amount(), each.name()))
         .toList();
   }
 

@@ -59,10 +59,8 @@ final class RepeatIndex {
     Origin own = Origin.of(entry);
     return byAmount.getOrDefault(BankHistory.amountOf(entry.line()), Map.of()).entrySet().stream()
         .filter(each -> own.mayRepeat(each.getKey()))
-        .flatMap(
-            each ->
-                each.getValue()
-                    .candidates(entry.line(), BankLineComparison.UNLESS_CERTAINLY_DISTINCT))
+        .flatMap(each ->
+            each.getValue().candidates(entry.line(), BankLineComparison.UNLESS_CERTAINLY_DISTINCT))
         .map(entryOf)
         .filter(entry::mayRepeat);
   }

@@ -82,12 +82,11 @@ final class ReversalMatcher {
     // Other formats may say more about the same reversal, and messages refer to the current file.
     List<BankLine> views =
         group.lines().stream()
-            .filter(
-                each ->
-                    each.equals(payment)
-                        || (!BankLineComparison.areDistinct(each, payment)
-                            && (group.payments().size() == 1
-                                || BankLineComparison.shareReference(each, payment))))
+            .filter(each ->
+                each.equals(payment)
+                    || (!BankLineComparison.areDistinct(each, payment)
+                        && (group.payments().size() == 1
+                            || BankLineComparison.shareReference(each, payment))))
             .toList();
     BankLine reversal = views.stream().filter(history::isCurrent).findFirst().orElse(payment);
     // Only these lines can be evidence, and a group may have thousands.
@@ -117,11 +116,9 @@ final class ReversalMatcher {
                     .sorted(Comparator.comparing(each -> positions.getOrDefault(each, 0))))
             .filter(fits)
             .filter(each -> evidence(lines.apply(each), views) == best)
-            .filter(
-                each ->
-                    best > 0
-                        || ChronoUnit.DAYS.between(each.day(), group.day())
-                            <= AMBIGUITY_WINDOW_DAYS)
+            .filter(each ->
+                best > 0
+                    || ChronoUnit.DAYS.between(each.day(), group.day()) <= AMBIGUITY_WINDOW_DAYS)
             .toList();
     // A line without an address may be another format's view of a line with one.
     List<PaymentGroup> topUps =

@@ -206,9 +206,7 @@ public final class StatementEntry {
   boolean mayRepeat(StatementEntry other) {
     return BankLineComparison.mayShareAccount(line(), other.line())
         && lines.stream()
-            .noneMatch(
-                a ->
-                    other.lines.stream()
-                        .anyMatch(b -> BankLineComparison.areCertainlyDistinct(a, b)));
+            .noneMatch(a ->
+                other.lines.stream().anyMatch(b -> BankLineComparison.areCertainlyDistinct(a, b)));
   }
 }

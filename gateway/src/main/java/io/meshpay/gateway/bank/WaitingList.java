@@ -344,10 +344,8 @@ public final class WaitingList {
       // An entry that is booked as recorded may be this deposit, and so may a waiting part.
       long taken =
           candidates.stream()
-              .filter(
-                  each ->
-                      each.isBookedAs(Choice.RECORDED)
-                          || (each.part() > 0 && each.booking() == null))
+              .filter(each ->
+                  each.isBookedAs(Choice.RECORDED) || (each.part() > 0 && each.booking() == null))
               .count();
       if (!fitting.isEmpty() && fitting.size() + taken <= equal) {
         fitting.getFirst().isMatched = open.remove(deposit);

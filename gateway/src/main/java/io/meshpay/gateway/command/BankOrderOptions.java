@@ -138,15 +138,13 @@ final class BankOrderOptions {
           orders
               .ledger()
               .transactions()
-              .atomically(
-                  () -> {
-                    if (again != null) {
-                      reject(orders, again, caller);
-                    }
-                    return Optional.ofNullable(
-                        orders.create(
-                            UUID.randomUUID().toString().replace("-", ""), caller, debtor));
-                  })
+              .atomically(() -> {
+                if (again != null) {
+                  reject(orders, again, caller);
+                }
+                return Optional.ofNullable(
+                    orders.create(UUID.randomUUID().toString().replace("-", ""), caller, debtor));
+              })
               .orElse(null);
     } finally {
       if (written == null) {

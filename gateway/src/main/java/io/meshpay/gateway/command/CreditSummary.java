@@ -160,9 +160,8 @@ final class CreditSummary {
             .formatted(
                 isDryRun ? "To be credited:" : "Credited",
                 sums.entrySet().stream()
-                    .map(
-                        each ->
-                            each.getKey().format(each.getValue()) + " " + each.getKey().symbol())
+                    .map(each ->
+                        each.getKey().format(each.getValue()) + " " + each.getKey().symbol())
                     .collect(Collectors.joining(" and ")),
                 count(newCredits.size(), "credit")));
     if (isDryRun) {

@@ -111,20 +111,18 @@ final class WithdrawalHoldOptions {
   private static Release release(PrimaryLedger ledger, long id) throws LedgerException {
     return ledger
         .transactions()
-        .atomically(
-            () -> {
-              Release result = ledger.withdrawals().release(id);
-              if (result != Release.RELEASED) {
-                return result;
-              }
-              long units =
-                  Objects.requireNonNull(ledger.withdrawals().find(id)).withdrawal().amount();
-              String key = HOLD_RELEASE.key(UUID.randomUUID());
-              String caller = ActionTable.commandLineUser();
-              var action = new ActionTable.Action(key, caller, HOLD_RELEASE, "", units, id);
-              new ActionTable(ledger.transactions()).append(action, System.currentTimeMillis());
-              return result;
-            });
+        .atomically(() -> {
+          Release result = ledger.withdrawals().release(id);
+          if (result != Release.RELEASED) {
+            return result;
+          }
+          long units = Objects.requireNonNull(ledger.withdrawals().find(id)).withdrawal().amount();
+          String key = HOLD_RELEASE.key(UUID.randomUUID());
+          String caller = ActionTable.commandLineUser();
+          var action = new ActionTable.Action(key, caller, HOLD_RELEASE, "", units, id);
+          new ActionTable(ledger.transactions()).append(action, System.currentTimeMillis());
+          return result;
+        });
   }
 
   private static void addDetails(WithdrawalRepository withdrawals, String code, String text)

@@ -170,12 +170,9 @@ public final class XlsxWorkbook {
       Sheet sheet = choose(book);
       String part = fileName(sheet);
       try (Stream<Row> rows = sheet.openStream()) {
-        rows.forEach(
-            row ->
-                consumer.accept(
-                    texts(part, row, consumer, book.isDate1904()),
-                    row.getRowNum(),
-                    row.isHidden()));
+        rows.forEach(row ->
+            consumer.accept(
+                texts(part, row, consumer, book.isDate1904()), row.getRowNum(), row.isHidden()));
       }
       merged.getOrDefault(part, List.of()).forEach(consumer::merged);
       return sheet.getName();
@@ -211,13 +208,12 @@ public final class XlsxWorkbook {
    */
   private static boolean hasData(Sheet sheet) throws IOException {
     try (Stream<Row> rows = sheet.openStream()) {
-      return rows.map(
-              row ->
-                  row.stream()
-                      .filter(Objects::nonNull)
-                      .map(Cell::getText)
-                      .filter(text -> !text.isBlank())
-                      .toList())
+      return rows.map(row ->
+              row.stream()
+                  .filter(Objects::nonNull)
+                  .map(Cell::getText)
+                  .filter(text -> !text.isBlank())
+                  .toList())
           .anyMatch(cells -> cells.size() > 1 || cells.stream().anyMatch(WHOLE_LINE.asPredicate()));
     }
   }

@@ -286,18 +286,15 @@ public final class HttpApi implements AutoCloseable {
   private void list(
       HttpServerRequest request, String name, Callable<List<ObjectNode>> find, long endNanos) {
     executeBlocking(request, find)
-        .onSuccess(
-            found -> {
-              if (found.isEmpty()
-                  && System.nanoTime() - endNanos < 0
-                  && !request.response().closed()) {
-                vertx.setTimer(POLL_MILLIS, _ -> list(request, name, find, endNanos));
-                return;
-              }
-              ObjectNode body = ApiResponse.object();
-              body.putArray(name).addAll(found);
-              answer(request, new ApiResponse(ApiResponse.OK, body));
-            })
+        .onSuccess(found -> {
+          if (found.isEmpty() && System.nanoTime() - endNanos < 0 && !request.response().closed()) {
+            vertx.setTimer(POLL_MILLIS, _ -> list(request, name, find, endNanos));
+            return;
+          }
+          ObjectNode body = ApiResponse.object();
+          body.putArray(name).addAll(found);
+          answer(request, new ApiResponse(ApiResponse.OK, body));
+        })
         .onFailure(failure -> answer(request, failed(failure)));
   }
 

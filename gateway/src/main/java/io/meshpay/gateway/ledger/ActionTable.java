@@ -13,7 +13,8 @@ public record ActionTable(TransactionRunner transactions) {
       """
       INSERT INTO site_action (id, request_key, at_millis, steady_millis, caller, action, stall_id, units, details, stall_json)
       VALUES (COALESCE(CAST(? AS BIGINT), (SELECT COALESCE(MAX(id), 0) + 1 FROM site_action)), ?, ?, ?, ?, ?, ?, ?, ?, ?)
-      ON CONFLICT (request_key) DO NOTHING""";
+      ON CONFLICT (request_key) DO NOTHING\
+      """;
 
   /**
    * What somebody did.

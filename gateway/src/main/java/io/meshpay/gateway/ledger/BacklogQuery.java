@@ -16,16 +16,18 @@ final class BacklogQuery {
           """
           SELECT COUNT(id) AS waiting, MIN(id) AS first, MIN(booked_millis) AS since,
             (SELECT MAX(id) FROM credit) AS last
-          FROM credit LEFT JOIN deposit ON credit_id = id WHERE id > ? AND receipt IS NULL""");
+          FROM credit LEFT JOIN deposit ON credit_id = id WHERE id > ? AND receipt IS NULL\
+          """);
 
   private final WatermarkQuery unacknowledged =
       new WatermarkQuery(ofWithdrawals("told_millis IS NULL AND hold <> 'CONTRADICTED'"));
 
   private static String ofWithdrawals(String condition) {
     return """
-        SELECT COUNT(id) AS waiting, MIN(id) AS first, MIN(ended_millis) AS since,
-          (SELECT MAX(id) FROM withdrawal) AS last
-        FROM withdrawal WHERE id > ? AND %s"""
+    SELECT COUNT(id) AS waiting, MIN(id) AS first, MIN(ended_millis) AS since,
+      (SELECT MAX(id) FROM withdrawal) AS last
+    FROM withdrawal WHERE id > ? AND %s\
+    """
         .formatted(condition);
   }
 

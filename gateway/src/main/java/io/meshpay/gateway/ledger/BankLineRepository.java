@@ -42,7 +42,8 @@ public final class BankLineRepository {
       """
       ordinal, report, format, kind, direction, account, booking_day, currency, amount,
       entry_amount, subject, party_name, party_account, entry_reference, transaction_reference,
-      end_to_end_id, transaction_id, uetr, legacy_id""";
+      end_to_end_id, transaction_id, uetr, legacy_id\
+      """;
 
   /** The booked balances with which a statement begins and ends. */
   public record Balances(
@@ -131,7 +132,8 @@ public final class BankLineRepository {
     transactions.update(
         """
         INSERT INTO bank_import VALUES (1, ?, (SELECT COALESCE(MAX(id), 0) FROM bank_line), ?, ?)
-        ON CONFLICT (id) DO UPDATE SET files = excluded.files, stored_lines = excluded.stored_lines""",
+        ON CONFLICT (id) DO UPDATE SET files = excluded.files, stored_lines = excluded.stored_lines\
+        """,
         progress.files(),
         progress.stored(),
         progress.total());

@@ -25,7 +25,8 @@ public final class BankOrderRepository {
     transactions.update(
         """
         INSERT INTO bank_order (id, request_key, created_millis, created_by, payments, units, document, position)
-        VALUES (?, ?, ?, ?, ?, ?, ?, (SELECT COALESCE(MAX(position), 0) + 1 FROM bank_order))""",
+        VALUES (?, ?, ?, ?, ?, ?, ?, (SELECT COALESCE(MAX(position), 0) + 1 FROM bank_order))\
+        """,
         order.id(),
         key,
         order.createdMillis(),

@@ -76,7 +76,8 @@ public final class CashFlow {
       UNION ALL SELECT 'IN_FLIGHT', '', SUM(amount) FROM deposit JOIN credit ON id = credit_id WHERE token = ? AND receipt IS NULL
       UNION ALL SELECT 'ON_HOLD', '', SUM(amount) FROM withdrawal
         WHERE token = ? AND outcome = 'settled' AND paid_millis IS NULL AND hold <> 'NONE'
-      UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL"""
+      UNION ALL SELECT 'UNACKNOWLEDGED', '', SUM(amount) FROM withdrawal WHERE token = ? AND outcome = 'settled' AND told_millis IS NULL\
+      """
           .formatted(Posting.CREW, Posting.DONATIONS, Credit.REVERSAL_PREFIX);
 
   private record Row(String kind, Channel channel, long units) {
@@ -170,7 +171,8 @@ public final class CashFlow {
     String sql =
         """
         SELECT account, SUM(amount) FROM credit WHERE token = ? AND channel = 'VOUCHER'
-        AND EXISTS (SELECT 1 FROM deposit WHERE credit_id = id AND receipt IS NOT NULL) GROUP BY account""";
+        AND EXISTS (SELECT 1 FROM deposit WHERE credit_id = id AND receipt IS NOT NULL) GROUP BY account\
+        """;
     return ledger.transactions().queryMap(sql, row -> row.getLong(2), token);
   }
 
@@ -179,8 +181,9 @@ public final class CashFlow {
       throws LedgerException {
     String sql =
         """
-            SELECT COALESCE(SUM(amount), 0) FROM credit LEFT JOIN deposit ON credit_id = id
-            WHERE account = ? AND token = ? AND receipt IS NULL""";
+        SELECT COALESCE(SUM(amount), 0) FROM credit LEFT JOIN deposit ON credit_id = id
+        WHERE account = ? AND token = ? AND receipt IS NULL\
+        """;
     return ledger.transactions().number(sql, account, token);
   }
 

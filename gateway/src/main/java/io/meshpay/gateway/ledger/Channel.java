@@ -38,9 +38,8 @@ public enum Channel {
     return Stream.of(BANK, TERMINAL, VOUCHER, OTHER)
         .filter(each -> each.name().equalsIgnoreCase(text))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "invalid channel: expected bank, terminal, voucher or other"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "invalid channel: expected bank, terminal, voucher or other"));
   }
 }

@@ -43,7 +43,8 @@ final class JdbcLedgerTotals {
             SELECT token, CASE kind WHEN 'ISSUE' THEN amount ELSE -amount END AS amount, posted_millis AS at_millis
             FROM journal WHERE kind IN ('ISSUE', 'RETURN', 'WITHDRAWAL')) AS circulation
           ) AS movements
-        GROUP BY token ORDER BY token"""
+        GROUP BY token ORDER BY token\
+        """
             .formatted(sum("received", "issued", "returned", "withdrawn", "opening", "closing"));
     return Sql.query(
             connection,
@@ -79,7 +80,8 @@ final class JdbcLedgerTotals {
           UNION ALL SELECT token, 0, 0, amount, 1, 0, 0, 0 FROM refund WHERE gateway = ?
           UNION ALL SELECT token, 0, 0, 0, 0, amount, 1, 0 FROM withdrawal
           WHERE outcome = 'settled' AND told_millis IS NOT NULL AND gateway = ?) AS movements
-        GROUP BY token ORDER BY token"""
+        GROUP BY token ORDER BY token\
+        """
             .formatted(sum("received", "issued", "returned", "withdrawn"));
     return Sql.query(connection, query, JdbcLedgerTotals::turnover, gateway, gateway, gateway);
   }
@@ -103,10 +105,9 @@ final class JdbcLedgerTotals {
    */
   static String sum(String... columns) {
     return Stream.of(columns)
-        .map(
-            column ->
-                "COALESCE(SUM(%1$s / %2$d), 0) AS %1$s_high, COALESCE(SUM(%1$s %% %2$d), 0) AS %1$s_low"
-                    .formatted(column, 1L << Integer.SIZE))
+        .map(column ->
+            "COALESCE(SUM(%1$s / %2$d), 0) AS %1$s_high, COALESCE(SUM(%1$s %% %2$d), 0) AS %1$s_low"
+                .formatted(column, 1L << Integer.SIZE))
         .collect(Collectors.joining(", "));
   }
 

@@ -62,8 +62,9 @@ public record Journal(TransactionRunner transactions) {
         : Sql.update(
             connection,
             """
-        INSERT INTO journal (kind, channel, debit, credit, token, amount, posted_millis, credit_id, withdrawal_id, order_digest)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""",
+            INSERT INTO journal (kind, channel, debit, credit, token, amount, posted_millis, credit_id, withdrawal_id, order_digest)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING\
+            """,
             posting.kind().name(),
             Objects.toString(posting.channel(), ""),
             posting.debit(),
@@ -107,7 +108,8 @@ public record Journal(TransactionRunner transactions) {
     return transactions.query(
         """
         SELECT journal.*, COALESCE(request_id, CAST(withdrawal_id AS TEXT), '') AS subject
-        FROM journal LEFT JOIN credit ON credit.id = credit_id WHERE journal.id > ? ORDER BY journal.id LIMIT ?""",
+        FROM journal LEFT JOIN credit ON credit.id = credit_id WHERE journal.id > ? ORDER BY journal.id LIMIT ?\
+        """,
         row -> new Entry(row.getLong("id"), posting(row), row.getString("subject")),
         id,
         entriesMax);
@@ -119,7 +121,8 @@ public record Journal(TransactionRunner transactions) {
         """
         SELECT kind, SUM(amount) FROM (
           SELECT kind, amount FROM journal WHERE debit = ? AND token = ?
-          UNION ALL SELECT kind, -amount FROM journal WHERE credit = ? AND token = ?) AS side GROUP BY kind""";
+          UNION ALL SELECT kind, -amount FROM journal WHERE credit = ? AND token = ?) AS side GROUP BY kind\
+        """;
     Map<Kind, Long> sums = new EnumMap<>(Kind.class);
     transactions
         .queryMap(sql, row -> row.getLong(2), account, token, account, token)
@@ -140,7 +143,8 @@ public record Journal(TransactionRunner transactions) {
         """
         SELECT account, SUM(amount) FROM (
           SELECT debit AS account, amount FROM journal WHERE token = ?
-          UNION ALL SELECT credit, -amount FROM journal WHERE token = ?) AS side GROUP BY account""";
+          UNION ALL SELECT credit, -amount FROM journal WHERE token = ?) AS side GROUP BY account\
+        """;
     return new TreeMap<>(transactions.queryMap(sql, row -> row.getLong(2), token, token));
   }
 

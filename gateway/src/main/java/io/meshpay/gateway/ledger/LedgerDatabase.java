@@ -54,7 +54,8 @@ public final class LedgerDatabase {
       SELECT set_config('synchronous_commit',
           COALESCE(NULLIF(current_setting('synchronous_commit'), 'off'), 'on'), false),
         set_config('idle_in_transaction_session_timeout', '15s', false),
-        set_config('lock_timeout', '20s', false)""";
+        set_config('lock_timeout', '20s', false)\
+      """;
 
   /**
    * With its default lock, Flyway commits a migration and its history row on two connections, and a
@@ -71,7 +72,8 @@ public final class LedgerDatabase {
   private static final String OTHER_SESSIONS =
       """
       SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()
-        AND (usename = session_user OR application_name = current_setting('application_name'))""";
+        AND (usename = session_user OR application_name = current_setting('application_name'))\
+      """;
 
   /** How long a connection that has just been closed may take to disappear. */
   private static final int DISCONNECT_MILLIS = 2_000;

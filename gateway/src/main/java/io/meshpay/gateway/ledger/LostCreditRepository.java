@@ -25,9 +25,10 @@ public record LostCreditRepository(PrimaryLedger ledger) {
         .transactions()
         .query(
             """
-        SELECT id, request_id, account, token, amount, name, gateway, number
-        FROM other_order JOIN deposit USING (gateway, number) JOIN credit ON id = credit_id
-        WHERE receipt IS NULL ORDER BY id""",
+            SELECT id, request_id, account, token, amount, name, gateway, number
+            FROM other_order JOIN deposit USING (gateway, number) JOIN credit ON id = credit_id
+            WHERE receipt IS NULL ORDER BY id\
+            """,
             row ->
                 new LostCredit(
                     row.getLong("id"),
@@ -46,9 +47,10 @@ public record LostCreditRepository(PrimaryLedger ledger) {
         .transactions()
         .query(
             """
-        SELECT (SELECT COUNT(*) FROM withdrawal WHERE gateway = ? AND told_millis IS NULL),
-          (SELECT COUNT(*) FROM (SELECT number FROM other_order WHERE gateway = ?
-            UNION SELECT number FROM deposit WHERE gateway = ? AND receipt IS NULL) AS undecided)""",
+            SELECT (SELECT COUNT(*) FROM withdrawal WHERE gateway = ? AND told_millis IS NULL),
+              (SELECT COUNT(*) FROM (SELECT number FROM other_order WHERE gateway = ?
+                UNION SELECT number FROM deposit WHERE gateway = ? AND receipt IS NULL) AS undecided)\
+            """,
             row -> new Circulation(units, row.getLong(1), row.getLong(2)),
             gateway,
             gateway,
@@ -66,23 +68,22 @@ public record LostCreditRepository(PrimaryLedger ledger) {
       throws LedgerException {
     return ledger
         .transactions()
-        .atomically(
-            () -> {
-              if (!all().contains(lost)) {
-                return false;
-              }
-              if (wasReceived) {
-                ledger.paid(lost.id(), "");
-              } else {
-                new RecoveryRepository(ledger).release(lost.gateway(), lost.number());
-              }
-              ActionKind kind = wasReceived ? ActionKind.CLOSE_CREDIT : ActionKind.REISSUE_CREDIT;
-              String key = kind.key(lost.gateway(), lost.number());
-              var action =
-                  new ActionTable.Action(
-                      key, caller, kind, "", lost.credit().amount(), lost.credit().account());
-              new ActionTable(ledger.transactions()).append(action, nowMillis);
-              return true;
-            });
+        .atomically(() -> {
+          if (!all().contains(lost)) {
+            return false;
+          }
+          if (wasReceived) {
+            ledger.paid(lost.id(), "");
+          } else {
+            new RecoveryRepository(ledger).release(lost.gateway(), lost.number());
+          }
+          ActionKind kind = wasReceived ? ActionKind.CLOSE_CREDIT : ActionKind.REISSUE_CREDIT;
+          String key = kind.key(lost.gateway(), lost.number());
+          var action =
+              new ActionTable.Action(
+                  key, caller, kind, "", lost.credit().amount(), lost.credit().account());
+          new ActionTable(ledger.transactions()).append(action, nowMillis);
+          return true;
+        });
   }
 }

@@ -25,7 +25,8 @@ public record Payees(TransactionRunner transactions) {
     transactions.update(
         """
         INSERT INTO payee VALUES (?, ?, ?, ?, ?) ON CONFLICT (account) DO UPDATE
-        SET stall = excluded.stall, channel = excluded.channel, recipient = excluded.recipient, is_suspended = excluded.is_suspended""",
+        SET stall = excluded.stall, channel = excluded.channel, recipient = excluded.recipient, is_suspended = excluded.is_suspended\
+        """,
         account,
         payee.stall(),
         payee.channel().name(),

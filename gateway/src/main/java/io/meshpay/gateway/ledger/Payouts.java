@@ -47,7 +47,8 @@ public final class Payouts {
       SELECT payout.*,
         (SELECT COUNT(DISTINCT REPLACE(entry_key, 'marked', 'linked')) FROM payout_entry WHERE payout_id = payout.id AND kind = 'payment') AS debits,
         (SELECT COUNT(DISTINCT REPLACE(entry_key, 'marked', 'linked')) FROM payout_entry WHERE payout_id = payout.id AND kind = 'return') AS returns
-      FROM payout WHERE %s""";
+      FROM payout WHERE %s\
+      """;
 
   private static final String OF_WITHDRAWAL = SELECT.formatted("withdrawal_id = ? ORDER BY id");
 
@@ -126,24 +127,22 @@ public final class Payouts {
    * @return false if it is not payable, is in a bank order, or is a transfer to a suspended payee
    */
   public boolean reserve(long withdrawalId, Payer payer) throws LedgerException {
-    return transactions.commit(
-        connection -> {
-          if (!isFree(connection, withdrawalId)) {
-            return false;
-          }
-          Payees.Payee payee =
-              Payees.of(connection, row(connection, withdrawalId).withdrawal().account())
-                  .orElse(null);
-          if (payee != null && payer.channel() == Channel.BANK) {
-            if (payee.isSuspended()) {
-              return false;
-            }
-            setRecipient(connection, withdrawalId, payee.recipient());
-          }
-          insert(connection, withdrawalId, 0, payer, "", State.DONE);
-          rebalance(connection, withdrawalId);
-          return true;
-        });
+    return transactions.commit(connection -> {
+      if (!isFree(connection, withdrawalId)) {
+        return false;
+      }
+      Payees.Payee payee =
+          Payees.of(connection, row(connection, withdrawalId).withdrawal().account()).orElse(null);
+      if (payee != null && payer.channel() == Channel.BANK) {
+        if (payee.isSuspended()) {
+          return false;
+        }
+        setRecipient(connection, withdrawalId, payee.recipient());
+      }
+      insert(connection, withdrawalId, 0, payer, "", State.DONE);
+      rebalance(connection, withdrawalId);
+      return true;
+    });
   }
 
   /**
@@ -153,14 +152,13 @@ public final class Payouts {
    * @return false if the withdrawal is neither payable nor on hold
    */
   public boolean record(long withdrawalId, Payer payer) throws LedgerException {
-    return transactions.commit(
-        connection -> {
-          if (!isOwed(row(connection, withdrawalId))) {
-            return false;
-          }
-          replaceLive(connection, withdrawalId, payer);
-          return true;
-        });
+    return transactions.commit(connection -> {
+      if (!isOwed(row(connection, withdrawalId))) {
+        return false;
+      }
+      replaceLive(connection, withdrawalId, payer);
+      return true;
+    });
   }
 
   /**
@@ -185,11 +183,10 @@ public final class Payouts {
   /** Moves a payout that has been made to the payer who has turned out to have made it. */
   public void reassign(long withdrawalId, Payer payer) throws LedgerException {
     var _ =
-        transactions.commit(
-            connection -> {
-              replaceLive(connection, withdrawalId, payer);
-              return true;
-            });
+        transactions.commit(connection -> {
+          replaceLive(connection, withdrawalId, payer);
+          return true;
+        });
   }
 
   /** A payout that has been made keeps its time. */
@@ -216,18 +213,16 @@ public final class Payouts {
   public long order(BookedWithdrawal withdrawal, String bankOrder, String caller)
       throws LedgerException {
     long id = withdrawal.id();
-    return transactions.commit(
-        connection -> {
-          if (!isFree(connection, id)) {
-            throw new IllegalStateException("withdrawal " + id + " cannot be ordered");
-          }
-          long number = nextNumber(connection, id);
-          setRecipient(connection, id, withdrawal.withdrawal().recipient());
-          insert(
-              connection, id, number, new Payer(Channel.BANK, caller, ""), bankOrder, State.OPEN);
-          rebalance(connection, id);
-          return number;
-        });
+    return transactions.commit(connection -> {
+      if (!isFree(connection, id)) {
+        throw new IllegalStateException("withdrawal " + id + " cannot be ordered");
+      }
+      long number = nextNumber(connection, id);
+      setRecipient(connection, id, withdrawal.withdrawal().recipient());
+      insert(connection, id, number, new Payer(Channel.BANK, caller, ""), bankOrder, State.OPEN);
+      rebalance(connection, id);
+      return number;
+    });
   }
 
   /**
@@ -252,32 +247,29 @@ public final class Payouts {
 
   /** Records that the bank has executed a transfer; false if it is no longer open, or not owed. */
   public boolean confirm(Payout transfer, String reference) throws LedgerException {
-    return transactions.commit(
-        connection -> {
-          if (!isOpen(connection, transfer) || !isOwed(row(connection, transfer.withdrawalId()))) {
-            return false;
-          }
-          setReference(connection, transfer, reference);
-          setState(connection, transfer, State.DONE);
-          rebalance(connection, transfer.withdrawalId());
-          return true;
-        });
+    return transactions.commit(connection -> {
+      if (!isOpen(connection, transfer) || !isOwed(row(connection, transfer.withdrawalId()))) {
+        return false;
+      }
+      setReference(connection, transfer, reference);
+      setState(connection, transfer, State.DONE);
+      rebalance(connection, transfer.withdrawalId());
+      return true;
+    });
   }
 
   /**
    * Records that the bank will not execute a transfer; false if it is no longer open, or on hold.
    */
   public boolean fail(Payout transfer) throws LedgerException {
-    return transactions.commit(
-        connection -> {
-          if (!isOpen(connection, transfer)
-              || !row(connection, transfer.withdrawalId()).isPayable()) {
-            return false;
-          }
-          setState(connection, transfer, State.FAILED);
-          rebalance(connection, transfer.withdrawalId());
-          return true;
-        });
+    return transactions.commit(connection -> {
+      if (!isOpen(connection, transfer) || !row(connection, transfer.withdrawalId()).isPayable()) {
+        return false;
+      }
+      setState(connection, transfer, State.FAILED);
+      rebalance(connection, transfer.withdrawalId());
+      return true;
+    });
   }
 
   /**
@@ -376,12 +368,11 @@ public final class Payouts {
 
   private boolean change(Payout transfer, TransactionRunner.Work<Integer> work)
       throws LedgerException {
-    return transactions.commit(
-        connection -> {
-          var _ = work.run(connection);
-          rebalance(connection, transfer.withdrawalId());
-          return true;
-        });
+    return transactions.commit(connection -> {
+      var _ = work.run(connection);
+      rebalance(connection, transfer.withdrawalId());
+      return true;
+    });
   }
 
   /** A mark has no day, and so must never seem to follow a debit. */
@@ -666,7 +657,8 @@ public final class Payouts {
             connection,
             """
             INSERT INTO payout (withdrawal_id, number, channel, source, payee, bank_order, reference, caller, state, done_millis)
-            VALUES (?, ?, ?, ?, (SELECT recipient FROM withdrawal WHERE id = ?), ?, ?, ?, ?, ?) RETURNING id""",
+            VALUES (?, ?, ?, ?, (SELECT recipient FROM withdrawal WHERE id = ?), ?, ?, ?, ?, ?) RETURNING id\
+            """,
             row -> row.getLong(1),
             withdrawalId,
             number,

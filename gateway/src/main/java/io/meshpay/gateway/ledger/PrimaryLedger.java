@@ -186,8 +186,9 @@ public final class PrimaryLedger implements AutoCloseable {
         Sql.queryLong(
             connection,
             """
-                INSERT INTO credit (request_id, account, token, amount, name, booked_millis, channel)
-                VALUES (?, ?, ?, ?, ?, ?, ?) RETURNING id""",
+            INSERT INTO credit (request_id, account, token, amount, name, booked_millis, channel)
+            VALUES (?, ?, ?, ?, ?, ?, ?) RETURNING id\
+            """,
             credit.requestId(),
             credit.account(),
             credit.token(),
@@ -259,10 +260,11 @@ public final class PrimaryLedger implements AutoCloseable {
       throws LedgerException {
     return transactions.query(
         """
-                  SELECT id, request_id, account, token, amount, name, booked_millis, receipt,
-                    paid_millis
-                  FROM credit LEFT JOIN deposit ON credit_id = id
-                  WHERE %s ORDER BY id LIMIT %d"""
+        SELECT id, request_id, account, token, amount, name, booked_millis, receipt,
+          paid_millis
+        FROM credit LEFT JOIN deposit ON credit_id = id
+        WHERE %s ORDER BY id LIMIT %d\
+        """
             .formatted(condition, creditsMax),
         row ->
             new BookedCredit(
@@ -283,10 +285,11 @@ public final class PrimaryLedger implements AutoCloseable {
   public List<OwedCredit> owed(String gateway, int creditsMax) throws LedgerException {
     return transactions.query(
         """
-                  SELECT id, request_id, account, token, amount, name, booked_millis, number
-                  FROM credit LEFT JOIN deposit ON credit_id = id
-                  WHERE gateway IS NULL OR (gateway = ? AND receipt IS NULL)
-                  ORDER BY number IS NULL, id LIMIT ?""",
+        SELECT id, request_id, account, token, amount, name, booked_millis, number
+        FROM credit LEFT JOIN deposit ON credit_id = id
+        WHERE gateway IS NULL OR (gateway = ? AND receipt IS NULL)
+        ORDER BY number IS NULL, id LIMIT ?\
+        """,
         row ->
             new OwedCredit(
                 row.getLong("id"),
@@ -306,9 +309,10 @@ public final class PrimaryLedger implements AutoCloseable {
   public boolean assign(long credit, String gateway, long number) throws LedgerException {
     return transactions.update(
             """
-                  INSERT INTO deposit (credit_id, gateway, number) VALUES (?, ?, ?)
-                  ON CONFLICT (credit_id) DO UPDATE SET number = excluded.number
-                  WHERE deposit.gateway = excluded.gateway AND deposit.receipt IS NULL""",
+            INSERT INTO deposit (credit_id, gateway, number) VALUES (?, ?, ?)
+            ON CONFLICT (credit_id) DO UPDATE SET number = excluded.number
+            WHERE deposit.gateway = excluded.gateway AND deposit.receipt IS NULL\
+            """,
             credit,
             gateway,
             number)
@@ -368,35 +372,35 @@ public final class PrimaryLedger implements AutoCloseable {
       throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     var _ =
-        transactions.commit(
-            connection -> {
-              try (PreparedStatement insert =
-                  connection.prepareStatement(
-                      """
-                      INSERT INTO refund (order_digest, gateway, payer, token, amount, taken_millis)
-                      VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (order_digest) DO NOTHING""")) {
-                for (Redemption redemption : redemptions) {
-                  insert.setString(1, redemption.orderDigest());
-                  insert.setString(2, gateway);
-                  insert.setString(3, redemption.payer());
-                  insert.setString(4, redemption.token());
-                  insert.setLong(5, redemption.amount());
-                  insert.setLong(6, nowMillis);
-                  insert.addBatch();
-                  Posting returned =
-                      new Posting(
-                          Posting.Kind.RETURN,
-                          null,
-                          Posting.CIRCULATION,
-                          Posting.RETURNED,
-                          redemption.token(),
-                          redemption.amount(),
-                          nowMillis);
-                  Journal.post(connection, returned, null, null, redemption.orderDigest());
-                }
-                return insert.executeBatch();
-              }
-            });
+        transactions.commit(connection -> {
+          try (PreparedStatement insert =
+              connection.prepareStatement(
+                  """
+                  INSERT INTO refund (order_digest, gateway, payer, token, amount, taken_millis)
+                  VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (order_digest) DO NOTHING\
+                  """)) {
+            for (Redemption redemption : redemptions) {
+              insert.setString(1, redemption.orderDigest());
+              insert.setString(2, gateway);
+              insert.setString(3, redemption.payer());
+              insert.setString(4, redemption.token());
+              insert.setLong(5, redemption.amount());
+              insert.setLong(6, nowMillis);
+              insert.addBatch();
+              Posting returned =
+                  new Posting(
+                      Posting.Kind.RETURN,
+                      null,
+                      Posting.CIRCULATION,
+                      Posting.RETURNED,
+                      redemption.token(),
+                      redemption.amount(),
+                      nowMillis);
+              Journal.post(connection, returned, null, null, redemption.orderDigest());
+            }
+            return insert.executeBatch();
+          }
+        });
   }
 
   /**

@@ -25,7 +25,8 @@ public final class RecoveryRepository {
   private static final String RECORDED =
       """
       SELECT number FROM deposit WHERE gateway = ? AND number >= ? AND number < ? %s
-      UNION SELECT number FROM other_order WHERE gateway = ? AND number >= ? AND number < ?""";
+      UNION SELECT number FROM other_order WHERE gateway = ? AND number >= ? AND number < ?\
+      """;
 
   private static final String RELEASE =
       "DELETE FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NULL";
@@ -46,8 +47,9 @@ public final class RecoveryRepository {
   public List<String> accounts() throws LedgerException {
     return transactions.query(
         """
-                SELECT account FROM withdrawal UNION SELECT account FROM credit
-                UNION SELECT payer FROM refund""",
+        SELECT account FROM withdrawal UNION SELECT account FROM credit
+        UNION SELECT payer FROM refund\
+        """,
         row -> row.getString(1));
   }
 
@@ -79,7 +81,8 @@ public final class RecoveryRepository {
     return transactions.number(
         """
         SELECT SUM(amount) FROM deposit JOIN credit ON id = credit_id
-        WHERE gateway = ? AND number >= ? AND token = ? AND receipt IS NOT NULL""",
+        WHERE gateway = ? AND number >= ? AND token = ? AND receipt IS NOT NULL\
+        """,
         gateway,
         number,
         token);
@@ -142,25 +145,23 @@ public final class RecoveryRepository {
    */
   public void adopt(List<MeshPayment> payments) throws LedgerException {
     var _ =
-        transactions.commit(
-            connection -> {
-              Map<String, List<Unpaid>> unpaid = unpaidByAccount(connection);
-              List<MeshPayment> unassigned = new ArrayList<>();
-              // Assignments go first, so that an equal payment cannot take their credits.
-              for (MeshPayment payment : payments) {
-                if (!isRecorded(connection, payment)
-                    && !settle(connection, payment, unpaid, true)) {
-                  Sql.update(connection, RELEASE, payment.gateway(), payment.number());
-                  unassigned.add(payment);
-                }
-              }
-              for (MeshPayment payment : unassigned) {
-                if (!settle(connection, payment, unpaid, false)) {
-                  recordPaid(connection, insertRecovered(connection, payment), payment);
-                }
-              }
-              return unassigned;
-            });
+        transactions.commit(connection -> {
+          Map<String, List<Unpaid>> unpaid = unpaidByAccount(connection);
+          List<MeshPayment> unassigned = new ArrayList<>();
+          // Assignments go first, so that an equal payment cannot take their credits.
+          for (MeshPayment payment : payments) {
+            if (!isRecorded(connection, payment) && !settle(connection, payment, unpaid, true)) {
+              Sql.update(connection, RELEASE, payment.gateway(), payment.number());
+              unassigned.add(payment);
+            }
+          }
+          for (MeshPayment payment : unassigned) {
+            if (!settle(connection, payment, unpaid, false)) {
+              recordPaid(connection, insertRecovered(connection, payment), payment);
+            }
+          }
+          return unassigned;
+        });
   }
 
   private static Map<String, List<Unpaid>> unpaidByAccount(Connection connection)
@@ -171,7 +172,8 @@ public final class RecoveryRepository {
             connection,
             """
             SELECT id, request_id, account, token, amount, name, gateway, number
-            FROM credit LEFT JOIN deposit ON credit_id = id WHERE receipt IS NULL ORDER BY id""",
+            FROM credit LEFT JOIN deposit ON credit_id = id WHERE receipt IS NULL ORDER BY id\
+            """,
             row ->
                 new Unpaid(
                     row.getLong("id"),
@@ -318,7 +320,8 @@ public final class RecoveryRepository {
         connection,
         """
         SELECT id, request_id, account, token, amount, name, booked_millis, order_id
-        FROM recovered_credit CROSS JOIN credit WHERE id = credit_id AND %s ORDER BY id"""
+        FROM recovered_credit CROSS JOIN credit WHERE id = credit_id AND %s ORDER BY id\
+        """
             .formatted(condition),
         row ->
             new Unmatched(

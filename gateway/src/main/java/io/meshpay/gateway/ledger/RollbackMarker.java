@@ -106,16 +106,16 @@ public final class RollbackMarker {
     List<Long> raised =
         ledger
             .transactions()
-            .commit(
-                connection ->
-                    Sql.query(
-                        connection,
-                        """
-                        UPDATE rollback_marker SET revision = revision + 1
-                        WHERE id = ? AND revision >= ? RETURNING revision""",
-                        row -> row.getLong(1),
-                        state.id(),
-                        state.revision()));
+            .commit(connection ->
+                Sql.query(
+                    connection,
+                    """
+                    UPDATE rollback_marker SET revision = revision + 1
+                    WHERE id = ? AND revision >= ? RETURNING revision\
+                    """,
+                    row -> row.getLong(1),
+                    state.id(),
+                    state.revision()));
     if (!raised.isEmpty()) {
       write(new State(state.id(), raised.getFirst(), new RecoveryRepository(ledger).gateways()));
     }

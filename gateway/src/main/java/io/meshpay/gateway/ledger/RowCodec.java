@@ -166,9 +166,8 @@ public final class RowCodec {
       Connection connection, Table table, String event, String... lines) throws SQLException {
     String body =
         Stream.of(lines)
-            .map(
-                each ->
-                    "INSERT INTO ledger_change (tag, changed_row) SELECT random(), " + each + ";")
+            .map(each ->
+                "INSERT INTO ledger_change (tag, changed_row) SELECT random(), " + each + ";")
             .collect(Collectors.joining());
     createTriggerWithBody(connection, table.name(), event, "", body);
   }

@@ -150,11 +150,10 @@ public final class TransactionRunner {
   /** Like {@link #atomically}, for work without a result. */
   public void run(Task work) throws LedgerException {
     var _ =
-        atomically(
-            () -> {
-              work.run();
-              return true;
-            });
+        atomically(() -> {
+          work.run();
+          return true;
+        });
   }
 
   /** Returns what a decision would return, and changes nothing. It must not be nested. */

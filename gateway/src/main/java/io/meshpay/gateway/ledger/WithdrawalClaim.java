@@ -17,7 +17,8 @@ final class WithdrawalClaim {
   private static final String POSTGRESQL_IDENTITY =
       """
       SELECT concat_ws('/', system_identifier, current_database(), 'withdrawal'::regclass::oid)
-      FROM pg_control_system()""";
+      FROM pg_control_system()\
+      """;
 
   private static final String SQLITE_FILE =
       "SELECT file FROM pragma_database_list WHERE name = 'main'";
@@ -29,7 +30,8 @@ final class WithdrawalClaim {
         connection,
         """
         INSERT INTO withdrawal_claim (id, storage) VALUES (1, ?)
-        ON CONFLICT (id) DO UPDATE SET storage = excluded.storage""",
+        ON CONFLICT (id) DO UPDATE SET storage = excluded.storage\
+        """,
         storage(connection));
   }
 

@@ -55,24 +55,19 @@ public final class WithdrawalRepository {
   private BookedWithdrawal add(WithdrawalRecord requested, boolean isAdopted)
       throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    return transactions.commit(
-        connection -> {
-          Long id = insert(connection, requested, nowMillis);
-          if (id != null && !requested.isVoided()) {
-            post(connection, id, requested, 1, nowMillis);
-            payouts.keep(connection, id, requested);
-          }
-          if (id != null && isAdopted) {
-            storeMeshReceipt(connection, id, requested, nowMillis);
-          }
-          return select(
-                  connection,
-                  "account = ? AND number = ?",
-                  1,
-                  requested.account(),
-                  requested.number())
-              .getFirst();
-        });
+    return transactions.commit(connection -> {
+      Long id = insert(connection, requested, nowMillis);
+      if (id != null && !requested.isVoided()) {
+        post(connection, id, requested, 1, nowMillis);
+        payouts.keep(connection, id, requested);
+      }
+      if (id != null && isAdopted) {
+        storeMeshReceipt(connection, id, requested, nowMillis);
+      }
+      return select(
+              connection, "account = ? AND number = ?", 1, requested.account(), requested.number())
+          .getFirst();
+    });
   }
 
   private static void storeMeshReceipt(
@@ -104,7 +99,8 @@ public final class WithdrawalRepository {
             INSERT INTO withdrawal (account, number, token, amount, recipient, outcome, gateway,
               certificate, receipt, ended_millis)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            ON CONFLICT (account, number) DO NOTHING RETURNING id""",
+            ON CONFLICT (account, number) DO NOTHING RETURNING id\
+            """,
             row -> row.getLong(1),
             requested.account(),
             requested.number(),
@@ -193,9 +189,10 @@ public final class WithdrawalRepository {
     return Sql.query(
         connection,
         """
-            SELECT id, account, number, token, amount, recipient, outcome, gateway, certificate,
-              receipt, ended_millis, paid_millis, reference, told_millis, hold
-            FROM withdrawal WHERE %s ORDER BY id LIMIT %s"""
+        SELECT id, account, number, token, amount, recipient, outcome, gateway, certificate,
+          receipt, ended_millis, paid_millis, reference, told_millis, hold
+        FROM withdrawal WHERE %s ORDER BY id LIMIT %s\
+        """
             .formatted(condition, withdrawalsMax),
         WithdrawalRepository::booked,
         values);
@@ -251,17 +248,16 @@ public final class WithdrawalRepository {
    */
   public int holdUnpaid() throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    return transactions.commit(
-        connection -> {
-          int held = update(connection, "hold = 'UNVERIFIED'", UNPAID + " AND hold = 'NONE'");
-          // A paid one may have been returned and ordered again since the backup was taken.
-          update(
-              connection,
-              "hold = 'UNVERIFIED', held_millis = ?",
-              "outcome = 'settled' AND hold <> 'CONTRADICTED'",
-              nowMillis);
-          return held;
-        });
+    return transactions.commit(connection -> {
+      int held = update(connection, "hold = 'UNVERIFIED'", UNPAID + " AND hold = 'NONE'");
+      // A paid one may have been returned and ordered again since the backup was taken.
+      update(
+          connection,
+          "hold = 'UNVERIFIED', held_millis = ?",
+          "outcome = 'settled' AND hold <> 'CONTRADICTED'",
+          nowMillis);
+      return held;
+    });
   }
 
   /** Returns whether a booked or recovered credit has put a withdrawal back on its account. */
@@ -300,19 +296,18 @@ public final class WithdrawalRepository {
 
   /** Ends a hold, once the operator has verified that the withdrawal was not paid. */
   public Release release(long id) throws LedgerException {
-    return transactions.atomically(
-        () -> {
-          BookedWithdrawal held = find(id);
-          if (held == null || held.state() != BookedWithdrawal.State.HELD) {
-            return Release.NOT_HELD;
-          }
-          if (isPaidAtDesk(held.withdrawal())) {
-            return Release.PAID_AT_DESK;
-          }
-          return change("hold = 'NONE'", "id = ? AND " + HELD, id) > 0
-              ? Release.RELEASED
-              : Release.NOT_HELD;
-        });
+    return transactions.atomically(() -> {
+      BookedWithdrawal held = find(id);
+      if (held == null || held.state() != BookedWithdrawal.State.HELD) {
+        return Release.NOT_HELD;
+      }
+      if (isPaidAtDesk(held.withdrawal())) {
+        return Release.PAID_AT_DESK;
+      }
+      return change("hold = 'NONE'", "id = ? AND " + HELD, id) > 0
+          ? Release.RELEASED
+          : Release.NOT_HELD;
+    });
   }
 
   /**
@@ -333,22 +328,21 @@ public final class WithdrawalRepository {
    */
   public boolean resolve(long id, WithdrawalRecord prevailing) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    return transactions.commit(
-        connection -> {
-          if (update(connection, "hold = 'NONE'", "id = ? AND " + CONTRADICTED, id) == 0) {
-            return false;
-          }
-          BookedWithdrawal booked = row(connection, id);
-          // Corrections are dated like the withdrawal, because a day's turnover counts outcomes.
-          if (prevailing.isVoided() != booked.withdrawal().isVoided()) {
-            post(connection, id, prevailing, prevailing.isVoided() ? -1 : 1, booked.endedMillis());
-            update(connection, "paid_millis = NULL", "id = ?", id);
-          }
-          storeMeshReceipt(connection, id, prevailing, nowMillis);
-          payouts.keep(connection, id, prevailing);
-          payouts.rebalance(connection, id);
-          return true;
-        });
+    return transactions.commit(connection -> {
+      if (update(connection, "hold = 'NONE'", "id = ? AND " + CONTRADICTED, id) == 0) {
+        return false;
+      }
+      BookedWithdrawal booked = row(connection, id);
+      // Corrections are dated like the withdrawal, because a day's turnover counts outcomes.
+      if (prevailing.isVoided() != booked.withdrawal().isVoided()) {
+        post(connection, id, prevailing, prevailing.isVoided() ? -1 : 1, booked.endedMillis());
+        update(connection, "paid_millis = NULL", "id = ?", id);
+      }
+      storeMeshReceipt(connection, id, prevailing, nowMillis);
+      payouts.keep(connection, id, prevailing);
+      payouts.rebalance(connection, id);
+      return true;
+    });
   }
 
   /**

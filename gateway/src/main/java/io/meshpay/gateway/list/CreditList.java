@@ -93,10 +93,9 @@ public record CreditList(
   /** Describes the accepted lines that a person should check. */
   public List<String> warnings() {
     return possibleTotals.stream()
-        .map(
-            each ->
-                each
-                    + ": it is the sum of the lines above it, but counts as a person because it has an id")
+        .map(each ->
+            each
+                + ": it is the sum of the lines above it, but counts as a person because it has an id")
         .toList();
   }
 

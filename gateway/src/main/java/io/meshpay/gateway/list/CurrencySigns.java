@@ -28,7 +28,8 @@ final class CurrencySigns {
       RON lei; RSD дин din; RUB руб р; RWF FRw; SAR SR ﷼ ريال; SEK Skr kronor; SGD S$; SYP £ S£;
       THB บาท baht; TJS смн; TRY TL lira; TWD 元 NT NTD; TZS Sh Shs Tshs; UAH грн hrn гривень;
       UGX Sh Shs Ushs; USD US$ dollars; UZS сум сўм som; VES Bs; VND đ VNĐ đồng; XAF CFA F; XOF CFA F;
-      ZAR rand; ZMW ZK""";
+      ZAR rand; ZMW ZK\
+      """;
 
   private static final Set<String> COUNTRIES =
       Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2);

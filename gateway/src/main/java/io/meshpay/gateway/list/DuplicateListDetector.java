@@ -336,10 +336,9 @@ public final class DuplicateListDetector {
           || id.series().isEmpty()
           || known.contains(RecipientIdentity.of(line.id(), ""))
           || !alike.stream()
-              .allMatch(
-                  each ->
-                      each.hasOwnId()
-                          && id.differsFrom(parsed.computeIfAbsent(each.id(), SerialId::of)))) {
+              .allMatch(each ->
+                  each.hasOwnId()
+                      && id.differsFrom(parsed.computeIfAbsent(each.id(), SerialId::of)))) {
         return false;
       }
     }
@@ -403,12 +402,11 @@ public final class DuplicateListDetector {
     boolean isMostlyKnown = 2 * known > lines.size();
     int knownLines = known;
     return shared.entrySet().stream()
-        .filter(
-            each ->
-                isMostlyKnown
-                    || certain.contains(each.getKey())
-                    || 2 * each.getValue()
-                        >= Math.min(lines.size(), batchSizes.getOrDefault(each.getKey(), 0)))
+        .filter(each ->
+            isMostlyKnown
+                || certain.contains(each.getKey())
+                || 2 * each.getValue()
+                    >= Math.min(lines.size(), batchSizes.getOrDefault(each.getKey(), 0)))
         .max(Map.Entry.comparingByValue())
         .map(each -> new Resemblance(each.getKey(), knownLines))
         .orElse(null);

@@ -95,11 +95,10 @@ public final class RecipientIdentity {
     return keys(id).stream()
         .filter(key -> key.matches("id [0-9]{1,15}"))
         .map(key -> key.substring("id ".length()))
-        .flatMap(
-            digits ->
-                Stream.concat(
-                    IntStream.range(0, ZEROS_MAX).mapToObj(zeros -> "0".repeat(zeros) + digits),
-                    Stream.of(digits + ".0", "+" + digits)));
+        .flatMap(digits ->
+            Stream.concat(
+                IntStream.range(0, ZEROS_MAX).mapToObj(zeros -> "0".repeat(zeros) + digits),
+                Stream.of(digits + ".0", "+" + digits)));
   }
 
   /** Removes the zeros around a decimal number, which a workbook does not keep. 2,000 is not 2. */

@@ -182,16 +182,15 @@ final class SpreadsheetTableReader {
       Row first = rows.get(at);
       header
           .columns()
-          .forEach(
-              (column, index) -> {
-                if (index == range.getFirstColumn() && column.isAppearance()) {
-                  fillDown(at, range.getLastRow() + 1L, index, first.cell(column));
-                } else if (index == range.getFirstColumn() && !first.cell(column).isEmpty()) {
-                  throw new IllegalArgumentException(
-                      "the cells of lines %d to %d under %s are merged; unmerge them, and write each line's own value"
-                          .formatted(first.number(), range.getLastRow() + 1, header.title(index)));
-                }
-              });
+          .forEach((column, index) -> {
+            if (index == range.getFirstColumn() && column.isAppearance()) {
+              fillDown(at, range.getLastRow() + 1L, index, first.cell(column));
+            } else if (index == range.getFirstColumn() && !first.cell(column).isEmpty()) {
+              throw new IllegalArgumentException(
+                  "the cells of lines %d to %d under %s are merged; unmerge them, and write each line's own value"
+                      .formatted(first.number(), range.getLastRow() + 1, header.title(index)));
+            }
+          });
     }
 
     private void fillDown(int from, long lastNumber, int index, String text) {
@@ -310,13 +309,12 @@ final class SpreadsheetTableReader {
             line -> SEPARATORS.chars().filter(each -> !columns(split(line, each)).isEmpty()))
         .mapToObj(each -> (char) each)
         .findFirst()
-        .orElseThrow(
-            () ->
-                missingHeader(
-                    text.lines()
-                        .limit(TITLE_LINES_MAX + 1L)
-                        .flatMap(line -> SEPARATORS.chars().mapToObj(each -> split(line, each))),
-                    ""));
+        .orElseThrow(() ->
+            missingHeader(
+                text.lines()
+                    .limit(TITLE_LINES_MAX + 1L)
+                    .flatMap(line -> SEPARATORS.chars().mapToObj(each -> split(line, each))),
+                ""));
   }
 
   /** Names the missing column if a line of several titles lacks only one. */

@@ -176,9 +176,8 @@ public final class StallList {
   private static void requireNoMergedStalls(List<Row> rows) {
     List<Row> bare =
         rows.stream()
-            .filter(
-                row ->
-                    row.cell(ListColumn.STALL).isEmpty() && !row.cell(ListColumn.PRODUCT).isEmpty())
+            .filter(row ->
+                row.cell(ListColumn.STALL).isEmpty() && !row.cell(ListColumn.PRODUCT).isEmpty())
             .toList();
     if (bare.size() > 1) {
       throw new IllegalArgumentException(

@@ -25,7 +25,8 @@ public final class WalletCards {
       code { font-size: 7pt; overflow-wrap: anywhere; }
       </style>
       </head>
-      <body>""";
+      <body>\
+      """;
 
   private WalletCards() {}
 

@@ -63,11 +63,10 @@ record ChangeTable(TransactionRunner ledger) {
   /** Captures every later change of a row, while the ledger has a generation. */
   void createTriggers(RowCodec rows) throws LedgerException {
     var _ =
-        ledger.commit(
-            connection -> {
-              rows.createTriggers(connection);
-              return true;
-            });
+        ledger.commit(connection -> {
+          rows.createTriggers(connection);
+          return true;
+        });
   }
 
   /** Declares that the ledger is in the state of this position. */
@@ -100,9 +99,7 @@ record ChangeTable(TransactionRunner ledger) {
   /** Makes the ledger one that is not replicated. */
   void clear() throws LedgerException {
     var _ =
-        ledger.atomically(
-            () ->
-                ledger.update("DELETE FROM ledger_log")
-                    + ledger.update("DELETE FROM ledger_change"));
+        ledger.atomically(() ->
+            ledger.update("DELETE FROM ledger_log") + ledger.update("DELETE FROM ledger_change"));
   }
 }

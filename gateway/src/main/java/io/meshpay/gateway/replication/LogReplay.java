@@ -67,13 +67,12 @@ final class LogReplay {
       }
       index = page.getLast().index();
       var _ =
-          ledger.atomically(
-              () -> {
-                for (Entry each : page) {
-                  take(each.command());
-                }
-                return page;
-              });
+          ledger.atomically(() -> {
+            for (Entry each : page) {
+              take(each.command());
+            }
+            return page;
+          });
     }
     require(change != null && change == tail.change() && tail.equals(state.tail()));
     ChangeTable changes = new ChangeTable(ledger);
@@ -135,13 +134,12 @@ final class LogReplay {
 
   private void write(List<String> lines) throws LedgerException {
     var _ =
-        ledger.commit(
-            connection -> {
-              for (String each : lines) {
-                rows.apply(connection, each);
-              }
-              return lines;
-            });
+        ledger.commit(connection -> {
+          for (String each : lines) {
+            rows.apply(connection, each);
+          }
+          return lines;
+        });
   }
 
   private static void require(boolean isWhole) throws IOException {

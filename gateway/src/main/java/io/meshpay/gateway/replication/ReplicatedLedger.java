@@ -140,13 +140,12 @@ public final class ReplicatedLedger {
     var _ =
         changes
             .ledger()
-            .atomically(
-                () -> {
-                  changes.createTriggers(rows);
-                  changes.startAt(origin);
-                  changes.enter(opened);
-                  return origin;
-                });
+            .atomically(() -> {
+              changes.createTriggers(rows);
+              changes.startAt(origin);
+              changes.enter(opened);
+              return origin;
+            });
     heartbeat();
     LOG.info("the ledger is being copied to the authorities' machines");
     return true;
@@ -168,12 +167,11 @@ public final class ReplicatedLedger {
     long change =
         writer
             .disk()
-            .readConsistently(
-                connection -> {
-                  long newest = ChangeTable.newest(connection);
-                  rows.dump(connection, upload::add);
-                  return newest;
-                });
+            .readConsistently(connection -> {
+              long newest = ChangeTable.newest(connection);
+              rows.dump(connection, upload::add);
+              return newest;
+            });
     shipper.await(change);
     long id = access.newId();
     var _ =

@@ -66,17 +66,16 @@ public record DiscrepancyChecker(Committee committee) {
             .add(each.payee().name());
       }
     }
-    bySources.forEach(
-        (sources, payees) ->
-            findings.add(
-                sources.isEmpty()
-                    ? ("No authority returned the complete payment history of %s, so"
-                            + " payments may be missing; check the network and run the report"
-                            + " again")
-                        .formatted(String.join(", ", payees))
-                    : ("The payments to %s were reported only by %s, which could omit"
-                            + " some; run the report again when other authorities are reachable")
-                        .formatted(String.join(", ", payees), sources)));
+    bySources.forEach((sources, payees) ->
+        findings.add(
+            sources.isEmpty()
+                ? ("No authority returned the complete payment history of %s, so"
+                        + " payments may be missing; check the network and run the report"
+                        + " again")
+                    .formatted(String.join(", ", payees))
+                : ("The payments to %s were reported only by %s, which could omit"
+                        + " some; run the report again when other authorities are reachable")
+                    .formatted(String.join(", ", payees), sources)));
     return findings;
   }
 
@@ -88,12 +87,11 @@ public record DiscrepancyChecker(Committee committee) {
     List<String> differences = new ArrayList<>();
     for (Takings each : takings) {
       each.missingCounts()
-          .forEach(
-              (authority, payments) ->
-                  differences.add(
-                      ("%s is missing %d of the payments of %s that another authority"
-                              + " has; they are counted")
-                          .formatted(names(List.of(authority)), payments, each.payee().name())));
+          .forEach((authority, payments) ->
+              differences.add(
+                  ("%s is missing %d of the payments of %s that another authority"
+                          + " has; they are counted")
+                      .formatted(names(List.of(authority)), payments, each.payee().name())));
     }
     return differences;
   }

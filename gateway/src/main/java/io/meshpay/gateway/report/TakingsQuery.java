@@ -99,23 +99,21 @@ public final class TakingsQuery {
     }
     all.keySet().removeAll(merged);
     Map<Digest, Order> otherDays = new HashMap<>();
-    all.forEach(
-        (digest, order) -> {
-          long micros = dates.date(payee.address(), order, fromMicros);
-          if (micros < fromMicros || micros >= toMicros) {
-            otherDays.put(digest, order);
-          }
-        });
+    all.forEach((digest, order) -> {
+      long micros = dates.date(payee.address(), order, fromMicros);
+      if (micros < fromMicros || micros >= toMicros) {
+        otherDays.put(digest, order);
+      }
+    });
     all.keySet().removeAll(otherDays.keySet());
     if (power > committee.faultyMax()) {
       dates.markReported(payee.address());
     }
     Map<Integer, Integer> missingCounts = new HashMap<>();
-    known.forEach(
-        (authority, payments) ->
-            all.keySet().stream()
-                .filter(digest -> !payments.contains(digest))
-                .forEach(_ -> missingCounts.merge(authority, 1, Integer::sum)));
+    known.forEach((authority, payments) ->
+        all.keySet().stream()
+            .filter(digest -> !payments.contains(digest))
+            .forEach(_ -> missingCounts.merge(authority, 1, Integer::sum)));
     return new Takings(
         payee, all, List.copyOf(otherDays.values()), List.copyOf(known.keySet()), missingCounts);
   }

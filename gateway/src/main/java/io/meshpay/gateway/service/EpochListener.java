@@ -61,14 +61,13 @@ final class EpochListener implements AutoCloseable {
   void start(CommitteeClient client)
       throws OperatorException, InterruptedException, LedgerException {
     open(client.committee());
-    client.onCommitteeChange(
-        _ -> {
-          try {
-            executor.execute(() -> follow(client.committee()));
-          } catch (RejectedExecutionException closed) {
-            // The gateway is stopping.
-          }
-        });
+    client.onCommitteeChange(_ -> {
+      try {
+        executor.execute(() -> follow(client.committee()));
+      } catch (RejectedExecutionException closed) {
+        // The gateway is stopping.
+      }
+    });
     // Retries a failed attempt, and covers a change before the callback was registered.
     var _ =
         executor.scheduleWithFixedDelay(

@@ -47,11 +47,10 @@ public interface GatewaySiteProvider {
       return null;
     }
     return find()
-        .orElseThrow(
-            () ->
-                OperatorException.configuration(
-                    "the configuration has a [site] section, but this program was built without"
-                        + " the site module; start the gateway with \"meshpay gateway run\""))
+        .orElseThrow(() ->
+            OperatorException.configuration(
+                "the configuration has a [site] section, but this program was built without"
+                    + " the site module; start the gateway with \"meshpay gateway run\""))
         .read(settings, gatewayWallet);
   }
 }

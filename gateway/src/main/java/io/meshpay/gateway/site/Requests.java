@@ -132,16 +132,15 @@ public final class Requests {
       throws SiteRefusal, LedgerException, IOException {
     try {
       Decision<R, SiteRefusal> decision = preparation.run(attempt);
-      return transactions.atomically(
-          () -> {
-            Outcome<R> earlier = replay(key, find(key.key()), type);
-            if (earlier != null) {
-              return earlier;
-            }
-            R reply = decision.run();
-            store(key, null, SiteJson.write(reply));
-            return new Outcome<>(reply, false);
-          });
+      return transactions.atomically(() -> {
+        Outcome<R> earlier = replay(key, find(key.key()), type);
+        if (earlier != null) {
+          return earlier;
+        }
+        R reply = decision.run();
+        store(key, null, SiteJson.write(reply));
+        return new Outcome<>(reply, false);
+      });
     } catch (SiteRefusal refusal) {
       if (!refusal.isOutcome()) {
         throw refusal;
@@ -267,7 +266,8 @@ public final class Requests {
         """
         INSERT INTO request (request_key, fingerprint, caller, refusal, response) VALUES (?, ?, ?, ?, ?)
         ON CONFLICT (request_key) DO UPDATE SET refusal = excluded.refusal, response = excluded.response
-        WHERE request.response IS NULL AND request.fingerprint = excluded.fingerprint""",
+        WHERE request.response IS NULL AND request.fingerprint = excluded.fingerprint\
+        """,
         key.key(),
         key.fingerprint(),
         key.caller(),

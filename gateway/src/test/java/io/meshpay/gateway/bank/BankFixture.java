@@ -140,11 +140,10 @@ abstract class BankFixture {
       throws SiteRefusal, LedgerException {
     return ledger
         .transactions()
-        .atomically(
-            () -> {
-              bookings().book(list, ids, decision, isConfirmed);
-              return true;
-            });
+        .atomically(() -> {
+          bookings().book(list, ids, decision, isConfirmed);
+          return true;
+        });
   }
 
   void book(String reference, Choice choice) throws Exception {

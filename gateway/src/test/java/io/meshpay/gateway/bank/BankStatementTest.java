@@ -46,9 +46,10 @@ final class BankStatementTest {
 
   private static String document(int version, String... statements) {
     return """
-        <?xml version="1.0" encoding="UTF-8"?>
-        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.%02d"><BkToCstmrStmt>
-        <GrpHdr><MsgId>1</MsgId></GrpHdr>%s</BkToCstmrStmt></Document>"""
+    <?xml version="1.0" encoding="UTF-8"?>
+    <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.%02d"><BkToCstmrStmt>
+    <GrpHdr><MsgId>1</MsgId></GrpHdr>%s</BkToCstmrStmt></Document>\
+    """
         .formatted(version, String.join("", statements));
   }
 
@@ -60,10 +61,11 @@ final class BankStatementTest {
 
   private static String entry(String amount, String reference, String text, String... more) {
     return """
-        <Ntry><NtryRef>1</NtryRef><Amt Ccy="USD">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
-        <BookgDt><Dt>2026-12-21</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
-        <NtryDtls><TxDtls>%s<RltdPties><Dbtr><Nm>Anna</Nm></Dbtr></RltdPties>
-        <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>"""
+    <Ntry><NtryRef>1</NtryRef><Amt Ccy="USD">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
+    <BookgDt><Dt>2026-12-21</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
+    <NtryDtls><TxDtls>%s<RltdPties><Dbtr><Nm>Anna</Nm></Dbtr></RltdPties>
+    <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>\
+    """
         .formatted(amount, reference, String.join("", more), text);
   }
 
@@ -179,8 +181,9 @@ final class BankStatementTest {
         "<TxDtls><Refs><AcctSvcrRef>%s</AcctSvcrRef></Refs>%s"
             + "<RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls>";
     return """
-        <Ntry><Amt Ccy="USD">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
-        <AcctSvcrRef>all</AcctSvcrRef><NtryDtls>%s%s</NtryDtls></Ntry>"""
+    <Ntry><Amt Ccy="USD">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
+    <AcctSvcrRef>all</AcctSvcrRef><NtryDtls>%s%s</NtryDtls></Ntry>\
+    """
         .formatted(
             booked,
             details.formatted("a", "<Amt Ccy=\"USD\">5.00</Amt>", ANNA),

@@ -18,16 +18,18 @@ public final class CamtFixtures {
           default -> List.of("BkToCstmrDbtCdtNtfctn", "Ntfctn");
         };
     return """
-        <Document><%1$s><GrpHdr><MsgId>1</MsgId></GrpHdr>
-        <%2$s><Id>1</Id><Acct><Id><IBAN>%3$s</IBAN></Id></Acct>%4$s</%2$s></%1$s></Document>"""
+    <Document><%1$s><GrpHdr><MsgId>1</MsgId></GrpHdr>
+    <%2$s><Id>1</Id><Acct><Id><IBAN>%3$s</IBAN></Id></Acct>%4$s</%2$s></%1$s></Document>\
+    """
         .formatted(names.get(0), names.get(1), ACCOUNT, String.join("", entries));
   }
 
   public static String credit(int day, int amount, String reference, String... transactions) {
     return """
-        <Ntry><Amt Ccy="USD">%d.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
-        <BookgDt><Dt>2026-08-%02d</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
-        <NtryDtls>%s</NtryDtls></Ntry>"""
+    <Ntry><Amt Ccy="USD">%d.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
+    <BookgDt><Dt>2026-08-%02d</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
+    <NtryDtls>%s</NtryDtls></Ntry>\
+    """
         .formatted(amount, day, reference, String.join("", transactions));
   }
 

@@ -247,14 +247,13 @@ final class StatementImporterTest extends BankFixture {
     Set<String> ids = Set.of(id("T"));
     List<WaitingList> lists = new ArrayList<>();
     bookings()
-        .withList(
-            list -> {
-              lists.add(list);
-              if (lists.size() == 1) {
-                assertDoesNotThrow(event);
-              }
-              return book(list, ids, new Decision(Choice.TOP_UP, ANNA, 0, "olga"), false);
-            });
+        .withList(list -> {
+          lists.add(list);
+          if (lists.size() == 1) {
+            assertDoesNotThrow(event);
+          }
+          return book(list, ids, new Decision(Choice.TOP_UP, ANNA, 0, "olga"), false);
+        });
     return lists.size();
   }
 

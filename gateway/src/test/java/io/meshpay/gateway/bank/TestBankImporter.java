@@ -35,14 +35,13 @@ public record TestBankImporter(PrimaryLedger ledger) {
     Reconciliation result = reconcile(false, files);
     ledger.book(
         result.credits().lines().stream()
-            .map(
-                each ->
-                    new Credit(
-                        Reconciliation.BATCH + ": " + each.id(),
-                        each.address(),
-                        each.token(),
-                        each.amount(),
-                        each.name()))
+            .map(each ->
+                new Credit(
+                    Reconciliation.BATCH + ": " + each.id(),
+                    each.address(),
+                    each.token(),
+                    each.amount(),
+                    each.name()))
             .toList(),
         Channel.BANK);
     return result;

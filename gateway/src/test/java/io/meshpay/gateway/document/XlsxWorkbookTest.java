@@ -38,9 +38,8 @@ final class XlsxWorkbookTest {
     assertTrue(XlsxWorkbook.isWorkbook(parts));
     List<String> rows = new ArrayList<>();
     new XlsxWorkbook(parts, sheet)
-        .forEachRow(
-            (cells, number, isHidden) ->
-                rows.add(number + (isHidden ? " hidden: " : ": ") + String.join("|", cells)));
+        .forEachRow((cells, number, isHidden) ->
+            rows.add(number + (isHidden ? " hidden: " : ": ") + String.join("|", cells)));
     return rows;
   }
 
@@ -60,19 +59,22 @@ final class XlsxWorkbookTest {
           ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml"/>
         <Override PartName="/xl/sharedStrings.xml"
           ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sharedStrings+xml"/>
-        </Types>""");
+        </Types>\
+        """);
     parts.put(
         "xl/workbook.xml",
         """
         <workbook xmlns:r="%s"><sheets>
         <sheet name="Lists" sheetId="1" state="hidden" r:id="rId1"/>
-        <sheet name="Visitors" sheetId="2" r:id="rId2"/></sheets></workbook>"""
+        <sheet name="Visitors" sheetId="2" r:id="rId2"/></sheets></workbook>\
+        """
             .formatted(RELATIONS));
     parts.put(
         "xl/_rels/workbook.xml.rels",
         """
         <Relationships><Relationship Id="rId1" Target="worksheets/sheet1.xml"/>
-        <Relationship Id="rId2" Target="worksheets/sheet2.xml"/></Relationships>""");
+        <Relationship Id="rId2" Target="worksheets/sheet2.xml"/></Relationships>\
+        """);
     parts.put(
         "xl/styles.xml",
         """
@@ -83,7 +85,8 @@ final class XlsxWorkbookTest {
         <numFmt numFmtId="169" formatCode="0.00\\ \\z\\ł"/></numFmts>
         <cellXfs><xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="164"/>
         <xf numFmtId="165"/><xf numFmtId="166"/><xf numFmtId="9"/><xf numFmtId="167"/>
-        <xf numFmtId="168"/><xf numFmtId="169"/></cellXfs></styleSheet>""");
+        <xf numFmtId="168"/><xf numFmtId="169"/></cellXfs></styleSheet>\
+        """);
     parts.put(
         "xl/sharedStrings.xml",
         "<sst><si><t>Zo\u00eb</t></si><si><r><t>Ben, </t></r><r><t>the cook</t></r></si></sst>");
@@ -197,8 +200,9 @@ final class XlsxWorkbookTest {
     Map<String, byte[]> parts =
         excel(
             """
-    <c s="1" t="d"><v>2026-12-21</v></c><c t="d" s="1"><v>2026-12-21T00:00:00Z</v></c>
-    <c s="1" t="d"><v>2026-12-21T12:00:00.000</v></c><c t="d"/><c><v>12.5</v></c>""");
+            <c s="1" t="d"><v>2026-12-21</v></c><c t="d" s="1"><v>2026-12-21T00:00:00Z</v></c>
+            <c s="1" t="d"><v>2026-12-21T12:00:00.000</v></c><c t="d"/><c><v>12.5</v></c>\
+            """);
     edit(
         parts,
         "xl/workbook.xml",
@@ -252,10 +256,11 @@ final class XlsxWorkbookTest {
         rows(
             excel(
                 """
-                    <c r="A3" t="s"><v>0</v></c><c r="C3" t="s"><v>1</v></c>
-                    <c r="D3"><v>12.300000000000001</v></c><c r="E3"><v>4711</v></c>
-                    <c r="F3" s="1"><v>46377</v></c><c r="G3" s="1"><f>F3+0.5</f><v>46377.5</v></c>
-                    <c r="H3" s="2"><v>1234.5</v></c><c r="I3" t="b"><v>1</v></c>""")));
+                <c r="A3" t="s"><v>0</v></c><c r="C3" t="s"><v>1</v></c>
+                <c r="D3"><v>12.300000000000001</v></c><c r="E3"><v>4711</v></c>
+                <c r="F3" s="1"><v>46377</v></c><c r="G3" s="1"><f>F3+0.5</f><v>46377.5</v></c>
+                <c r="H3" s="2"><v>1234.5</v></c><c r="I3" t="b"><v>1</v></c>\
+                """)));
   }
 
   @Test
@@ -266,7 +271,8 @@ final class XlsxWorkbookTest {
             excel(
                 """
                 <c r="A3"><f>10/4</f><v>2.5</v></c><c r="B3" t="str"><f>"An"&amp;"na"</f><v>Anna</v></c>
-                <c r="C3" t="e"><f>1/0</f><v>#DIV/0!</v></c>""")));
+                <c r="C3" t="e"><f>1/0</f><v>#DIV/0!</v></c>\
+                """)));
     IllegalArgumentException refused =
         assertThrows(
             IllegalArgumentException.class, () -> rows(excel("<c r=\"A3\"><f>1+1</f></c>")));
@@ -347,7 +353,8 @@ final class XlsxWorkbookTest {
             excel(
                 """
                 <c r="A3" t="str"><f>""</f><v></v></c>
-                <c r="B3"><f>100-99.9</f><v>9.9999999999994316E-2</v></c><c r="C3"><v>1E-12</v></c>""")));
+                <c r="B3"><f>100-99.9</f><v>9.9999999999994316E-2</v></c><c r="C3"><v>1E-12</v></c>\
+                """)));
   }
 
   @Test
@@ -358,7 +365,8 @@ final class XlsxWorkbookTest {
             excel(
                 """
                 <c r="A3" s="3"><v>20</v></c><c r="B3" s="4"><v>20</v></c>
-                <c r="C3" s="5"><v>0.2</v></c><c r="D3" s="6"><v>20</v></c>""")));
+                <c r="C3" s="5"><v>0.2</v></c><c r="D3" s="6"><v>20</v></c>\
+                """)));
   }
 
   @Test

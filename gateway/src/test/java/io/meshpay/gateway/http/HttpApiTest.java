@@ -402,11 +402,9 @@ final class HttpApiTest {
   void aBusyConsoleDelaysNeitherTillsNorCredits() throws Exception {
     int admitted = 32;
     List<CompletableFuture<HttpResponse<String>>> waiting =
-        Stream.generate(
-                () ->
-                    http.sendAsync(
-                        postAs(TOKEN, "/console/settle", "{}"),
-                        HttpResponse.BodyHandlers.ofString()))
+        Stream.generate(() ->
+                http.sendAsync(
+                    postAs(TOKEN, "/console/settle", "{}"), HttpResponse.BodyHandlers.ofString()))
             .limit(admitted)
             .toList();
     try {
@@ -525,10 +523,8 @@ final class HttpApiTest {
             .filter(line -> line.matches("  /.*:"))
             .map(line -> line.strip().replace(":", "").replace("{id}", "first"))
             .map(path -> path.replace("{number}", "1"))
-            .map(
-                path ->
-                    path.replace("till/{operation}", "till/login")
-                        .replace("{operation}", "balance"))
+            .map(path ->
+                path.replace("till/{operation}", "till/login").replace("{operation}", "balance"))
             .toList();
     assertEquals(14, paths.size());
     awaitReady();

@@ -74,7 +74,8 @@ final class FileLedgerTest extends PrimaryLedgerContract {
           """
           INSERT INTO flyway_schema_history SELECT installed_rank + 1, '99', 'later', type,
             'V99__later.sql', checksum, installed_by, installed_on, execution_time, success
-          FROM flyway_schema_history ORDER BY installed_rank DESC LIMIT 1""");
+          FROM flyway_schema_history ORDER BY installed_rank DESC LIMIT 1\
+          """);
     }
     LedgerException failure = assertThrows(LedgerException.class, this::open);
     assertTrue(

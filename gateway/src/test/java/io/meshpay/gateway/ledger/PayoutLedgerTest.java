@@ -107,7 +107,8 @@ final class PayoutLedgerTest {
         """
         INSERT INTO credit (request_id, account, token, amount, name, booked_millis) VALUES
           ('desk:1', 'a', 'USD', 1000, '', 1), ('bank: 1', 'a', 'USD', 2000, '', 1), ('Bank: 1', 'a', 'USD', 4000, '', 1),
-          ('voucher: 1', 'a', 'USD', 8000, '', 1), ('voucher:a', 'a', 'USD', 16000, '', 1)""",
+          ('voucher: 1', 'a', 'USD', 8000, '', 1), ('voucher:a', 'a', 'USD', 16000, '', 1)\
+        """,
         """
         INSERT INTO withdrawal (account, number, token, amount, recipient, outcome, gateway, certificate, receipt, ended_millis,
           told_millis, paid_millis, reference) VALUES
@@ -115,15 +116,18 @@ final class PayoutLedgerTest {
           ('a', 2, 'USD', 2, 'paid twice', 'settled', 'g', 'c', 'r', 1, 2, 3, 'P1'),
           ('a', 3, 'USD', 4, 'cash after a return', 'settled', 'g', 'c', 'r', 1, 2, 3, 'safe:restored by olga'),
           ('a', 4, 'USD', 8, 'cash:000000000000ab', 'settled', 'g', 'c', 'r', 1, 2, 3, 'desk:1'),
-          ('a', 5, 'USD', 16, 'ordered after an early return', 'settled', 'g', 'c', 'r', 1, 2, NULL, 'order 2')""",
+          ('a', 5, 'USD', 16, 'ordered after an early return', 'settled', 'g', 'c', 'r', 1, 2, NULL, 'order 2')\
+        """,
         """
         INSERT INTO withdrawal_posting (withdrawal_id, debit, credit, token, amount, posted_millis)
-        SELECT id, 'issued', 'payable', token, amount, 1 FROM withdrawal""",
+        SELECT id, 'issued', 'payable', token, amount, 1 FROM withdrawal\
+        """,
         """
         INSERT INTO withdrawal_bank_entry (withdrawal_id, kind, entry_key, reference, booking_day) VALUES
           (1, 'payment', 'P1', 'P1', ''), (1, 'return', 'R1', 'R1', ''), (2, 'payment', 'P1', 'P1', ''),
           (2, 'payment', 'P2', 'P2', ''), (3, 'return', 'R1', 'R1', ''),
-          (5, 'return', 'R1', 'R1', '2026-03-03')""");
+          (5, 'return', 'R1', 'R1', '2026-03-03')\
+        """);
   }
 
   private static void assertAttempts(PrimaryLedger ledger) throws Exception {
@@ -172,10 +176,12 @@ final class PayoutLedgerTest {
         """
         INSERT INTO withdrawal (account, number, token, amount, recipient, outcome, gateway,
           certificate, receipt, ended_millis, told_millis, paid_millis, reference)
-        VALUES ('mp1anna', 0, 'USD', 700, 'bank', 'settled', 'mp1one', 'c', 'r', 1, 2, 3, 'P1')""",
+        VALUES ('mp1anna', 0, 'USD', 700, 'bank', 'settled', 'mp1one', 'c', 'r', 1, 2, 3, 'P1')\
+        """,
         """
         INSERT INTO withdrawal_posting (withdrawal_id, debit, credit, token, amount, posted_millis)
-        VALUES (1, 'issued', 'payable', 'USD', 700, 1), (1, 'payable', 'received', 'USD', 700, 3)""");
+        VALUES (1, 'issued', 'payable', 'USD', 700, 1), (1, 'payable', 'received', 'USD', 700, 3)\
+        """);
   }
 
   private static void assertPostings(PrimaryLedger ledger) throws Exception {

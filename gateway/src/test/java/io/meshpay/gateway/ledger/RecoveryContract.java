@@ -207,13 +207,9 @@ interface RecoveryContract {
     Credit largest = new Credit("largest", "mp1ben", "USD", Long.MAX_VALUE, "");
     ledger()
         .transactions()
-        .commit(
-            connection ->
-                PrimaryLedger.insert(
-                    connection,
-                    largest,
-                    new PrimaryLedger.Origin(Channel.OTHER, "assets:other"),
-                    1));
+        .commit(connection ->
+            PrimaryLedger.insert(
+                connection, largest, new PrimaryLedger.Origin(Channel.OTHER, "assets:other"), 1));
     ledger().book(List.of(FIRST));
     assertEquals(
         BigInteger.valueOf(Long.MAX_VALUE).add(BigInteger.valueOf(1_000)),

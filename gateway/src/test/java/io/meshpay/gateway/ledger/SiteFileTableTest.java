@@ -39,11 +39,10 @@ final class SiteFileTableTest {
     lists.storeInstalledFile("web-1/stalls.json", new byte[] {7});
     var _ = sql.commit(connection -> SiteFileTable.storeCreditIds(connection, 12));
     var _ =
-        sql.commit(
-            connection -> {
-              SiteFileTable.recordRepeat(connection, "key", 3);
-              return true;
-            });
+        sql.commit(connection -> {
+          SiteFileTable.recordRepeat(connection, "key", 3);
+          return true;
+        });
     pay("a.csv", "a: 1");
 
     assertEquals(

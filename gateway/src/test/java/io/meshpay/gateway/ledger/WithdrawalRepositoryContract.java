@@ -350,11 +350,10 @@ interface WithdrawalRepositoryContract {
         () ->
             ledger()
                 .transactions()
-                .atomically(
-                    () -> {
-                      assertTrue(ledger().payouts().reserve(due.id(), cash("")));
-                      throw new IOException("refused");
-                    }));
+                .atomically(() -> {
+                  assertTrue(ledger().payouts().reserve(due.id(), cash("")));
+                  throw new IOException("refused");
+                }));
 
     assertEquals(List.of(due), withdrawals().payable(10));
     assertEquals(before, ledger().journal().balances("USD"));

@@ -131,11 +131,10 @@ final class LogWriterTest {
     List<String> rows = new ArrayList<>();
     var _ =
         disk(machine)
-            .readConsistently(
-                connection -> {
-                  RowCodec.of(connection).dump(connection, rows::add);
-                  return rows;
-                });
+            .readConsistently(connection -> {
+              RowCodec.of(connection).dump(connection, rows::add);
+              return rows;
+            });
     return rows.stream().sorted().toList();
   }
 
@@ -177,11 +176,10 @@ final class LogWriterTest {
     CountDownLatch hasStarted = new CountDownLatch(1);
     AtomicReference<ReplicatedLedger> desk = new AtomicReference<>();
     FutureTask<Boolean> snapshot =
-        new FutureTask<>(
-            () -> {
-              requireNonNull(desk.get()).snapshot();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          requireNonNull(desk.get()).snapshot();
+          return true;
+        });
     served =
         new ForwardingLog() {
           @Override

@@ -59,11 +59,10 @@ final class InMemoryDatabase {
           var _ =
               ledger
                   .transactions()
-                  .commit(
-                      connection -> {
-                        RowCodec.of(connection).createTriggers(connection);
-                        return file;
-                      });
+                  .commit(connection -> {
+                    RowCodec.of(connection).createTriggers(connection);
+                    return file;
+                  });
         }
         byte[] image = Files.readAllBytes(file);
         // A database in memory has no write-ahead log. These two bytes select the rollback journal

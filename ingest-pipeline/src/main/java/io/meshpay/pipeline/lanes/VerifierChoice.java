@@ -148,12 +148,11 @@ public record VerifierChoice(SignatureVerifier verifier, int smallBatchMax, List
    */
   public String trialsText() {
     return trials.stream()
-        .map(
-            trial ->
-                trial.isUsable()
-                    ? String.format(
-                        Locale.ROOT, "%s %.1f µs", trial.name, trial.nanosPerSignature / 1000)
-                    : trial.name + " not usable")
+        .map(trial ->
+            trial.isUsable()
+                ? String.format(
+                    Locale.ROOT, "%s %.1f µs", trial.name, trial.nanosPerSignature / 1000)
+                : trial.name + " not usable")
         .collect(Collectors.joining(", "));
   }
 

@@ -79,13 +79,12 @@ public final class RecentRecipients {
   }
 
   private static void recordCredits(ChangeBatch changes, AtomicLongArray noted) {
-    changes.forEachCredit(
-        (credit, position) -> {
-          if (credit.hasCertificate()) {
-            noted.setRelease(
-                bucket(credit.buffer(), credit.orderOffset() + RECIPIENT_OFFSET), position);
-          }
-        });
+    changes.forEachCredit((credit, position) -> {
+      if (credit.hasCertificate()) {
+        noted.setRelease(
+            bucket(credit.buffer(), credit.orderOffset() + RECIPIENT_OFFSET), position);
+      }
+    });
   }
 
   /**

@@ -148,11 +148,10 @@ final class ChangeBenchCommand extends BaseCommand {
     payers.setPaymentTimeout(duration);
     payers.prepare(rate * duration.toSeconds());
     FutureTask<LocalCommittee> applying =
-        new FutureTask<>(
-            () -> {
-              Thread.sleep(BEFORE_CHANGE);
-              return change.apply(err()::println);
-            });
+        new FutureTask<>(() -> {
+          Thread.sleep(BEFORE_CHANGE);
+          return change.apply(err()::println);
+        });
     Thread.ofPlatform().daemon().name("coordinator").start(applying);
     LongestPause pause = new LongestPause();
     LoadPhaseResult load = payers.run(model(), duration.toNanos(), WINDOW.toNanos(), pause);

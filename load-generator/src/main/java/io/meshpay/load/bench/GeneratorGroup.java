@@ -155,10 +155,9 @@ final class GeneratorGroup implements AutoCloseable {
     String refusal =
         terms.entrySet().stream()
             .filter(term -> !lines.contains(term.toString()))
-            .map(
-                term ->
-                    "the %s of generator %d differs from that of generator 1, which is %s"
-                        .formatted(term.getKey(), number, term.getValue()))
+            .map(term ->
+                "the %s of generator %d differs from that of generator 1, which is %s"
+                    .formatted(term.getKey(), number, term.getValue()))
             .findFirst()
             .orElse(
                 number < 2 || number > self.count() || peers.containsKey(number)

@@ -16,23 +16,20 @@ final class HostileTrafficCheck {
   static List<String> differences(
       Map<String, AttackTotals> messages, Map<String, HostileConnectionTotals> connections) {
     List<String> differences = new ArrayList<>();
-    messages.forEach(
-        (kind, counts) -> {
-          if (counts.wrong() > 0 || counts.unanswered() > 0) {
-            differences.add(
-                ("of %,d hostile messages (%s), %,d got an incorrect response and %,d"
-                        + " got none")
-                    .formatted(counts.sent(), kind, counts.wrong(), counts.unanswered()));
-          }
-        });
-    connections.forEach(
-        (kind, counts) -> {
-          if (counts.wrong() > 0) {
-            differences.add(
-                "%,d hostile connections (%s) were handled incorrectly"
-                    .formatted(counts.wrong(), kind));
-          }
-        });
+    messages.forEach((kind, counts) -> {
+      if (counts.wrong() > 0 || counts.unanswered() > 0) {
+        differences.add(
+            ("of %,d hostile messages (%s), %,d got an incorrect response and %,d" + " got none")
+                .formatted(counts.sent(), kind, counts.wrong(), counts.unanswered()));
+      }
+    });
+    connections.forEach((kind, counts) -> {
+      if (counts.wrong() > 0) {
+        differences.add(
+            "%,d hostile connections (%s) were handled incorrectly"
+                .formatted(counts.wrong(), kind));
+      }
+    });
     return differences;
   }
 }

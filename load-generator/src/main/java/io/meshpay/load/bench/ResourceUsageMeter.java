@@ -208,13 +208,12 @@ final class ResourceUsageMeter implements AutoCloseable {
         .filter(name -> name.startsWith("meshpay_"))
         .filter(name -> name.endsWith("_total") || name.endsWith("_sum") || name.endsWith("_count"))
         .sorted()
-        .forEach(
-            name -> {
-              double growth = to.growth(name, from);
-              if (growth != 0) {
-                counterDeltas.put(name, growth);
-              }
-            });
+        .forEach(name -> {
+          double growth = to.growth(name, from);
+          if (growth != 0) {
+            counterDeltas.put(name, growth);
+          }
+        });
     return counterDeltas;
   }
 

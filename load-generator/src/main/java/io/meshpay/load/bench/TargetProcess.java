@@ -66,11 +66,9 @@ record TargetProcess(
     List<TargetProcess> found = new ArrayList<>();
     committee
         .members()
-        .forEach(
-            member ->
-                ListeningProcess.of(member.endpoint().host(), member.endpoint().port())
-                    .ifPresent(
-                        handle -> found.add(new TargetProcess(member.name(), handle, null))));
+        .forEach(member ->
+            ListeningProcess.of(member.endpoint().host(), member.endpoint().port())
+                .ifPresent(handle -> found.add(new TargetProcess(member.name(), handle, null))));
     return List.copyOf(found);
   }
 }

@@ -22,12 +22,11 @@ public final class ComparisonText {
     for (String name : names.values()) {
       width = Math.max(width, name.length());
     }
-    names.forEach(
-        (whole, name) -> {
-          if (!name.equals(whole)) {
-            text.format("%s: %s%n%n", name, whole);
-          }
-        });
+    names.forEach((whole, name) -> {
+      if (!name.equals(whole)) {
+        text.format("%s: %s%n%n", name, whole);
+      }
+    });
     for (RunComparison.Row row : comparison.rows()) {
       text.format("%s, %s%n", row.measure().title(), row.measure().unit());
       text.format(

@@ -43,15 +43,13 @@ final class ComparisonWarnings {
         warnings.add(run.file() + " is not a valid run and is excluded.");
       }
     }
-    MUST_MATCH.forEach(
-        (name, pointer) -> {
-          Set<String> values = new TreeSet<>();
-          runs.forEach(run -> values.add(run.text(pointer)));
-          if (values.size() > 1) {
-            warnings.add(
-                "The " + name + " differs between runs: " + String.join(" | ", values) + ".");
-          }
-        });
+    MUST_MATCH.forEach((name, pointer) -> {
+      Set<String> values = new TreeSet<>();
+      runs.forEach(run -> values.add(run.text(pointer)));
+      if (values.size() > 1) {
+        warnings.add("The " + name + " differs between runs: " + String.join(" | ", values) + ".");
+      }
+    });
     addSettings(variants, runs, warnings);
     return warnings;
   }

@@ -60,10 +60,9 @@ public record DuetComparison(
 
   private List<Double> ratios() {
     return IntStream.range(0, baseline.samples().size())
-        .mapToObj(
-            i ->
-                candidate.samples().get(i).paymentsPerSecond()
-                    / baseline.samples().get(i).paymentsPerSecond())
+        .mapToObj(i ->
+            candidate.samples().get(i).paymentsPerSecond()
+                / baseline.samples().get(i).paymentsPerSecond())
         .toList();
   }
 

@@ -142,17 +142,16 @@ public final class ScalingTable {
     text.format(
         "Gain and cost compare the rate and the CPU time per payment with those of a single machine.%n");
     text.format("CPU time, cost and JIT are from the end of the warm-up, without the quota.%n");
-    runs.forEach(
-        (layout, sorted) -> {
-          if (sorted.size() > 1) {
-            text.format(
-                "%s: %,.0f to %,.0f payments/s in %d runs%n",
-                layout, sorted.getFirst().perSecond(), sorted.getLast().perSecond(), sorted.size());
-          }
-          if (!median(sorted).isSteady()) {
-            text.format("%s: the warm-up ended before it was steady; see --warmup-max%n", layout);
-          }
-        });
+    runs.forEach((layout, sorted) -> {
+      if (sorted.size() > 1) {
+        text.format(
+            "%s: %,.0f to %,.0f payments/s in %d runs%n",
+            layout, sorted.getFirst().perSecond(), sorted.getLast().perSecond(), sorted.size());
+      }
+      if (!median(sorted).isSteady()) {
+        text.format("%s: the warm-up ended before it was steady; see --warmup-max%n", layout);
+      }
+    });
     remarks.forEach(remark -> text.format("%s%n", remark));
     return text.toString();
   }

@@ -43,12 +43,11 @@ public final class ConflictingOrders {
     ThreadLocal<OrderSigner> signers = ThreadLocal.withInitial(() -> new OrderSigner(accounts));
     IntStream.range(0, count)
         .parallel()
-        .forEach(
-            i -> {
-              CorpusCursor cursor = new CorpusCursor(corpus);
-              cursor.moveTo((first + i) * period);
-              orders[i] = second(cursor, context, signers.get());
-            });
+        .forEach(i -> {
+          CorpusCursor cursor = new CorpusCursor(corpus);
+          cursor.moveTo((first + i) * period);
+          orders[i] = second(cursor, context, signers.get());
+        });
     return new ConflictingOrders(first, period, orders);
   }
 

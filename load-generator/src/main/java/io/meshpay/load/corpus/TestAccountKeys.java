@@ -29,14 +29,13 @@ public final class TestAccountKeys {
     progress.start();
     IntStream.range(0, count)
         .parallel()
-        .forEach(
-            number -> {
-              byte[] secret = secrets.account(number);
-              Ed25519.generatePublicKey(secret, 0, keys.publicKeys, number * PublicKey.BYTES);
-              Nat256.copy(
-                  OrderSigner.scalar(secret), 0, keys.scalars, number * OrderSigner.SCALAR_WORDS);
-              progress.update("account keys", generated.incrementAndGet(), count);
-            });
+        .forEach(number -> {
+          byte[] secret = secrets.account(number);
+          Ed25519.generatePublicKey(secret, 0, keys.publicKeys, number * PublicKey.BYTES);
+          Nat256.copy(
+              OrderSigner.scalar(secret), 0, keys.scalars, number * OrderSigner.SCALAR_WORDS);
+          progress.update("account keys", generated.incrementAndGet(), count);
+        });
     progress.clear();
     return keys;
   }

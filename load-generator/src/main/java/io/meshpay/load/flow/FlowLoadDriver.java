@@ -26,21 +26,19 @@ final class FlowLoadDriver {
   /** Runs a load phase; the future completes when nothing is in flight any more. */
   CompletableFuture<@Nullable Void> run(LoadEngine phase) {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          engine = phase;
-          timer.begin(done);
-        });
+    thread.execute(() -> {
+      engine = phase;
+      timer.begin(done);
+    });
     return done;
   }
 
   /** Runs a task on the thread, followed by a turn. */
   void execute(Runnable task) {
-    thread.execute(
-        () -> {
-          task.run();
-          turn();
-        });
+    thread.execute(() -> {
+      task.run();
+      turn();
+    });
   }
 
   /** Starts the payments that are due, and ends the phase when it is over. */

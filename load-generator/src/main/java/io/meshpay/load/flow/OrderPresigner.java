@@ -38,12 +38,11 @@ final class OrderPresigner {
     Thread caller = Thread.currentThread();
     accounts.parallelStream()
         .filter(_ -> !caller.isInterrupted())
-        .forEach(
-            account -> {
-              account.sign(orders, perAccount);
-              long soFar = signed.addAndGet(account.signedOrders());
-              progress.update("signing orders", Math.min(soFar, count), count);
-            });
+        .forEach(account -> {
+          account.sign(orders, perAccount);
+          long soFar = signed.addAndGet(account.signedOrders());
+          progress.update("signing orders", Math.min(soFar, count), count);
+        });
     progress.clear();
     return signed.get();
   }

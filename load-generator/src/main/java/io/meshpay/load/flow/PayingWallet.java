@@ -44,12 +44,11 @@ record PayingWallet(
     progress.start();
     try {
       return files.parallelStream()
-          .map(
-              file -> {
-                PayingWallet wallet = read(file);
-                progress.update("reading wallets", done.incrementAndGet(), files.size());
-                return wallet;
-              })
+          .map(file -> {
+            PayingWallet wallet = read(file);
+            progress.update("reading wallets", done.incrementAndGet(), files.size());
+            return wallet;
+          })
           .toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();

@@ -118,12 +118,11 @@ final class WebNodeConnectors {
       if (socket == null || socket.failed()) {
         socket = connect().compose(this::requestChallenge);
       }
-      return socket.map(
-          opened -> {
-            NodeLink link = new NodeLink(this, address(committee, node), opened, receiver);
-            links.put(link.address, link);
-            return link;
-          });
+      return socket.map(opened -> {
+        NodeLink link = new NodeLink(this, address(committee, node), opened, receiver);
+        links.put(link.address, link);
+        return link;
+      });
     }
 
     @Override
@@ -135,21 +134,19 @@ final class WebNodeConnectors {
     /** Completes on the first response, which is an ERROR at a web node with public reads. */
     private Future<WebSocket> requestChallenge(WebSocket opened) {
       Promise<WebSocket> answered = Promise.promise();
-      opened.binaryMessageHandler(
-          frame -> {
-            challenge =
-                ReadMessageCodec.decode(message(frame)) instanceof ChallengeResponse response
-                    ? response.challenge()
-                    : null;
-            opened.binaryMessageHandler(this::onMessage);
-            var _ = answered.tryComplete(opened);
-          });
+      opened.binaryMessageHandler(frame -> {
+        challenge =
+            ReadMessageCodec.decode(message(frame)) instanceof ChallengeResponse response
+                ? response.challenge()
+                : null;
+        opened.binaryMessageHandler(this::onMessage);
+        var _ = answered.tryComplete(opened);
+      });
       opened.exceptionHandler(_ -> {}); // The close handler follows, and the links reconnect.
-      opened.closeHandler(
-          _ -> {
-            var _ = answered.tryFail("the web node closed the WebSocket");
-            onClosed();
-          });
+      opened.closeHandler(_ -> {
+        var _ = answered.tryFail("the web node closed the WebSocket");
+        onClosed();
+      });
       write(opened, new ChallengeRequest(0));
       return answered.future();
     }

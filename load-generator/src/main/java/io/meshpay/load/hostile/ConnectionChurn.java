@@ -74,21 +74,20 @@ final class ConnectionChurn implements ConnectionScenario {
   }
 
   private void finish(long nowNanos) {
-    connecting.removeIf(
-        connection ->
-            switch (connection.poll(nowNanos)) {
-              case IN_PROGRESS -> false;
-              case REFUSED -> {
-                counts.countWrong(HostileConnectionKind.CHURN);
-                connection.close();
-                yield true;
-              }
-              case CONNECTED -> {
-                counts.countOpened(HostileConnectionKind.CHURN);
-                disconnect(connection.channel());
-                yield true;
-              }
-            });
+    connecting.removeIf(connection ->
+        switch (connection.poll(nowNanos)) {
+          case IN_PROGRESS -> false;
+          case REFUSED -> {
+            counts.countWrong(HostileConnectionKind.CHURN);
+            connection.close();
+            yield true;
+          }
+          case CONNECTED -> {
+            counts.countOpened(HostileConnectionKind.CHURN);
+            disconnect(connection.channel());
+            yield true;
+          }
+        });
   }
 
   private void disconnect(SocketChannel channel) {

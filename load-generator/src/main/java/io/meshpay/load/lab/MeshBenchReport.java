@@ -80,24 +80,23 @@ record MeshBenchReport(List<Table> tables, boolean isComplete) {
       body.append("</table>\n");
     }
     return """
-        <!doctype html>
-        <html lang="en"><meta charset="utf-8"><title>MeshPay on a mesh</title>
-        <style>
-        body { font: 16px sans-serif; max-width: 56em; margin: 2em auto; padding: 0 1em }
-        h2 { font-size: 1.1em; margin-top: 2em } table { border-collapse: collapse }
-        th, td { text-align: right; padding: .3em 1em; border-bottom: 1px solid #ccd }
-        </style>
-        <h1>MeshPay on a mesh</h1><p>%s</p>
-        %s</html>
-        """
+    <!doctype html>
+    <html lang="en"><meta charset="utf-8"><title>MeshPay on a mesh</title>
+    <style>
+    body { font: 16px sans-serif; max-width: 56em; margin: 2em auto; padding: 0 1em }
+    h2 { font-size: 1.1em; margin-top: 2em } table { border-collapse: collapse }
+    th, td { text-align: right; padding: .3em 1em; border-bottom: 1px solid #ccd }
+    </style>
+    <h1>MeshPay on a mesh</h1><p>%s</p>
+    %s</html>
+    """
         .formatted(Html.escape(note()), body);
   }
 
   private static String cells(String cell, List<?> values) {
     return values.stream()
-        .map(
-            value ->
-                value instanceof Double part ? String.format(Locale.ROOT, "%.1f", part) : value)
+        .map(value ->
+            value instanceof Double part ? String.format(Locale.ROOT, "%.1f", part) : value)
         .map(cell::formatted)
         .collect(Collectors.joining());
   }

@@ -22,17 +22,16 @@ public record PrometheusScrape(Map<String, Double> values, Map<String, Double> s
     Map<String, Double> series = new HashMap<>();
     text.lines()
         .filter(line -> !line.startsWith("#") && !line.isBlank())
-        .forEach(
-            line -> {
-              int labels = line.indexOf('{');
-              int space = line.indexOf(' ', Math.max(0, line.lastIndexOf('}')));
-              if (space > 0) {
-                String name = line.substring(0, labels < 0 ? space : labels);
-                double value = number(line.substring(space + 1).strip());
-                values.merge(name, value, Double::sum);
-                series.put(line.substring(0, space), value);
-              }
-            });
+        .forEach(line -> {
+          int labels = line.indexOf('{');
+          int space = line.indexOf(' ', Math.max(0, line.lastIndexOf('}')));
+          if (space > 0) {
+            String name = line.substring(0, labels < 0 ? space : labels);
+            double value = number(line.substring(space + 1).strip());
+            values.merge(name, value, Double::sum);
+            series.put(line.substring(0, space), value);
+          }
+        });
     return new PrometheusScrape(values, series);
   }
 

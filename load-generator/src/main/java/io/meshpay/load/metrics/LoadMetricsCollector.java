@@ -98,10 +98,8 @@ final class LoadMetricsCollector implements MultiCollector {
       Map<LoadPhase, PhaseStatistics> phases,
       ToLongFunction<LoadCounts> value) {
     CounterSnapshot.Builder counter = counter(name, help);
-    phases.forEach(
-        (phase, now) ->
-            counter.dataPoint(
-                count(value.applyAsLong(now.counts()), Labels.of(PHASE, phase.label()))));
+    phases.forEach((phase, now) ->
+        counter.dataPoint(count(value.applyAsLong(now.counts()), Labels.of(PHASE, phase.label()))));
     return counter.build();
   }
 
@@ -110,16 +108,14 @@ final class LoadMetricsCollector implements MultiCollector {
         counter(
             "payments_finished",
             "Finished payments, by outcome: DONE, or the failure's name as in the report.");
-    phases.forEach(
-        (phase, now) -> {
-          String label = phase.label();
-          counter.dataPoint(
-              count(now.counts().payments(), Labels.of(PHASE, label, "outcome", "DONE")));
-          for (String failure : LoadOutcomeCodes.failureNames()) {
-            long failed = now.counts().failures().getOrDefault(failure, 0L);
-            counter.dataPoint(count(failed, Labels.of(PHASE, label, "outcome", failure)));
-          }
-        });
+    phases.forEach((phase, now) -> {
+      String label = phase.label();
+      counter.dataPoint(count(now.counts().payments(), Labels.of(PHASE, label, "outcome", "DONE")));
+      for (String failure : LoadOutcomeCodes.failureNames()) {
+        long failed = now.counts().failures().getOrDefault(failure, 0L);
+        counter.dataPoint(count(failed, Labels.of(PHASE, label, "outcome", failure)));
+      }
+    });
     return counter.build();
   }
 
@@ -131,18 +127,17 @@ final class LoadMetricsCollector implements MultiCollector {
                 "Latency of completed payments, by round: payment (from the scheduled"
                     + " start), order (until the vote) and confirmation (until the"
                     + " acknowledgement).");
-    phases.forEach(
-        (phase, now) -> {
-          for (LatencyRound round : LatencyRound.values()) {
-            LatencyBuckets latencies = now.rounds().get(round.ordinal());
-            histogram.dataPoint(
-                HistogramDataPointSnapshot.builder()
-                    .labels(Labels.of(PHASE, phase.label(), "round", round.label()))
-                    .classicHistogramBuckets(latencies.buckets())
-                    .sum(latencies.seconds())
-                    .build());
-          }
-        });
+    phases.forEach((phase, now) -> {
+      for (LatencyRound round : LatencyRound.values()) {
+        LatencyBuckets latencies = now.rounds().get(round.ordinal());
+        histogram.dataPoint(
+            HistogramDataPointSnapshot.builder()
+                .labels(Labels.of(PHASE, phase.label(), "round", round.label()))
+                .classicHistogramBuckets(latencies.buckets())
+                .sum(latencies.seconds())
+                .build());
+      }
+    });
     return histogram.build();
   }
 

@@ -93,9 +93,8 @@ public record PrometheusDirectory(Path root) {
 
   private static List<ScrapeTarget> targets(List<LocalAuthority> authorities) {
     return authorities.stream()
-        .map(
-            each ->
-                new ScrapeTarget(each.member(), each.httpHost(), each.httpPort(), each.access()))
+        .map(each ->
+            new ScrapeTarget(each.member(), each.httpHost(), each.httpPort(), each.access()))
         .toList();
   }
 

@@ -61,11 +61,10 @@ final class ScrapeTargets {
     }
     return committee.members().stream()
         .map(AuthorityMember::name)
-        .flatMap(
-            name ->
-                machinesByName.containsKey(name)
-                    ? machinesByName.get(name).stream()
-                    : Stream.ofNullable(byName.get(name)))
+        .flatMap(name ->
+            machinesByName.containsKey(name)
+                ? machinesByName.get(name).stream()
+                : Stream.ofNullable(byName.get(name)))
         .toList();
   }
 

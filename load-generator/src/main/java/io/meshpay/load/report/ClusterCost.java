@@ -41,14 +41,13 @@ public record ClusterCost(List<MachineCost> machines) {
       Map<String, Double> series = new HashMap<>();
       scrape
           .series()
-          .forEach(
-              (key, value) -> {
-                String shard = shardOf(key);
-                if (shard.isEmpty() || led.contains(shard)) {
-                  values.merge(key.replaceFirst("\\{.*", ""), value, Double::sum);
-                  series.merge(SHARD.matcher(key).replaceFirst(""), value, Double::sum);
-                }
-              });
+          .forEach((key, value) -> {
+            String shard = shardOf(key);
+            if (shard.isEmpty() || led.contains(shard)) {
+              values.merge(key.replaceFirst("\\{.*", ""), value, Double::sum);
+              series.merge(SHARD.matcher(key).replaceFirst(""), value, Double::sum);
+            }
+          });
       return new PrometheusScrape(values, series);
     }
   }

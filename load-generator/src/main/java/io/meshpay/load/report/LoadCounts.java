@@ -30,31 +30,27 @@ public record LoadCounts(
   /** Returns the increase since earlier counts. Unchanged entries are omitted from the maps. */
   public LoadCounts since(LoadCounts earlier) {
     Map<String, Long> moreFailures = new TreeMap<>();
-    failures.forEach(
-        (name, count) -> {
-          long growth = count - earlier.failures.getOrDefault(name, 0L);
-          if (growth > 0) {
-            moreFailures.put(name, growth);
-          }
-        });
+    failures.forEach((name, count) -> {
+      long growth = count - earlier.failures.getOrDefault(name, 0L);
+      if (growth > 0) {
+        moreFailures.put(name, growth);
+      }
+    });
     Map<String, AttackTotals> moreHostile = new TreeMap<>();
-    hostile.forEach(
-        (kind, attacks) -> {
-          AttackTotals growth =
-              attacks.minus(earlier.hostile.getOrDefault(kind, AttackTotals.NONE));
-          if (!growth.equals(AttackTotals.NONE)) {
-            moreHostile.put(kind, growth);
-          }
-        });
+    hostile.forEach((kind, attacks) -> {
+      AttackTotals growth = attacks.minus(earlier.hostile.getOrDefault(kind, AttackTotals.NONE));
+      if (!growth.equals(AttackTotals.NONE)) {
+        moreHostile.put(kind, growth);
+      }
+    });
     Map<String, HostileConnectionTotals> moreConnections = new TreeMap<>();
-    connections.forEach(
-        (kind, counts) -> {
-          HostileConnectionTotals growth =
-              counts.minus(earlier.connections.getOrDefault(kind, HostileConnectionTotals.NONE));
-          if (!growth.equals(HostileConnectionTotals.NONE)) {
-            moreConnections.put(kind, growth);
-          }
-        });
+    connections.forEach((kind, counts) -> {
+      HostileConnectionTotals growth =
+          counts.minus(earlier.connections.getOrDefault(kind, HostileConnectionTotals.NONE));
+      if (!growth.equals(HostileConnectionTotals.NONE)) {
+        moreConnections.put(kind, growth);
+      }
+    });
     return new LoadCounts(
         payments - earlier.payments,
         started - earlier.started,

@@ -124,11 +124,10 @@ public final class LoadJson {
       result
           .cost()
           .authorities()
-          .forEach(
-              (name, cost) -> {
-                each.put(name, rounded(cost.cpuMicrosPerPayment(result.paymentsWithDrain())));
-                putCost(processes.putObject(name), cost);
-              });
+          .forEach((name, cost) -> {
+            each.put(name, rounded(cost.cpuMicrosPerPayment(result.paymentsWithDrain())));
+            putCost(processes.putObject(name), cost);
+          });
     }
   }
 
@@ -224,28 +223,26 @@ public final class LoadJson {
 
   private static void putHostile(ObjectNode node, Map<String, AttackTotals> hostile) {
     ObjectNode kinds = node.putObject("hostile");
-    hostile.forEach(
-        (kind, attacks) ->
-            kinds
-                .putObject(kind)
-                .put("sent", attacks.sent())
-                .put("right", attacks.right())
-                .put("busy", attacks.busy())
-                .put("wrong", attacks.wrong()));
+    hostile.forEach((kind, attacks) ->
+        kinds
+            .putObject(kind)
+            .put("sent", attacks.sent())
+            .put("right", attacks.right())
+            .put("busy", attacks.busy())
+            .put("wrong", attacks.wrong()));
   }
 
   private static void putConnections(
       ObjectNode node, Map<String, HostileConnectionTotals> hostile) {
     ObjectNode kinds = node.putObject("hostileConnections");
-    hostile.forEach(
-        (kind, connections) ->
-            kinds
-                .putObject(kind)
-                .put("opened", connections.opened())
-                .put("closedByTarget", connections.closedByTarget())
-                .put("heldBack", connections.heldBack())
-                .put("answered", connections.answered())
-                .put("wrong", connections.wrong()));
+    hostile.forEach((kind, connections) ->
+        kinds
+            .putObject(kind)
+            .put("opened", connections.opened())
+            .put("closedByTarget", connections.closedByTarget())
+            .put("heldBack", connections.heldBack())
+            .put("answered", connections.answered())
+            .put("wrong", connections.wrong()));
   }
 
   private static void putCheck(ObjectNode node, LoadResult.StateCheck check) {

@@ -71,15 +71,12 @@ public record LoadTotals(
   /** Also checks discarded measurements of the same load. The first miss decides a verdict. */
   public List<Threshold.Verdict> check(List<Threshold> thresholds, List<LoadTotals> discarded) {
     return check(thresholds).stream()
-        .map(
-            last ->
-                discarded.stream()
-                    .map(
-                        each ->
-                            new Threshold.Verdict(last.threshold(), each.value(last.threshold())))
-                    .filter(verdict -> !verdict.isMet())
-                    .findFirst()
-                    .orElse(last))
+        .map(last ->
+            discarded.stream()
+                .map(each -> new Threshold.Verdict(last.threshold(), each.value(last.threshold())))
+                .filter(verdict -> !verdict.isMet())
+                .findFirst()
+                .orElse(last))
         .toList();
   }
 

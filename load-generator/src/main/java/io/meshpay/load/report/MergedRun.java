@@ -146,10 +146,9 @@ public final class MergedRun {
 
   private static Map<String, Long> failures(List<JsonNode> nodes) {
     Map<String, Long> all = new TreeMap<>();
-    nodes.forEach(
-        node ->
-            node.required("errors")
-                .forEachEntry((code, count) -> all.merge(code, count.longValue(), Long::sum)));
+    nodes.forEach(node ->
+        node.required("errors")
+            .forEachEntry((code, count) -> all.merge(code, count.longValue(), Long::sum)));
     return all;
   }
 
@@ -186,9 +185,8 @@ public final class MergedRun {
   public List<Threshold> thresholds() {
     return parts.stream()
         .flatMap(part -> part.path("thresholds").valueStream())
-        .map(
-            each ->
-                Threshold.parse(each.path("threshold").asString("")).forGenerators(parts.size()))
+        .map(each ->
+            Threshold.parse(each.path("threshold").asString("")).forGenerators(parts.size()))
         .distinct()
         .toList();
   }
@@ -250,12 +248,11 @@ public final class MergedRun {
     ObjectNode settings = root.putObject("settings").put("generators", parts.size());
     first
         .path("settings")
-        .forEachEntry(
-            (name, value) -> {
-              if (parts.stream().allMatch(part -> part.path("settings").path(name).equals(value))) {
-                settings.set(name, value);
-              }
-            });
+        .forEachEntry((name, value) -> {
+          if (parts.stream().allMatch(part -> part.path("settings").path(name).equals(value))) {
+            settings.set(name, value);
+          }
+        });
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
   }
 

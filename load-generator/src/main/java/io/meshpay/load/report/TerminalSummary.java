@@ -87,11 +87,10 @@ public final class TerminalSummary {
     }
     result
         .hostile()
-        .forEach(
-            (kind, attacks) ->
-                text.format(
-                    "hostile      %,d %s: %,d handled correctly, %,d overloaded, %,d" + " WRONG%n",
-                    attacks.sent(), kind, attacks.right(), attacks.busy(), attacks.wrong()));
+        .forEach((kind, attacks) ->
+            text.format(
+                "hostile      %,d %s: %,d handled correctly, %,d overloaded, %,d" + " WRONG%n",
+                attacks.sent(), kind, attacks.right(), attacks.busy(), attacks.wrong()));
     result.hostileConnections().forEach((kind, of) -> connections(text, kind, of));
     check(text, result.check(), result.conditions().isInterrupted());
     text.format(

@@ -120,15 +120,14 @@ public record Threshold(
         metrics.stream()
             .filter(each -> each.label().equals(label))
             .findAny()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        invalid
-                            + "this command measures "
-                            + metrics.stream()
-                                .sorted()
-                                .map(Metric::label)
-                                .collect(Collectors.joining(", "))));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    invalid
+                        + "this command measures "
+                        + metrics.stream()
+                            .sorted()
+                            .map(Metric::label)
+                            .collect(Collectors.joining(", "))));
     double percentile =
         isPercentile
             ? Double.parseDouble(Objects.requireNonNullElse(digits.group(1), digits.group(2)))

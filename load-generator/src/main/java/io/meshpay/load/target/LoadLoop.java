@@ -138,12 +138,11 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
 
   /** Sends each payment to the leader of its shard from now on. */
   void routeWithin(Committee committee, int authority) {
-    eventLoop.execute(
-        () -> {
-          routes = new ClusterRoutes(this, committee, authority);
-          routes.refresh();
-          turn();
-        });
+    eventLoop.execute(() -> {
+      routes = new ClusterRoutes(this, committee, authority);
+      routes.refresh();
+      turn();
+    });
   }
 
   /** Returns what is known about batches on the connections. Call it between load phases. */
@@ -157,23 +156,21 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   /** Runs a load phase; the future completes when nothing is in flight any more. */
   CompletableFuture<@Nullable Void> run(CorpusWorkload workload, SideTraffic hook) {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-    eventLoop.execute(
-        () -> {
-          payments = workload;
-          sideTraffic = hook;
-          sideTrafficDeadlineNanos = LoadEngine.NEVER;
-          timer.begin(done);
-        });
+    eventLoop.execute(() -> {
+      payments = workload;
+      sideTraffic = hook;
+      sideTrafficDeadlineNanos = LoadEngine.NEVER;
+      timer.begin(done);
+    });
     return done;
   }
 
   /** Runs a task on the thread, followed by a turn. */
   void execute(Runnable task) {
-    eventLoop.execute(
-        () -> {
-          task.run();
-          turn();
-        });
+    eventLoop.execute(() -> {
+      task.run();
+      turn();
+    });
   }
 
   /** Takes one timestamp for all responses of a read. */

@@ -40,10 +40,9 @@ final class GeneratorGroupTest {
 
   private Future<GeneratorGroup> join(
       int number, int count, Map<String, String> terms, int seconds) {
-    return threads.submit(
-        () ->
-            GeneratorGroup.join(
-                new GeneratorGroup.Member(number, count, rendezvous, seconds), terms, progress));
+    return threads.submit(() ->
+        GeneratorGroup.join(
+            new GeneratorGroup.Member(number, count, rendezvous, seconds), terms, progress));
   }
 
   private static void assertFails(String reason, Future<?> future) {

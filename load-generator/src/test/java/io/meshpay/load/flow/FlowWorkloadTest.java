@@ -230,11 +230,10 @@ final class FlowWorkloadTest {
   @Test
   void accountIsRetiredAfterFailedPayment() {
     Committee committee =
-        new Committee(
-            order ->
-                order.sequenceNumber() == 3
-                    ? new LoadPaymentResult.Failed(LoadOutcomeCodes.NO_QUORUM)
-                    : GOOD);
+        new Committee(order ->
+            order.sequenceNumber() == 3
+                ? new LoadPaymentResult.Failed(LoadOutcomeCodes.NO_QUORUM)
+                : GOOD);
     for (LoadModel model :
         List.of(
             new LoadModel.Closed(2),

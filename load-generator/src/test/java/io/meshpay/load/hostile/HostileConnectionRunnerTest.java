@@ -64,18 +64,17 @@ final class HostileConnectionRunnerTest {
 
   private void serve(ConnectionHandler handler) {
     Thread.ofVirtual()
-        .start(
-            () -> {
-              while (!server.isClosed()) {
-                try {
-                  Socket socket = server.accept();
-                  accepted.add(socket);
-                  Thread.ofVirtual().start(() -> serve(handler, socket));
-                } catch (IOException closed) {
-                  return;
-                }
-              }
-            });
+        .start(() -> {
+          while (!server.isClosed()) {
+            try {
+              Socket socket = server.accept();
+              accepted.add(socket);
+              Thread.ofVirtual().start(() -> serve(handler, socket));
+            } catch (IOException closed) {
+              return;
+            }
+          }
+        });
   }
 
   private static void serve(ConnectionHandler handler, Socket socket) {
@@ -152,15 +151,14 @@ final class HostileConnectionRunnerTest {
   @Test
   void slowReadersDoNotExceedTheirRate() throws IOException {
     long[] read = {0};
-    serve(
-        socket -> {
-          byte[] bytes = new byte[65_536];
-          for (int got = 0; got >= 0; got = socket.getInputStream().read(bytes)) {
-            synchronized (read) {
-              read[0] += got;
-            }
-          }
-        });
+    serve(socket -> {
+      byte[] bytes = new byte[65_536];
+      for (int got = 0; got >= 0; got = socket.getInputStream().read(bytes)) {
+        synchronized (read) {
+          read[0] += got;
+        }
+      }
+    });
     SlowReaders slow = openSlowReaders(4, Long.MAX_VALUE);
     long bytesPerMilli = SlowReaders.REQUESTS_PER_SECOND / 1_000 * (long) REQUEST.length;
     for (int milli = 1; milli <= 100; milli++) {
@@ -209,11 +207,10 @@ final class HostileConnectionRunnerTest {
 
   @Test
   void probeCountsResponses() throws IOException {
-    serve(
-        socket -> {
-          byte[] asked = socket.getInputStream().readNBytes(REQUEST.length);
-          socket.getOutputStream().write(asked);
-        });
+    serve(socket -> {
+      byte[] asked = socket.getInputStream().readNBytes(REQUEST.length);
+      socket.getOutputStream().write(asked);
+    });
     NewClientProbe newcomers = new NewClientProbe(targets, REQUEST, counts, now);
     for (int came = 1; came <= 3; came++) {
       int all = came;

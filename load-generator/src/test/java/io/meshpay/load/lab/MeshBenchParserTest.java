@@ -26,7 +26,8 @@ final class MeshBenchParserTest {
         folder.resolve("on-4.json"),
         """
         {"payments": 60, "check": {"acknowledged": 100},
-         "latencyMicros": {"payment": {"percentiles": {"95.0": 42500}}}}""");
+         "latencyMicros": {"payment": {"percentiles": {"95.0": 42500}}}}\
+        """);
     JsonNode row =
         report("air idle 0 0 500 50000 10", "air on-4 500 50000 2900 750000 20").at("/payments/0");
     assertEquals(4, row.path("hops").asInt());
@@ -42,7 +43,8 @@ final class MeshBenchParserTest {
         """
         {"dropped": 1, "errors": {"NO_QUORUM": 2}, "latencyMicros": {"payment": {"max": 9000}},
          "seconds": [{"second": 2, "max": 8000}, {"second": 6, "max": 9000},
-                     {"second": 7, "max": 1000}, {"second": 12, "max": 2000}]}""");
+                     {"second": 7, "max": 1000}, {"second": 12, "max": 2000}]}\
+        """);
     JsonNode row = report("healing 8 3").at("/healing/0");
     assertEquals(2.0, row.path("medianMillis").asDouble());
     assertEquals(3, row.path("failed").asInt());

@@ -60,12 +60,11 @@ final class ProcessSnapshotTest {
     ProcessSnapshot before = ProcessSnapshot.read(ProcessHandle.current());
     end.release();
     thread.join();
-    Await.until(
-        () ->
-            !ProcessSnapshot.read(ProcessHandle.current())
-                .threads()
-                .keySet()
-                .containsAll(before.threads().keySet()));
+    Await.until(() ->
+        !ProcessSnapshot.read(ProcessHandle.current())
+            .threads()
+            .keySet()
+            .containsAll(before.threads().keySet()));
     ProcessUsage used = ProcessSnapshot.read(ProcessHandle.current()).since(before);
     assertTrue(used.voluntarySwitches() >= 0 && used.involuntarySwitches() >= 0, used.toString());
   }

@@ -129,12 +129,11 @@ final class BlockBatcherTest {
   }
 
   private boolean answerNext(CorpusWorkload workload) throws Exception {
-    return target.answerNext(
-        (connection, response) -> {
-          if (!support.onResponse(connection, response, response.capacity())) {
-            workload.onResponse(response, 0, response.capacity(), nowNanos);
-          }
-        });
+    return target.answerNext((connection, response) -> {
+      if (!support.onResponse(connection, response, response.capacity())) {
+        workload.onResponse(response, 0, response.capacity(), nowNanos);
+      }
+    });
   }
 
   private void finish(CorpusWorkload workload) throws Exception {
@@ -174,10 +173,9 @@ final class BlockBatcherTest {
     assertTrue(batchable() < ORDERS, "a block has a payer twice");
     assertTrue(
         IntStream.range(1, BLOCKS)
-            .anyMatch(
-                i ->
-                    payers.get(i).size() == BLOCK
-                        && !Collections.disjoint(payers.get(i), payers.get(i - 1))),
+            .anyMatch(i ->
+                payers.get(i).size() == BLOCK
+                    && !Collections.disjoint(payers.get(i), payers.get(i - 1))),
         "a block has a payer of its predecessor");
     payAll();
     assertEquals(batchable(), recorder.batched());

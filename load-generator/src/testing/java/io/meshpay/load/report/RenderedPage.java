@@ -45,14 +45,12 @@ public record RenderedPage(String dom, BufferedImage screenshot, List<String> co
   public List<String> notDrawn(int pixelsMin) {
     List<String> missing = new ArrayList<>();
     pixels()
-        .forEach(
-            (chart, series) ->
-                series.forEach(
-                    (label, count) -> {
-                      if (count < pixelsMin) {
-                        missing.add(chart + "/" + label + ": " + count);
-                      }
-                    }));
+        .forEach((chart, series) ->
+            series.forEach((label, count) -> {
+              if (count < pixelsMin) {
+                missing.add(chart + "/" + label + ": " + count);
+              }
+            }));
     return missing;
   }
 

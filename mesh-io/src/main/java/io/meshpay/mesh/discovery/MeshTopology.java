@@ -94,10 +94,8 @@ public record MeshTopology(boolean isOverlay, List<MeshPeer> peers, List<Edge> e
       answer
           .said()
           .neighbours()
-          .forEach(
-              each ->
-                  graph.add(
-                      new Edge(sender(answer), new MacAddress(each.mac()), 1, each.signalDbm())));
+          .forEach(each ->
+              graph.add(new Edge(sender(answer), new MacAddress(each.mac()), 1, each.signalDbm())));
     }
     // Kernel routes fill in unreported links. Skip stale routes, which the kernel keeps for
     // minutes.

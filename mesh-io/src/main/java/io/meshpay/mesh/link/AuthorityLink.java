@@ -412,10 +412,9 @@ public final class AuthorityLink {
     Future<InetSocketAddress> resolved = resolve();
     resolved
         .compose(address -> connector.connectUdp(authority, address, receiver))
-        .onComplete(
-            done ->
-                context.runOnContext(
-                    now -> datagramsOpened(done.result(), resolved.result(), done.cause())));
+        .onComplete(done ->
+            context.runOnContext(
+                now -> datagramsOpened(done.result(), resolved.result(), done.cause())));
   }
 
   private void datagramsOpened(

@@ -110,11 +110,10 @@ public final class ClusterConnector implements LinkConnector {
     ClusterLink.Dialer dialer =
         (machine, connection) ->
             resolve(node, endpoints.get(machine))
-                .compose(
-                    address ->
-                        isTcp
-                            ? target.connectTcp(node, address, connection)
-                            : target.connectUdp(node, address, connection));
+                .compose(address ->
+                    isTcp
+                        ? target.connectTcp(node, address, connection)
+                        : target.connectUdp(node, address, connection));
     ShardLeaders leaders = new ShardLeaders(committee, node);
     return new ClusterLink(endpoints.size(), leaders, routing, isTcp, dialer, context, receiver)
         .open(first);

@@ -24,12 +24,11 @@ public record CommitteeReadiness(Committee committee, List<Readiness> members) {
   public String describeUnready() {
     return IntStream.range(0, members.size())
         .filter(member -> !members.get(member).isReady())
-        .mapToObj(
-            member ->
-                committee.members().get(member).name()
-                    + (members.get(member).isKnown()
-                        ? " is " + members.get(member).state()
-                        : " does not answer"))
+        .mapToObj(member ->
+            committee.members().get(member).name()
+                + (members.get(member).isKnown()
+                    ? " is " + members.get(member).state()
+                    : " does not answer"))
         .collect(Collectors.joining(", "));
   }
 }

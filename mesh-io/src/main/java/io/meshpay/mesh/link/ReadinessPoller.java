@@ -108,16 +108,15 @@ public final class ReadinessPoller implements AutoCloseable {
 
   /** Polls a later committee from now on, or the same one at other endpoints. */
   public void follow(Committee next) {
-    execute(
-        () -> {
-          if (next.id().equals(epoch.committee.id())) {
-            epoch.links.moveTo(next);
-          } else if (!isClosed) {
-            epoch.close();
-            epoch = new Epoch(next);
-            epoch.open();
-          }
-        });
+    execute(() -> {
+      if (next.id().equals(epoch.committee.id())) {
+        epoch.links.moveTo(next);
+      } else if (!isClosed) {
+        epoch.close();
+        epoch = new Epoch(next);
+        epoch.open();
+      }
+    });
   }
 
   private void tick() {

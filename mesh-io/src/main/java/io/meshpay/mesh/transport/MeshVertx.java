@@ -85,8 +85,7 @@ public final class MeshVertx {
     while (true) {
       TransportInUse inUse = TransportInUse.choose(choice, interfaceName, remaining);
       try {
-        Vertx vertx =
-            builder.withTransport(new NamedTransport(inUse.transport())).build();
+        Vertx vertx = builder.withTransport(new NamedTransport(inUse.transport())).build();
         return new MeshVertx(vertx, inUse, interfaceName);
       } catch (IllegalStateException noEventLoop) { // thrown by Netty's event loop groups
         failed.put(inUse.transport(), NativeTransportProbe.rootCause(noEventLoop).getMessage());

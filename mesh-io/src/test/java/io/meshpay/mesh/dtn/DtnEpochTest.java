@@ -32,9 +32,8 @@ final class DtnEpochTest {
     TransferOrder order = first.order(TestCommittee.key(1), TestCommittee.key(2).publicKey(), 5, 0);
     Queue<TransferOrder> relayed = new ConcurrentLinkedQueue<>();
     try (DtnService payer = open(first, ports.get(0), ports.get(1), _ -> {})) {
-      payer.execute(
-          node ->
-              node.addVote(node.add(order, DtnService.nowMicros()), first.vote(0, order.digest())));
+      payer.execute(node ->
+          node.addVote(node.add(order, DtnService.nowMicros()), first.vote(0, order.digest())));
       Await.until(() -> payer.payments() == 1);
       try (DtnService _ =
           open(third, ports.get(1), ports.get(0), payment -> relayed.add(payment.order()))) {

@@ -203,11 +203,10 @@ final class ClusterLinkTest {
   }
 
   private void awaitRoute(ClusterLink link, int shard, int machine) {
-    Await.until(
-        () -> {
-          onLoop(link::tick);
-          return ask(link, shard) == machine;
-        });
+    Await.until(() -> {
+      onLoop(link::tick);
+      return ask(link, shard) == machine;
+    });
   }
 
   private ClusterLink openToAllLeaders(boolean isTcp) {
@@ -259,11 +258,10 @@ final class ClusterLinkTest {
     elect(0, 2, 2);
     machines.get(1).isPaused = true;
     awaitRoute(link, 1, 2);
-    Await.until(
-        () -> {
-          onLoop(link::tick);
-          return owner.closed.get() == 1;
-        });
+    Await.until(() -> {
+      onLoop(link::tick);
+      return owner.closed.get() == 1;
+    });
   }
 
   @Test

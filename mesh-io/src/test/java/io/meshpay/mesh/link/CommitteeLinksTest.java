@@ -160,11 +160,10 @@ final class CommitteeLinksTest implements LinkConnector {
   @Test
   void sendsTheMessagesOfOneIterationWithOneFlush() {
     FakeLink link = connect(1);
-    run(
-        () -> {
-          pool.send(1, Buffers.of(new byte[8]), 8, true);
-          pool.send(1, Buffers.of(new byte[8]), 8, true);
-        });
+    run(() -> {
+      pool.send(1, Buffers.of(new byte[8]), 8, true);
+      pool.send(1, Buffers.of(new byte[8]), 8, true);
+    });
     Await.until(() -> link.calls.contains("flush"));
     assertEquals(List.of("send", "send", "flush"), link.calls);
   }

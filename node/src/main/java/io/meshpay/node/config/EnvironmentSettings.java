@@ -41,14 +41,13 @@ public record EnvironmentSettings(String prefix, Map<String, String> values) {
   public static EnvironmentSettings of(String service, Map<String, String> environment) {
     String prefix = "MESHPAY_" + service.toUpperCase(Locale.ROOT) + "_";
     Map<String, String> values = new TreeMap<>();
-    environment.forEach(
-        (name, value) -> {
-          if (name.startsWith(prefix)
-              && !value.isEmpty()
-              && !NO_SETTING.matcher(name + "=" + value).matches()) {
-            values.put(name, value);
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (name.startsWith(prefix)
+          && !value.isEmpty()
+          && !NO_SETTING.matcher(name + "=" + value).matches()) {
+        values.put(name, value);
+      }
+    });
     return new EnvironmentSettings(prefix, values);
   }
 

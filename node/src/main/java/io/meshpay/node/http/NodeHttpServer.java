@@ -132,10 +132,9 @@ public final class NodeHttpServer implements AutoCloseable {
 
   private void reload(CertificateReloader certificate) {
     // Not on a worker of Vert.x, which rejects tasks while it closes but still runs timers.
-    Thread.startVirtualThread(
-        () ->
-            certificate.reload(
-                renewed -> VertxFutures.await(renewTls(renewed.options()), RELOAD_MILLIS)));
+    Thread.startVirtualThread(() ->
+        certificate.reload(
+            renewed -> VertxFutures.await(renewTls(renewed.options()), RELOAD_MILLIS)));
   }
 
   /** The comparison takes constant time. */
@@ -278,10 +277,9 @@ public final class NodeHttpServer implements AutoCloseable {
   private Future<HttpServer> bind(HttpServer created, String host, int port) {
     return created
         .listen(port, host)
-        .onSuccess(
-            _ ->
-                deadlineTimer =
-                    vertx.setPeriodic(DEADLINE_CHECK_MILLIS, _ -> connections.closeOverdue()));
+        .onSuccess(_ ->
+            deadlineTimer =
+                vertx.setPeriodic(DEADLINE_CHECK_MILLIS, _ -> connections.closeOverdue()));
   }
 
   private static void onEstablished(HttpConnection connection) {

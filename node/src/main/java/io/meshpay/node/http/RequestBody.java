@@ -31,14 +31,13 @@ public final class RequestBody {
     }
     Buffer body = Buffer.buffer();
     request.endHandler(_ -> onBody.accept(body));
-    request.handler(
-        part -> {
-          if (body.length() + part.length() > bytesMax) {
-            refuse.run();
-          } else {
-            body.appendBuffer(part);
-          }
-        });
+    request.handler(part -> {
+      if (body.length() + part.length() > bytesMax) {
+        refuse.run();
+      } else {
+        body.appendBuffer(part);
+      }
+    });
   }
 
   private static long announcedBytes(HttpServerRequest request) {

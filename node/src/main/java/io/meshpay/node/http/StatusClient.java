@@ -213,11 +213,10 @@ public final class StatusClient implements AutoCloseable {
       return exchange
           .thenApply(StatusClient::page)
           .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-          .exceptionally(
-              _ -> {
-                exchange.cancel(true);
-                return Page.NONE;
-              });
+          .exceptionally(_ -> {
+            exchange.cancel(true);
+            return Page.NONE;
+          });
     } catch (IllegalArgumentException invalidOrigin) {
       return CompletableFuture.completedFuture(Page.NONE);
     }

@@ -54,12 +54,11 @@ public final class TlsHandshakeLimit {
     // Vert.x adds its TLS handler after this call. The handshake also fails if the channel closes.
     channel
         .eventLoop()
-        .execute(
-            () -> {
-              SslHandler tls = channel.pipeline().get(SslHandler.class);
-              var _ =
-                  (tls == null ? channel.closeFuture() : tls.handshakeFuture())
-                      .addListener(_ -> release.run());
-            });
+        .execute(() -> {
+          SslHandler tls = channel.pipeline().get(SslHandler.class);
+          var _ =
+              (tls == null ? channel.closeFuture() : tls.handshakeFuture())
+                  .addListener(_ -> release.run());
+        });
   }
 }

@@ -173,11 +173,10 @@ final class ConnectionLimitsTest {
     Socket idle = connect(1);
     assertServed(idle);
     Socket held = hold(input);
-    Await.until(
-        () -> {
-          clockNanos.addAndGet(ConnectionTable.MESSAGE_NANOS_MAX);
-          return server.timedOutConnections() == 1;
-        });
+    Await.until(() -> {
+      clockNanos.addAndGet(ConnectionTable.MESSAGE_NANOS_MAX);
+      return server.timedOutConnections() == 1;
+    });
     assertClosed(held);
     assertServed(idle);
     assertEquals(0, bodies.get());

@@ -96,10 +96,9 @@ public final class Genesis {
     balances.parallelStream()
         .filter(balance -> !AccountKeys.isAcceptable(balance.account()))
         .findFirst()
-        .ifPresent(
-            balance -> {
-              throw invalid(balance, " is not an acceptable Ed25519 key");
-            });
+        .ifPresent(balance -> {
+          throw invalid(balance, " is not an acceptable Ed25519 key");
+        });
   }
 
   private static void check(OpeningBalance balance) {

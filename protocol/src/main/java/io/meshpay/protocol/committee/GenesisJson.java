@@ -101,11 +101,10 @@ public final class GenesisJson {
       return Map.of(
           "balances",
           () ->
-              json.array(
-                  () -> {
-                    json.object(balance);
-                    balances.append(new OpeningBalance(account, token, amount));
-                  }));
+              json.array(() -> {
+                json.object(balance);
+                balances.append(new OpeningBalance(account, token, amount));
+              }));
     }
 
     private int id(String symbol) {

@@ -203,13 +203,12 @@ public final class StrictJson {
    */
   public boolean requires(String supported) {
     Set<String> features = new HashSet<>();
-    array(
-        () -> {
-          if (!text().equals(supported)) {
-            refuseRequirement();
-          }
-          features.add(supported);
-        });
+    array(() -> {
+      if (!text().equals(supported)) {
+        refuseRequirement();
+      }
+      features.add(supported);
+    });
     return !features.isEmpty();
   }
 
@@ -261,14 +260,13 @@ public final class StrictJson {
    * numbers.
    */
   public long decimal() {
-    return text(
-        text -> {
-          if (!DECIMAL.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                "not a number of 0..2^63-1 written as a string: " + text);
-          }
-          return Long.parseLong(text);
-        });
+    return text(text -> {
+      if (!DECIMAL.matcher(text).matches()) {
+        throw new IllegalArgumentException(
+            "not a number of 0..2^63-1 written as a string: " + text);
+      }
+      return Long.parseLong(text);
+    });
   }
 
   /** Reads a 32-bit number. */

@@ -119,27 +119,25 @@ final class PlainBufferTest {
       PlainBuffer plain = new PlainBuffer(new byte[0], false);
       plain.wrap(memory, MARGIN, BYTES);
       operations()
-          .forEach(
-              (name, operation) -> {
-                for (int index = -2; index < BYTES + 2; index++) {
-                  int at = index;
-                  Object wanted =
-                      result(
-                          () -> expected.putBytes(0, pattern(BYTES)),
-                          () -> operation.apply(expected, at));
-                  Object found =
-                      result(
-                          () -> memory.put(MARGIN, pattern(BYTES)),
-                          () -> operation.apply(plain, at));
-                  assertEquals(wanted, found, name + " at " + at);
-                  byte[] all = new byte[BYTES + 2 * MARGIN];
-                  memory.get(0, all);
-                  assertArrayEquals(
-                      ByteBuffer.allocate(all.length).put(MARGIN, agronas).array(),
-                      all,
-                      name + " at " + at);
-                }
-              });
+          .forEach((name, operation) -> {
+            for (int index = -2; index < BYTES + 2; index++) {
+              int at = index;
+              Object wanted =
+                  result(
+                      () -> expected.putBytes(0, pattern(BYTES)),
+                      () -> operation.apply(expected, at));
+              Object found =
+                  result(
+                      () -> memory.put(MARGIN, pattern(BYTES)), () -> operation.apply(plain, at));
+              assertEquals(wanted, found, name + " at " + at);
+              byte[] all = new byte[BYTES + 2 * MARGIN];
+              memory.get(0, all);
+              assertArrayEquals(
+                  ByteBuffer.allocate(all.length).put(MARGIN, agronas).array(),
+                  all,
+                  name + " at " + at);
+            }
+          });
     }
   }
 

@@ -225,15 +225,8 @@ final class SignatureVerifierTest {
     noKeys.addAll(Ed25519EdgeCaseEncodings.offTheCurve());
     byte[] r = ReferenceCurve.BASE.times(nonce).encoded();
     noKeys.forEach(key -> add(cases, key, r, nonce, BigInteger.ZERO, 0));
-    noKeys.forEach(
-        other ->
-            add(
-                cases,
-                ReferenceCurve.BASE.times(secret).encoded(),
-                other,
-                BigInteger.ZERO,
-                secret,
-                0));
+    noKeys.forEach(other ->
+        add(cases, ReferenceCurve.BASE.times(secret).encoded(), other, BigInteger.ZERO, secret, 0));
     addWithLargerS(cases, secret, nonce);
     return cases;
   }

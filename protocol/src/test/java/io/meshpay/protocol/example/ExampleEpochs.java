@@ -69,13 +69,12 @@ public final class ExampleEpochs {
 
   private static List<AuthorityMember> members(long epoch, long... powers) {
     return IntStream.range(0, powers.length)
-        .mapToObj(
-            i ->
-                new AuthorityMember(
-                    "authority-" + (i + 1),
-                    key(epoch, i).publicKey(),
-                    new Endpoint("127.0.0.1", 7001 + 10 * i),
-                    powers[i]))
+        .mapToObj(i ->
+            new AuthorityMember(
+                "authority-" + (i + 1),
+                key(epoch, i).publicKey(),
+                new Endpoint("127.0.0.1", 7001 + 10 * i),
+                powers[i]))
         .toList();
   }
 
@@ -119,15 +118,14 @@ public final class ExampleEpochs {
   private static List<SignedLeaf> leaves(
       Committee committee, Domain domain, Digest leaf, int... authorities) {
     return IntStream.of(authorities)
-        .mapToObj(
-            each ->
-                SignedLeaf.sign(
-                        key(committee.epoch(), each),
-                        committee.signingContext(),
-                        domain,
-                        each,
-                        List.of(leaf))
-                    .getFirst())
+        .mapToObj(each ->
+            SignedLeaf.sign(
+                    key(committee.epoch(), each),
+                    committee.signingContext(),
+                    domain,
+                    each,
+                    List.of(leaf))
+                .getFirst())
         .toList();
   }
 

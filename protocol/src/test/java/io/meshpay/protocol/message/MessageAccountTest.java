@@ -44,15 +44,14 @@ final class MessageAccountTest {
   void findsTheAccountOfEveryMessage() {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[1 << 16]);
     ExampleMessages.all()
-        .forEach(
-            (name, message) -> {
-              int found =
-                  MessageAccount.find(buffer, OFFSET, MessageCodec.encode(message, buffer, OFFSET));
-              assertEquals(
-                  expected(message),
-                  found == MessageAccount.NONE ? null : PublicKey.read(buffer, found),
-                  name);
-            });
+        .forEach((name, message) -> {
+          int found =
+              MessageAccount.find(buffer, OFFSET, MessageCodec.encode(message, buffer, OFFSET));
+          assertEquals(
+              expected(message),
+              found == MessageAccount.NONE ? null : PublicKey.read(buffer, found),
+              name);
+        });
   }
 
   @Test

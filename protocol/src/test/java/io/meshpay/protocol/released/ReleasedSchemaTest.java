@@ -66,19 +66,16 @@ final class ReleasedSchemaTest {
     }
     if (released.getTagName().equals("composite")) {
       assertEquals(before.keySet(), after.keySet(), where + " may not grow");
-      before.forEach(
-          (kind, all) ->
-              assertEquals(all.size(), after.getOrDefault(kind, List.of()).size(), where));
+      before.forEach((kind, all) ->
+          assertEquals(all.size(), after.getOrDefault(kind, List.of()).size(), where));
     } else if (BLOCKS.contains(released.getTagName())) {
-      after.forEach(
-          (kind, all) ->
-              all.stream()
-                  .skip(before.getOrDefault(kind, List.of()).size())
-                  .forEach(
-                      added ->
-                          assertTrue(
-                              added.hasAttribute("sinceVersion"),
-                              where + ", " + added.getAttribute("name") + " has no sinceVersion")));
+      after.forEach((kind, all) ->
+          all.stream()
+              .skip(before.getOrDefault(kind, List.of()).size())
+              .forEach(added ->
+                  assertTrue(
+                      added.hasAttribute("sinceVersion"),
+                      where + ", " + added.getAttribute("name") + " has no sinceVersion")));
     }
   }
 

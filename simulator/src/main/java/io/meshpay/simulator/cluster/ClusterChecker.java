@@ -115,13 +115,12 @@ final class ClusterChecker {
             "the export lacks the vote for " + SimulatorMessages.describe(voted));
       }
     }
-    nextSequenceNumbers.forEach(
-        (payer, next) -> {
-          if (export.state().nextSequenceNumber(payer) < next) {
-            throw Invariant.STOP_IS_FINAL.violation(
-                "the export lacks an acknowledged payment of " + SimulatorMessages.shortHex(payer));
-          }
-        });
+    nextSequenceNumbers.forEach((payer, next) -> {
+      if (export.state().nextSequenceNumber(payer) < next) {
+        throw Invariant.STOP_IS_FINAL.violation(
+            "the export lacks an acknowledged payment of " + SimulatorMessages.shortHex(payer));
+      }
+    });
   }
 
   int payments() {

@@ -164,12 +164,11 @@ final class EpochClosing
     }
     EndedWithdrawal ended = state.ended(receipt.account(), receipt.sequenceNumber());
     return executions.stream()
-        .filter(
-            each ->
-                ended != null
-                    && each.message() instanceof Settlement other
-                    && !other.contradicts(receipt)
-                    && other.signature().equals(ended.receipt().signature()))
+        .filter(each ->
+            ended != null
+                && each.message() instanceof Settlement other
+                && !other.contradicts(receipt)
+                && other.signature().equals(ended.receipt().signature()))
         .findAny()
         .orElse(execution);
   }

@@ -159,30 +159,28 @@ final class ReplicaProcess
     } else if (replica.restoreOlderJournal()) {
       cluster.trace().log(replica.name(), "is given an older journal");
     }
-    runSteps(
-        () -> {
-          lifecycle.checkForRollback(
-              !lifecycle.open(storage::lock).markers().isNew(), SimulatedMachine.DATA);
-          replica.machine().onAccepted(replica.name());
-          lifecycle.attach(this);
-          open();
-          replica.machine().runAndOutdateCopies(lifecycle::beginVoting);
-          lifecycle.onPeersHeard();
-        });
+    runSteps(() -> {
+      lifecycle.checkForRollback(
+          !lifecycle.open(storage::lock).markers().isNew(), SimulatedMachine.DATA);
+      replica.machine().onAccepted(replica.name());
+      lifecycle.attach(this);
+      open();
+      replica.machine().runAndOutdateCopies(lifecycle::beginVoting);
+      lifecycle.onPeersHeard();
+    });
   }
 
   /** Stops the machine cleanly. */
   void stop() {
-    runSteps(
-        () -> {
-          cluster.trace().log(replica.name(), "stops");
-          if (opened != null) {
-            close();
-          }
-          replica.machine().runAndOutdateCopies(lifecycle::renewDataId);
-          lifecycle.close();
-          replica.crash(false);
-        });
+    runSteps(() -> {
+      cluster.trace().log(replica.name(), "stops");
+      if (opened != null) {
+        close();
+      }
+      replica.machine().runAndOutdateCopies(lifecycle::renewDataId);
+      lifecycle.close();
+      replica.crash(false);
+    });
   }
 
   private void runSteps(DiskAction calls) {
@@ -338,10 +336,9 @@ final class ReplicaProcess
             machine.resume();
           }
         };
-    run(
-        () -> {
-          var _ = machine.resign().thenRun(() -> after(random.nextLong(STEP_MICROS_MAX), transfer));
-        });
+    run(() -> {
+      var _ = machine.resign().thenRun(() -> after(random.nextLong(STEP_MICROS_MAX), transfer));
+    });
   }
 
   /** Replaces the data while the process runs, as for a replica that is too far behind. */
@@ -353,14 +350,13 @@ final class ReplicaProcess
     Checkpoint copied = source.machine.checkpoint();
     if (copied.index() > replica.member().deliveredIndex()
         && machine.checkpoint().index() == replica.member().deliveredIndex()) {
-      run(
-          () -> {
-            close();
-            replica.copy(donor, copied);
-            machine.reset(copied);
-            replica.member().skipTo(copied.index());
-            openLater();
-          });
+      run(() -> {
+        close();
+        replica.copy(donor, copied);
+        machine.reset(copied);
+        replica.member().skipTo(copied.index());
+        openLater();
+      });
     }
   }
 
@@ -391,13 +387,12 @@ final class ReplicaProcess
     SteppedPipeline leading = Objects.requireNonNull(opened);
     LeadershipCounter counter = cluster.checker().leaderships(replica.shard());
     long fencingToken = machine.checkpoint().fencingToken();
-    control.execute(
-        () -> {
-          if (leading.equals(opened)) {
-            counter.increment(replica.name(), files, fencingToken);
-            run(() -> leader = new SimulatedLeader(cluster, replica, this, leading, files, random));
-          }
-        });
+    control.execute(() -> {
+      if (leading.equals(opened)) {
+        counter.increment(replica.name(), files, fencingToken);
+        run(() -> leader = new SimulatedLeader(cluster, replica, this, leading, files, random));
+      }
+    });
   }
 
   @Override

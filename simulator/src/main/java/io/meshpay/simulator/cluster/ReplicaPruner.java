@@ -44,12 +44,11 @@ final class ReplicaPruner implements ReplicaPruneGuard.Leaders {
     ReplicaProcess process = replica.process();
     SteppedPipeline opened = replica.opened();
     if (process != null && opened != null) {
-      process.run(
-          () -> {
-            process.showJournal();
-            prune(opened.journal().durablePosition());
-            var _ = opened.pipeline().rotateJournal();
-          });
+      process.run(() -> {
+        process.showJournal();
+        prune(opened.journal().durablePosition());
+        var _ = opened.pipeline().rotateJournal();
+      });
     }
     schedule();
   }

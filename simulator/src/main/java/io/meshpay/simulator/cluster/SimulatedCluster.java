@@ -228,19 +228,17 @@ final class SimulatedCluster {
     CompletableFuture<byte[]> result = new CompletableFuture<>();
     BiConsumer<byte @Nullable [], @Nullable Throwable> respond =
         (response, _) -> network.send(() -> complete(result, response));
-    network.send(
-        () -> {
-          SimulatedLeader leader = leadershipOf(target);
-          if (leader == null) {
-            respond.accept(null, null);
-          } else {
-            Objects.requireNonNull(target.process())
-                .run(
-                    () -> {
-                      var _ = service.apply(leader).whenComplete(respond);
-                    });
-          }
-        });
+    network.send(() -> {
+      SimulatedLeader leader = leadershipOf(target);
+      if (leader == null) {
+        respond.accept(null, null);
+      } else {
+        Objects.requireNonNull(target.process())
+            .run(() -> {
+              var _ = service.apply(leader).whenComplete(respond);
+            });
+      }
+    });
     scheduler.after(steps * CALL_TIMEOUT_MICROS, () -> complete(result, null));
     return result;
   }
@@ -252,11 +250,10 @@ final class SimulatedCluster {
   /** Returns the requests that have frames in flight at any replica. */
   Stream<ClientLink> openLinks() {
     return replicas.stream()
-        .flatMap(
-            replica -> {
-              ReplicaProcess process = replica.process();
-              return process == null ? Stream.empty() : process.openLinks();
-            });
+        .flatMap(replica -> {
+          ReplicaProcess process = replica.process();
+          return process == null ? Stream.empty() : process.openLinks();
+        });
   }
 
   /** Ends the run with the next event. */

@@ -154,7 +154,8 @@ record CrowdResult(
         latency p50 %.2f s, p95 %.2f s, p99 %.2f s%s
         %.1f %% of the people had a route to a quorum of authorities, on average
         each payment used %,.1f KiB and %.1f ms of airtime, summed over all radios
-        the channel was busy %.1f %% of the time, and %.1f %% at the busiest location%s%s""",
+        the channel was busy %.1f %% of the time, and %.1f %% at the busiest location%s%s\
+        """,
         accepted,
         begun,
         100 * acceptedShare(),
@@ -184,16 +185,15 @@ record CrowdResult(
 
   private String hopLines() {
     StringBuilder lines = new StringBuilder();
-    byHops.forEach(
-        (hops, some) ->
-            lines.append(
-                String.format(
-                    Locale.ROOT,
-                    "%n  over %2d hops: p50 %.2f s, p95 %.2f s, p99 %.2f s",
-                    hops,
-                    some.p50,
-                    some.p95,
-                    some.p99)));
+    byHops.forEach((hops, some) ->
+        lines.append(
+            String.format(
+                Locale.ROOT,
+                "%n  over %2d hops: p50 %.2f s, p95 %.2f s, p99 %.2f s",
+                hops,
+                some.p50,
+                some.p95,
+                some.p99)));
     return lines.toString();
   }
 
@@ -217,13 +217,12 @@ record CrowdResult(
         .put("framesDropped", dropped);
     ArrayNode rows =
         json.put("paying", settings.paying().name().toLowerCase(Locale.ROOT)).putArray("byHops");
-    byHops.forEach(
-        (hops, some) ->
-            rows.addObject()
-                .put("hops", hops)
-                .put("p50Seconds", some.p50)
-                .put("p95Seconds", some.p95)
-                .put("p99Seconds", some.p99));
+    byHops.forEach((hops, some) ->
+        rows.addObject()
+            .put("hops", hops)
+            .put("p50Seconds", some.p50)
+            .put("p95Seconds", some.p95)
+            .put("p99Seconds", some.p99));
     return json;
   }
 }

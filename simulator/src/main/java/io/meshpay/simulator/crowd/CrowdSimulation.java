@@ -203,12 +203,11 @@ final class CrowdSimulation {
           () ->
               committee
                   .call(id, request)
-                  .forEach(
-                      answer -> {
-                        if (authority != null) {
-                          authority.onResponse(answer);
-                        }
-                      }));
+                  .forEach(answer -> {
+                    if (authority != null) {
+                      authority.onResponse(answer);
+                    }
+                  }));
     }
 
     /** Scans for neighbours once per second. */

@@ -119,36 +119,34 @@ final class DeskProcess {
    * @param onRefusal called if the log has refused this machine
    */
   void replicate(ReplicatedLedger ledger, Runnable onRefusal) {
-    replication.start(
-        () -> {
-          try {
-            ledger.runRound();
-            if (ledger.acknowledged() > 0 && world.strikes(Fault.DESK_LOSS, 12, random)) {
-              ledger.snapshot();
-            }
-          } catch (WriterRefusal.RefusedException _) {
-            onRefusal.run();
-            throw new KilledError();
-          }
-        });
+    replication.start(() -> {
+      try {
+        ledger.runRound();
+        if (ledger.acknowledged() > 0 && world.strikes(Fault.DESK_LOSS, 12, random)) {
+          ledger.snapshot();
+        }
+      } catch (WriterRefusal.RefusedException _) {
+        onRefusal.run();
+        throw new KilledError();
+      }
+    });
   }
 
   /** Starts a thread. An exception that production code does not expect ends the run. */
   void spawn(Round body) {
     var _ =
-        world.threads.start(
-            () -> {
-              try {
-                client.requireAlive();
-                body.run();
-              } catch (KilledError | SimulatedWalletStorage.KilledError _) {
-                // The thread ends with its process.
-              } catch (Invariant.ViolationException e) {
-                throw e;
-              } catch (Exception e) {
-                throw Invariant.NO_EXCEPTION.violation("gateway: " + e, e);
-              }
-            });
+        world.threads.start(() -> {
+          try {
+            client.requireAlive();
+            body.run();
+          } catch (KilledError | SimulatedWalletStorage.KilledError _) {
+            // The thread ends with its process.
+          } catch (Invariant.ViolationException e) {
+            throw e;
+          } catch (Exception e) {
+            throw Invariant.NO_EXCEPTION.violation("gateway: " + e, e);
+          }
+        });
   }
 
   /** Starts serving. */
@@ -283,25 +281,24 @@ final class DeskProcess {
     }
 
     void start(Round... rounds) {
-      spawn(
-          () -> {
-            long retryMillis = RETRY_MILLIS;
-            while (true) {
-              woken = new CompletableFuture<>();
-              boolean hasFailed = false;
-              for (Round each : rounds) {
-                try {
-                  each.run();
-                } catch (IOException | LedgerException | NotPaidException e) {
-                  onFailure.accept(e);
-                  hasFailed = true;
-                }
-              }
-              client.await(woken, hasFailed ? retryMillis : Long.MAX_VALUE);
-              // A refund can wait all night for the stall's money.
-              retryMillis = hasFailed && !woken.isDone() ? 2 * retryMillis : RETRY_MILLIS;
+      spawn(() -> {
+        long retryMillis = RETRY_MILLIS;
+        while (true) {
+          woken = new CompletableFuture<>();
+          boolean hasFailed = false;
+          for (Round each : rounds) {
+            try {
+              each.run();
+            } catch (IOException | LedgerException | NotPaidException e) {
+              onFailure.accept(e);
+              hasFailed = true;
             }
-          });
+          }
+          client.await(woken, hasFailed ? retryMillis : Long.MAX_VALUE);
+          // A refund can wait all night for the stall's money.
+          retryMillis = hasFailed && !woken.isDone() ? 2 * retryMillis : RETRY_MILLIS;
+        }
+      });
     }
   }
 }

@@ -55,11 +55,8 @@ record EventAudit(EventWorld world) {
 
   private long depositUnits(Predicate<TransferOrder> filter) {
     return world.mesh.orders().stream()
-        .filter(
-            each ->
-                each instanceof TransferOrder order
-                    && CupDepositId.marks(order)
-                    && filter.test(order))
+        .filter(each ->
+            each instanceof TransferOrder order && CupDepositId.marks(order) && filter.test(order))
         .mapToLong(Order::amount)
         .sum();
   }
@@ -72,9 +69,8 @@ record EventAudit(EventWorld world) {
 
   private static void requireSame(Map<String, Long> booked, Map<String, Long> counted) {
     Stream.concat(booked.keySet().stream(), counted.keySet().stream())
-        .forEach(
-            each ->
-                requireEqual(each, booked.getOrDefault(each, 0L), counted.getOrDefault(each, 0L)));
+        .forEach(each ->
+            requireEqual(each, booked.getOrDefault(each, 0L), counted.getOrDefault(each, 0L)));
   }
 
   /** Checks that everybody has got exactly what the replies have promised. */
@@ -243,12 +239,9 @@ record EventAudit(EventWorld world) {
 
   private void checkClosing(Map<String, Long> reported) {
     Map.of("holdings/safe", Channel.SAFE.account(), "holdings/bank", Channel.BANK.account())
-        .forEach(
-            (row, account) ->
-                requireEqual(
-                    row,
-                    reported.getOrDefault(row, 0L),
-                    world.count.held.getOrDefault(account, 0L)));
+        .forEach((row, account) ->
+            requireEqual(
+                row, reported.getOrDefault(row, 0L), world.count.held.getOrDefault(account, 0L)));
     Map.of(
             "differences/drawers",
             Posting.CASH_DIFFERENCES,
@@ -260,12 +253,9 @@ record EventAudit(EventWorld world) {
             Posting.TERMINAL_CHARGES,
             "differences/writtenOff",
             Posting.WRITE_OFFS)
-        .forEach(
-            (row, account) ->
-                requireEqual(
-                    row,
-                    reported.getOrDefault(row, 0L),
-                    -world.count.held.getOrDefault(account, 0L)));
+        .forEach((row, account) ->
+            requireEqual(
+                row, reported.getOrDefault(row, 0L), -world.count.held.getOrDefault(account, 0L)));
   }
 
   private void checkConsole() {

@@ -150,14 +150,13 @@ public final class EventSimulation {
   private void holdDay() {
     List<Runnable> people = new ArrayList<>();
     world.visitors.forEach(each -> people.add(() -> each.spendDay(2 * scenario.payments())));
-    people.add(
-        () -> {
-          for (int i = random.nextInt(scenario.payments() + 2); i > 0; i--) {
-            world.threads.sleep(random.nextLong(200_000));
-            treasurer.work();
-            restore.backUp();
-          }
-        });
+    people.add(() -> {
+      for (int i = random.nextInt(scenario.payments() + 2); i > 0; i--) {
+        world.threads.sleep(random.nextLong(200_000));
+        treasurer.work();
+        restore.backUp();
+      }
+    });
     world.threads.runAll(people);
   }
 
@@ -166,11 +165,10 @@ public final class EventSimulation {
     List<Runnable> people = new ArrayList<>();
     world.visitors.forEach(
         each -> people.add(() -> each.followWithdrawals(/* isAllBooked= */ false)));
-    people.add(
-        () -> {
-          world.threads.sleep(random.nextLong(20_000));
-          treasurer.followUp();
-        });
+    people.add(() -> {
+      world.threads.sleep(random.nextLong(20_000));
+      treasurer.followUp();
+    });
     world.threads.runAll(people);
   }
 

@@ -94,11 +94,9 @@ final class EventWorld {
         scenario.signatures() == SignatureMode.REAL ? SignatureMode.REAL : SignatureMode.UNCHECKED;
     signatures = mode;
     keys =
-        KEYS.signingWith(
-            bytes ->
-                mode.signer(
-                    DERIVED.computeIfAbsent(
-                        ByteBuffer.wrap(bytes), _ -> SigningKey.fromSeed(bytes))));
+        KEYS.signingWith(bytes ->
+            mode.signer(
+                DERIVED.computeIfAbsent(ByteBuffer.wrap(bytes), _ -> SigningKey.fromSeed(bytes))));
     SplittableRandom random = random("plan");
     int authorities =
         SeededRandom.oneIn(WHOLE_COMMITTEE_ONE_IN, random) ? scenario.authorities() : 1;

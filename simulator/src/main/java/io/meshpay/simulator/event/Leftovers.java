@@ -70,13 +70,11 @@ final class Leftovers {
 
   /** Empties a crew card, sometimes on two consoles at once. */
   void takeBack(Party member, int number) {
-    onceOrTwice(
-        () -> {
-          Reply reply =
-              world.site.changeInConsole(ORGANISER, "empty-crew", "first", number, "last", number);
-          member.leaveToOrganiser(
-              units(reply.required(), "units"), Posting.CREW, "out/crewLeftovers");
-        });
+    onceOrTwice(() -> {
+      Reply reply =
+          world.site.changeInConsole(ORGANISER, "empty-crew", "first", number, "last", number);
+      member.leaveToOrganiser(units(reply.required(), "units"), Posting.CREW, "out/crewLeftovers");
+    });
   }
 
   /** Checks that crew cards have paid only stalls, their replacements and the organiser. */
@@ -100,12 +98,11 @@ final class Leftovers {
   /** Books what the console shows, although all visitors will still claim their money. */
   void bookUnclaimed() {
     long units = units(readUnclaimed(), "units");
-    onceOrTwice(
-        () -> {
-          if (world.site.changeInConsole(ORGANISER, "book-unclaimed", "units", units).isDone()) {
-            count(units);
-          }
-        });
+    onceOrTwice(() -> {
+      if (world.site.changeInConsole(ORGANISER, "book-unclaimed", "units", units).isDone()) {
+        count(units);
+      }
+    });
   }
 
   /** Corrects the booking once everybody has been paid. */

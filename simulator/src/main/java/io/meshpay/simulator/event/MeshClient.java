@@ -124,24 +124,22 @@ final class MeshClient implements Waiting {
     if (isAuthority) {
       transmit(() -> world.mesh.call(node, request).forEach(each -> respond(node, each)));
     } else {
-      transmit(
-          () ->
-              world.gateway.receive(
-                  EventMesh.decode(request),
-                  response -> {
-                    respond(node, SimulatorMessages.encode(response));
-                    world.scheduler.after(0, this::dispatch);
-                  }));
+      transmit(() ->
+          world.gateway.receive(
+              EventMesh.decode(request),
+              response -> {
+                respond(node, SimulatorMessages.encode(response));
+                world.scheduler.after(0, this::dispatch);
+              }));
     }
   }
 
   private void respond(int node, byte[] response) {
-    transmit(
-        () -> {
-          if (!isKilled) {
-            runner.onFrame(node, new UnsafeBuffer(response), 0, response.length);
-          }
-        });
+    transmit(() -> {
+      if (!isKilled) {
+        runner.onFrame(node, new UnsafeBuffer(response), 0, response.length);
+      }
+    });
   }
 
   private void transmit(Runnable arrival) {

@@ -103,20 +103,17 @@ final class Party {
 
   /** Returns what it has withdrawn and not received yet. */
   long dueUnits() {
-    return sent(
-            each ->
-                each instanceof WithdrawalOrder order
-                    && world.mesh.outcome(order) == Outcome.SETTLED)
+    return sent(each ->
+        each instanceof WithdrawalOrder order && world.mesh.outcome(order) == Outcome.SETTLED)
         - receivedUnits;
   }
 
   long feeUnits() {
     PublicKey fees = world.keys.feeAccount();
-    return sent(
-        each ->
-            each instanceof TransferOrder order
-                && order.recipient().equals(fees)
-                && !CupDepositId.marks(order));
+    return sent(each ->
+        each instanceof TransferOrder order
+            && order.recipient().equals(fees)
+            && !CupDepositId.marks(order));
   }
 
   long owedUnits() {

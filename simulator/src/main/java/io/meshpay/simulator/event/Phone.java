@@ -69,9 +69,8 @@ final class Phone {
             nextNumber++,
             nowMicros());
     var _ =
-        execute(
-            listener ->
-                world.phones.flows().pay(order, Evidence.NONE, FlowSettings.DEFAULT, listener));
+        execute(listener ->
+            world.phones.flows().pay(order, Evidence.NONE, FlowSettings.DEFAULT, listener));
     return order;
   }
 

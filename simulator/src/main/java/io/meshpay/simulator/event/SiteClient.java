@@ -93,10 +93,8 @@ final class SiteClient {
         case PublicKey account -> json.put(name, Address.format(account));
         case List<?> list -> {
           ArrayNode array = json.putArray(name);
-          list.forEach(
-              each ->
-                  array.add(
-                      each instanceof JsonNode node ? node : array.stringNode(each.toString())));
+          list.forEach(each ->
+              array.add(each instanceof JsonNode node ? node : array.stringNode(each.toString())));
         }
         case Object other -> json.put(name, other.toString());
       }

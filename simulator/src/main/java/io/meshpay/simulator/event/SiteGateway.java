@@ -439,21 +439,20 @@ final class SiteGateway {
     void start() {
       DeskProcess started = new DeskProcess(world, random, disk, e -> onFailure(name, e));
       process = started;
-      started.spawn(
-          () -> {
-            try {
-              open(started);
-            } catch (WriterRefusal.RefusedException e) {
-              onFailure(name, e);
-              isToTakeOver |=
-                  e.reason() == WriterRefusal.REPLACED
-                      && (machines.size() == 1 || commands.contains(this));
-              onRefusal();
-            } catch (IOException | LedgerException | NotPaidException e) {
-              onFailure(name, e);
-              restart();
-            }
-          });
+      started.spawn(() -> {
+        try {
+          open(started);
+        } catch (WriterRefusal.RefusedException e) {
+          onFailure(name, e);
+          isToTakeOver |=
+              e.reason() == WriterRefusal.REPLACED
+                  && (machines.size() == 1 || commands.contains(this));
+          onRefusal();
+        } catch (IOException | LedgerException | NotPaidException e) {
+          onFailure(name, e);
+          restart();
+        }
+      });
     }
 
     private void open(DeskProcess started)

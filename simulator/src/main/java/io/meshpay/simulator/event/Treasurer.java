@@ -289,10 +289,9 @@ final class Treasurer {
             .filter(each -> each.required("state").asString().equalsIgnoreCase("done"))
             .map(each -> each.required("transfer").asString())
             .findAny()
-            .orElseThrow(
-                () ->
-                    Invariant.REPLY_STAYS_TRUE.violation(
-                        "the transfer for withdrawal " + booked.id() + " is not listed"));
+            .orElseThrow(() ->
+                Invariant.REPLY_STAYS_TRUE.violation(
+                    "the transfer for withdrawal " + booked.id() + " is not listed"));
   }
 
   private void payFromSafe(BookedWithdrawal booked) {
@@ -400,11 +399,10 @@ final class Treasurer {
     world
         .gateway
         .command(ledger -> Optional.ofNullable(writer(ledger).create(key, NAME, debtor)))
-        .ifPresent(
-            written ->
-                send(
-                    written.order().id(),
-                    new String(written.transfer().write(), StandardCharsets.UTF_8)));
+        .ifPresent(written ->
+            send(
+                written.order().id(),
+                new String(written.transfer().write(), StandardCharsets.UTF_8)));
   }
 
   private void send(JsonNode written) {

@@ -490,20 +490,19 @@ final class Visitor {
       world.pickups.put(recipient, secret);
       long number = phone.withdraw(recipient, units);
       world.threads.sleep(random.nextLong(50_000));
-      collect(
-          cashier ->
-              cashier.call(
-                  "cash-out",
-                  "key",
-                  world.site.key(),
-                  "address",
-                  phone.account,
-                  "units",
-                  units,
-                  "sequenceNumber",
-                  number,
-                  "secret",
-                  secret));
+      collect(cashier ->
+          cashier.call(
+              "cash-out",
+              "key",
+              world.site.key(),
+              "address",
+              phone.account,
+              "units",
+              units,
+              "sequenceNumber",
+              number,
+              "secret",
+              secret));
     }
   }
 
@@ -520,21 +519,20 @@ final class Visitor {
   }
 
   private void cashOutCard(long number, long units) {
-    collect(
-        cashier ->
-            withProof(
-                cashier.call(
-                    "cash-out",
-                    "key",
-                    world.site.key(),
-                    "address",
-                    card.account(),
-                    "units",
-                    units,
-                    "sequenceNumber",
-                    number,
-                    "secret",
-                    "")));
+    collect(cashier ->
+        withProof(
+            cashier.call(
+                "cash-out",
+                "key",
+                world.site.key(),
+                "address",
+                card.account(),
+                "units",
+                units,
+                "sequenceNumber",
+                number,
+                "secret",
+                "")));
   }
 
   /** Asks for cash, sometimes at two desks at once. */

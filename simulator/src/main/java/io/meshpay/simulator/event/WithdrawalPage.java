@@ -96,10 +96,9 @@ record WithdrawalPage(
             .filter(each -> each.attempt().equals(attempt) && !each.isRedirected)
             .filter(each -> each.fate != Fate.EXECUTED || each.wasMisjudged)
             .findAny()
-            .orElseThrow(
-                () ->
-                    Invariant.TRUE_PROGRESS.violation(
-                        visitor + " is needlessly asked for an account for " + claim));
+            .orElseThrow(() ->
+                Invariant.TRUE_PROGRESS.violation(
+                    visitor + " is needlessly asked for an account for " + claim));
     String before = claim.newIban;
     String iban = world.bank.newIban();
     // A bank file may have the new account before the visitor has the reply.

@@ -152,16 +152,15 @@ public final class BatchChecker {
     }
     response
         .refusals()
-        .forEach(
-            (index, code) -> {
-              if (code == ErrorCode.CONFLICTING_ORDER) {
-                OrderNumber number = OrderNumber.of(orders.get(index));
-                boolean isInside =
-                    BatchMessage.accepted(orders, response.refusals()).stream()
-                        .map(OrderNumber::of)
-                        .anyMatch(number::equals);
-                count.accept(isInside ? BatchEvent.CONFLICT_INSIDE : BatchEvent.CONFLICT_ACROSS);
-              }
-            });
+        .forEach((index, code) -> {
+          if (code == ErrorCode.CONFLICTING_ORDER) {
+            OrderNumber number = OrderNumber.of(orders.get(index));
+            boolean isInside =
+                BatchMessage.accepted(orders, response.refusals()).stream()
+                    .map(OrderNumber::of)
+                    .anyMatch(number::equals);
+            count.accept(isInside ? BatchEvent.CONFLICT_INSIDE : BatchEvent.CONFLICT_ACROSS);
+          }
+        });
   }
 }

@@ -337,30 +337,28 @@ public final class EpochChecker {
     if (accounts == null) {
       return;
     }
-    accounts.forEach(
-        (account, acknowledged) -> {
-          ledger.readAccount(Buffers.of(account.toBytes()), 0, view);
-          long next = view.nextSequenceNumber();
-          if (next < acknowledged.executedBelow) {
-            throw rule.violation(
-                "%s is at #%d of %s, but acknowledged the execution of #%d"
-                    .formatted(
-                        name(authority),
-                        next,
-                        SimulatorMessages.shortHex(account),
-                        acknowledged.executedBelow - 1));
-          }
-          acknowledged.votes.forEach(
-              (number, vote) -> {
-                // A thaw's vote is not the pending order; ONE_VOTE detects its loss.
-                if (!(all.order(vote) instanceof ThawOrder)
-                    && (number > next || (number == next && !vote.equals(pending(view))))) {
-                  throw rule.violation(
-                      "%s has lost its vote for %s"
-                          .formatted(name(authority), SimulatorMessages.describe(all.order(vote))));
-                }
-              });
-        });
+    accounts.forEach((account, acknowledged) -> {
+      ledger.readAccount(Buffers.of(account.toBytes()), 0, view);
+      long next = view.nextSequenceNumber();
+      if (next < acknowledged.executedBelow) {
+        throw rule.violation(
+            "%s is at #%d of %s, but acknowledged the execution of #%d"
+                .formatted(
+                    name(authority),
+                    next,
+                    SimulatorMessages.shortHex(account),
+                    acknowledged.executedBelow - 1));
+      }
+      acknowledged.votes.forEach((number, vote) -> {
+        // A thaw's vote is not the pending order; ONE_VOTE detects its loss.
+        if (!(all.order(vote) instanceof ThawOrder)
+            && (number > next || (number == next && !vote.equals(pending(view))))) {
+          throw rule.violation(
+              "%s has lost its vote for %s"
+                  .formatted(name(authority), SimulatorMessages.describe(all.order(vote))));
+        }
+      });
+    });
   }
 
   private static @Nullable Digest pending(AccountView view) {

@@ -199,10 +199,9 @@ public final class InvariantChecker {
     }
     known.add(certificate);
     if (intents.getOrDefault(order.orderId(), Set.of()).stream()
-            .filter(
-                each ->
-                    certificates(OrderNumber.of(each)).stream()
-                        .anyMatch(made -> made.order().equals(each)))
+            .filter(each ->
+                certificates(OrderNumber.of(each)).stream()
+                    .anyMatch(made -> made.order().equals(each)))
             .count()
         > 1) {
       throw Invariant.ONE_INTENT.violation(

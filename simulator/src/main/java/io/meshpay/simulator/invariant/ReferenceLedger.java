@@ -158,15 +158,12 @@ public final class ReferenceLedger {
 
   /** Checks that only gateways are overdrawn. */
   public void requireCovered() {
-    balances.forEach(
-        (entry, balance) -> {
-          if (balance < 0 && !committee.issuers().contains(entry.account)) {
-            throw Invariant.COVERED.violation(
-                SimulatorMessages.shortHex(entry.account)
-                    + " has a negative balance of "
-                    + balance);
-          }
-        });
+    balances.forEach((entry, balance) -> {
+      if (balance < 0 && !committee.issuers().contains(entry.account)) {
+        throw Invariant.COVERED.violation(
+            SimulatorMessages.shortHex(entry.account) + " has a negative balance of " + balance);
+      }
+    });
   }
 
   /**

@@ -138,15 +138,13 @@ public final class WithdrawalChecker {
   /** Returns whether a quorum of some epoch can have acknowledged a receipt like this one. */
   private boolean isFinal(Settlement receipt) {
     return observed(receipt).acknowledged.entrySet().stream()
-        .anyMatch(
-            epoch ->
-                epoch
-                    .getKey()
-                    .isQuorumWithFaulty(
-                        authority -> {
-                          Settlement given = epoch.getValue().get(authority);
-                          return given != null && rank(given) == rank(receipt);
-                        }));
+        .anyMatch(epoch ->
+            epoch
+                .getKey()
+                .isQuorumWithFaulty(authority -> {
+                  Settlement given = epoch.getValue().get(authority);
+                  return given != null && rank(given) == rank(receipt);
+                }));
   }
 
   /**
@@ -229,11 +227,9 @@ public final class WithdrawalChecker {
         receipts(order).stream()
             .filter(each -> !isRefused(each))
             .min(Comparator.comparingInt(WithdrawalChecker::rank))
-            .orElseThrow(
-                () ->
-                    Invariant.ONE_END.violation(
-                        SimulatorMessages.describe(order)
-                            + " is still open at the end of the run"));
+            .orElseThrow(() ->
+                Invariant.ONE_END.violation(
+                    SimulatorMessages.describe(order) + " is still open at the end of the run"));
     boolean isSettled = receipt.outcome() == Outcome.SETTLED;
     // The receipts of a revoked gateway are left to the operator.
     boolean isRevoked = isSettled && epochs.getLast().committee().isRetired(receipt.gateway());

@@ -90,13 +90,11 @@ final class BatchSender extends ClientNode implements Evidence {
   void followChanges() {
     world
         .changes()
-        .inEveryEpoch(
-            _ -> {
-              stalled.forEach(
-                  send -> world.scheduler().after(ChangeSchedule.raceMicros(random), send));
-              stalled.clear();
-              addRounds(ROUNDS_UNTIL_BATCH, pauseMicros());
-            });
+        .inEveryEpoch(_ -> {
+          stalled.forEach(send -> world.scheduler().after(ChangeSchedule.raceMicros(random), send));
+          stalled.clear();
+          addRounds(ROUNDS_UNTIL_BATCH, pauseMicros());
+        });
   }
 
   private void addRounds(int rounds, long delayMicros) {

@@ -118,13 +118,9 @@ final class ChangePlanner {
         }
       }
       case WEIGHTS ->
-          members.replaceAll(
-              each ->
-                  new ChangePlan.Member(
-                      each.name(),
-                      each.endpoint(),
-                      1 + random.nextInt(VOTING_POWER_MAX),
-                      each.key()));
+          members.replaceAll(each ->
+              new ChangePlan.Member(
+                  each.name(), each.endpoint(), 1 + random.nextInt(VOTING_POWER_MAX), each.key()));
       case ADD_GATEWAY -> addGateway();
       case REVOKE_GATEWAY -> revokeGateway();
       case ADD_TOKEN -> {

@@ -104,12 +104,11 @@ final class ChangeSchedule {
 
   /** Runs an action a few times while each change is under way, even after the fault phase. */
   void aroundEveryChange(SplittableRandom random, Runnable action) {
-    beforeEveryChange(
-        () -> {
-          for (int i = 0; i < ACTIONS_PER_RACE; i++) {
-            world.scheduler().after(raceMicros(random), action);
-          }
-        });
+    beforeEveryChange(() -> {
+      for (int i = 0; i < ACTIONS_PER_RACE; i++) {
+        world.scheduler().after(raceMicros(random), action);
+      }
+    });
   }
 
   static long raceMicros(SplittableRandom random) {

@@ -36,12 +36,11 @@ public final class EquivocationChecker {
         if (other != null && !other.equals(order)) {
           honest.stream()
               .filter(each -> !each.equivocators().contains(order.payer()))
-              .forEach(
-                  each ->
-                      unaware.add(
-                          each.name()
-                              + " has not detected the equivocation of "
-                              + SimulatorMessages.shortHex(order.payer())));
+              .forEach(each ->
+                  unaware.add(
+                      each.name()
+                          + " has not detected the equivocation of "
+                          + SimulatorMessages.shortHex(order.payer())));
         }
       }
     }

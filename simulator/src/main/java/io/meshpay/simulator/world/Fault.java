@@ -380,11 +380,10 @@ public enum Fault {
       Runnable loss = () -> world.anyHost(random, world.changes()::destroyIfTolerated);
       world
           .changes()
-          .inEveryEpoch(
-              _ ->
-                  world
-                      .scheduler()
-                      .after(SeededRandom.logUniform(1000, world.pauseMicrosMax(), random), loss));
+          .inEveryEpoch(_ ->
+              world
+                  .scheduler()
+                  .after(SeededRandom.logUniform(1000, world.pauseMicrosMax(), random), loss));
     }
   },
   /** The new machines of a plan are destroyed after the stop, and its coordinator may be killed. */
@@ -445,14 +444,13 @@ public enum Fault {
   LYING_SENDER {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.withSender(
-          sender -> {
-            LyingBatchSender liar = new LyingBatchSender(world, random.split());
-            sender.alsoSubmit(liar::anyOrder);
-            world.repeatDuringFaultPhase(random, liar::attack);
-            world.duringBatches(random, liar::attack);
-            world.changes().aroundEveryChange(random, liar::attack);
-          });
+      world.withSender(sender -> {
+        LyingBatchSender liar = new LyingBatchSender(world, random.split());
+        sender.alsoSubmit(liar::anyOrder);
+        world.repeatDuringFaultPhase(random, liar::attack);
+        world.duringBatches(random, liar::attack);
+        world.changes().aroundEveryChange(random, liar::attack);
+      });
     }
   },
   /** One member does not know batches. */
@@ -460,13 +458,12 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       // If it begins late, the sender still relies on the answer of the member's earlier process.
-      world.withSender(
-          _ ->
-              world
-                  .scheduler()
-                  .after(
-                      SeededRandom.logUniform(1, world.pauseMicrosMax(), random),
-                      () -> world.anyHost(random, AuthorityHost::runOlderRelease)));
+      world.withSender(_ ->
+          world
+              .scheduler()
+              .after(
+                  SeededRandom.logUniform(1, world.pauseMicrosMax(), random),
+                  () -> world.anyHost(random, AuthorityHost::runOlderRelease)));
     }
   },
 
@@ -580,15 +577,14 @@ public enum Fault {
     return Arrays.stream(values())
         .filter(fault -> fault.option().equals(option.replace('_', '-')))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown fault "
-                        + option
-                        + "; expected one of "
-                        + Arrays.stream(values())
-                            .map(Fault::option)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown fault "
+                    + option
+                    + "; expected one of "
+                    + Arrays.stream(values())
+                        .map(Fault::option)
+                        .collect(Collectors.joining(", "))));
   }
 
   /**

@@ -119,14 +119,13 @@ final class GatewayTreasurer {
       throws LedgerException {
     return primary
         .transactions()
-        .atomically(
-            () -> {
-              BookedWithdrawal now = primary.withdrawals().find(due.id());
-              return now != null
-                  && now.isPayable()
-                  && now.reference().isEmpty()
-                  && primary.payouts().order(now, reference, "treasurer") > 0;
-            });
+        .atomically(() -> {
+          BookedWithdrawal now = primary.withdrawals().find(due.id());
+          return now != null
+              && now.isPayable()
+              && now.reference().isEmpty()
+              && primary.payouts().order(now, reference, "treasurer") > 0;
+        });
   }
 
   private void pay(BookedWithdrawal due, boolean isCash, SplittableRandom random) {
@@ -149,9 +148,10 @@ final class GatewayTreasurer {
     Token token = requireNonNull(world.epoch().committee().tokenBySymbol(due.withdrawal().token()));
     entries.add(
         """
-      <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts>
-      <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
-      <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs>%s</TxDtls></NtryDtls></Ntry>"""
+        <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts>
+        <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
+        <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs>%s</TxDtls></NtryDtls></Ntry>\
+        """
             .formatted(
                 token.symbol(),
                 token.format(due.withdrawal().amount()),
@@ -193,13 +193,12 @@ final class GatewayTreasurer {
       var _ =
           primary
               .transactions()
-              .atomically(
-                  () ->
-                      requireNonNull(primary.withdrawals().find(held.id())).state()
-                              == BookedWithdrawal.State.HELD
-                          && primary
-                              .payouts()
-                              .record(held.id(), new Payout.Payer(Channel.SAFE, "treasurer", "")));
+              .atomically(() ->
+                  requireNonNull(primary.withdrawals().find(held.id())).state()
+                          == BookedWithdrawal.State.HELD
+                      && primary
+                          .payouts()
+                          .record(held.id(), new Payout.Payer(Channel.SAFE, "treasurer", "")));
     } else if (checker.isUndisputed(receipt)
         && world.gateways().get(receipt.gateway()).ledger() == ledger) {
       var _ = primary.withdrawals().release(held.id());

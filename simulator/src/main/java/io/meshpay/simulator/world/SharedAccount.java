@@ -50,12 +50,11 @@ final class SharedAccount {
       world.scheduler().after(RETRY_MICROS, this::splitWithWithdrawal);
       world
           .changes()
-          .inEveryEpoch(
-              _ -> {
-                if (world.changes().completed() == 1) {
-                  devices.getFirst().unfreezeNow();
-                }
-              });
+          .inEveryEpoch(_ -> {
+            if (world.changes().completed() == 1) {
+              devices.getFirst().unfreezeNow();
+            }
+          });
       return;
     }
     if (world.changes().count() == 0 || random.nextBoolean()) {

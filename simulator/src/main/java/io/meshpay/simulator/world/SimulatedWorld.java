@@ -276,14 +276,12 @@ public final class SimulatedWorld {
 
   /** Runs an action while some of the batches of the fault phase are in flight. */
   void duringBatches(SplittableRandom random, Runnable action) {
-    withSender(
-        each ->
-            each.onBatch(
-                () -> {
-                  if (isInFaultPhase() && SeededRandom.oneIn(3, random)) {
-                    scheduler.after(random.nextLong(BATCH_MICROS), action);
-                  }
-                }));
+    withSender(each ->
+        each.onBatch(() -> {
+          if (isInFaultPhase() && SeededRandom.oneIn(3, random)) {
+            scheduler.after(random.nextLong(BATCH_MICROS), action);
+          }
+        }));
   }
 
   PeerSettings peerSettings() {
@@ -301,11 +299,10 @@ public final class SimulatedWorld {
     wallets.forEach(WalletNode::start);
     gateways.forEach(GatewayNode::start);
     clients.forEach(ClientNode::start);
-    faults.forEach(
-        (fault, random) -> {
-          trace.log("troubles", fault.name());
-          fault.inject(this, random);
-        });
+    faults.forEach((fault, random) -> {
+      trace.log("troubles", fault.name());
+      fault.inject(this, random);
+    });
     SplittableRandom upkeep = seededRandom.streamFor("upkeep");
     for (AuthorityHost host : topology.hosts()) {
       scheduler.after(
@@ -355,12 +352,11 @@ public final class SimulatedWorld {
   private boolean admitsCarriedWithdrawals() {
     return honestAuthorities().stream().noneMatch(node -> node.isPartitionedSince(Long.MAX_VALUE))
         || checker.certificates().stream()
-            .noneMatch(
-                each ->
-                    each instanceof WithdrawalCertificate
-                        && each.epoch() < epoch().committee().epoch()
-                        && epoch().start().carried().contains(each.order())
-                        && checker.thawOf(InvariantChecker.OrderNumber.of(each.order())) == null);
+            .noneMatch(each ->
+                each instanceof WithdrawalCertificate
+                    && each.epoch() < epoch().committee().epoch()
+                    && epoch().start().carried().contains(each.order())
+                    && checker.thawOf(InvariantChecker.OrderNumber.of(each.order())) == null);
   }
 
   /** Returns whether all honest authorities have the same state digest. */
@@ -373,9 +369,8 @@ public final class SimulatedWorld {
    */
   boolean refusesWithdrawalsSince(long micros) {
     return IntStream.range(0, epochs.size())
-        .noneMatch(
-            i ->
-                epochs.get(i).admitsWithdrawalsSince(micros, epochs.subList(i + 1, epochs.size())));
+        .noneMatch(i ->
+            epochs.get(i).admitsWithdrawalsSince(micros, epochs.subList(i + 1, epochs.size())));
   }
 
   /** Returns the violation of a run that does not finish. */

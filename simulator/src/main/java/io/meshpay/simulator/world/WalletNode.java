@@ -165,14 +165,13 @@ final class WalletNode implements Node {
     messagesUntilSleep = messages;
     world
         .changes()
-        .inEveryEpoch(
-            _ -> {
-              if (world.changes().areComplete()) {
-                messagesUntilSleep = -1;
-                isAsleep = false;
-                world.scheduler().after(world.pauseMicros(RESTART_MICROS, random), this::start);
-              }
-            });
+        .inEveryEpoch(_ -> {
+          if (world.changes().areComplete()) {
+            messagesUntilSleep = -1;
+            isAsleep = false;
+            world.scheduler().after(world.pauseMicros(RESTART_MICROS, random), this::start);
+          }
+        });
   }
 
   /** Makes the disk fail once, or fills it temporarily. */

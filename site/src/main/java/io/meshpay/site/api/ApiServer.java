@@ -187,12 +187,11 @@ public final class ApiServer implements AutoCloseable {
       respond(request, operation, OVERLOADED);
     } else {
       Context context = Objects.requireNonNull(Vertx.currentContext());
-      threads.execute(
-          () -> {
-            Response response = handle(new Call(operation, code, caller, body));
-            inFlight.release(caller);
-            context.runOnContext(_ -> respond(request, operation, response));
-          });
+      threads.execute(() -> {
+        Response response = handle(new Call(operation, code, caller, body));
+        inFlight.release(caller);
+        context.runOnContext(_ -> respond(request, operation, response));
+      });
     }
   }
 

@@ -139,10 +139,8 @@ record AidComparison(Credits credits, String period, List<AidResult> results) {
     }
     return lines.stream()
         .map(each -> each.recipient().name())
-        .anyMatch(
-            name ->
-                names.contains(RecipientIdentity.fold(name))
-                    || traces.contains(NameTrace.of(name)));
+        .anyMatch(name ->
+            names.contains(RecipientIdentity.fold(name)) || traces.contains(NameTrace.of(name)));
   }
 
   private static boolean isRetyped(List<AidResult> lines, List<AidCredit> credits) {

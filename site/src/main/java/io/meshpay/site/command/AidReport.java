@@ -153,11 +153,9 @@ final class AidReport {
     notes().forEach(each -> lines.add("Note: " + each));
     problems.forEach(each -> lines.add("Left out: " + each));
     lines.addAll(doubts);
-    earlierSheets.forEach(
-        each ->
-            lines.add(
-                "The cards of an earlier run are in %s; print them unless you have."
-                    .formatted(each)));
+    earlierSheets.forEach(each ->
+        lines.add(
+            "The cards of an earlier run are in %s; print them unless you have.".formatted(each)));
     sheets.forEach(
         each -> lines.add("Print %s, and then delete it: its codes can pay.".formatted(each)));
     if (unpaid > 0) {

@@ -44,24 +44,24 @@ final class CardExport {
 
   private static String instructions(String event, int count) {
     return """
-      %s: %s payment cards or wristbands
+    %s: %s payment cards or wristbands
 
-      THESE FILES ARE MONEY. Anyone who has a copy can take what is later put on the cards.
-      Show them to nobody, and use no online QR generator. Produce each row exactly once.
-      After delivery, destroy all misprints, and delete every copy of the files.
+    THESE FILES ARE MONEY. Anyone who has a copy can take what is later put on the cards.
+    Show them to nobody, and use no online QR generator. Produce each row exactly once.
+    After delivery, destroy all misprints, and delete every copy of the files.
 
-      The columns of cards.csv, all of which are text:
+    The columns of cards.csv, all of which are text:
 
-      number     Print it on the card and on its stub.
-      link       The content of the card's QR code, or of an NFC tag's NDEF URI record.
-                 Do not print it as text.
-      stub_code  Print it ONLY on the stub: a part to tear off, or a slip that comes with the
-                 wristband. Holders need both parts for a refund from home.
-      qr_image   The QR code as a picture. Print it black on white, flat, with its white border,
-                 and 30 mm wide if there is room.
+    number     Print it on the card and on its stub.
+    link       The content of the card's QR code, or of an NFC tag's NDEF URI record.
+               Do not print it as text.
+    stub_code  Print it ONLY on the stub: a part to tear off, or a slip that comes with the
+               wristband. Holders need both parts for a refund from home.
+    qr_image   The QR code as a picture. Print it black on white, flat, with its white border,
+               and 30 mm wide if there is room.
 
-      Send the organiser one sample to try at a till before you produce the rest.
-      """
+    Send the organiser one sample to try at a till before you produce the rest.
+    """
         .formatted(event, count);
   }
 

@@ -44,15 +44,13 @@ final class SimilarPeriods {
   /** Describes the periods of the same month, and the latest one unless the new one follows it. */
   List<String> notes() {
     return overlaps.keySet().stream()
-        .filter(
-            each ->
-                Name.of(each).month().equals(name.month())
-                    || (each.equals(overlaps.lastKey())
-                        && !Name.of(each).month().plusMonths(1).equals(name.month())))
-        .map(
-            each ->
-                "this period is new, and %s has credited %d of its recipients. Check --period."
-                    .formatted(each, overlaps.get(each)))
+        .filter(each ->
+            Name.of(each).month().equals(name.month())
+                || (each.equals(overlaps.lastKey())
+                    && !Name.of(each).month().plusMonths(1).equals(name.month())))
+        .map(each ->
+            "this period is new, and %s has credited %d of its recipients. Check --period."
+                .formatted(each, overlaps.get(each)))
         .toList();
   }
 

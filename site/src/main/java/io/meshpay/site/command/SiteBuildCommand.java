@@ -119,11 +119,10 @@ final class SiteBuildCommand extends OrganiserSubcommand {
       lines.add("No bundle has changed since the last build.");
     } else {
       lines.add("Copy each of these bundles to its machine, and install it there:");
-      changed.forEach(
-          each ->
-              lines.add(
-                  "  %s: sudo meshpay site install %s"
-                      .formatted(each.file(), each.file().getFileName())));
+      changed.forEach(each ->
+          lines.add(
+              "  %s: sudo meshpay site install %s"
+                  .formatted(each.file(), each.file().getFileName())));
     }
     if (!newLogins.isEmpty()) {
       lines.add("The replaced logins keep working until then, unless you revoke them.");

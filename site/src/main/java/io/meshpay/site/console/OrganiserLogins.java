@@ -99,10 +99,9 @@ final class OrganiserLogins {
     learnRevocations(caller, all, GatewayConnection.TIMEOUT);
     return new LoginList(
         all.stream()
-            .map(
-                each ->
-                    new ListedLogin(
-                        each.id(), each.name(), each.isReadOnly(), seenRevoked.contains(each.id())))
+            .map(each ->
+                new ListedLogin(
+                    each.id(), each.name(), each.isReadOnly(), seenRevoked.contains(each.id())))
             .toList());
   }
 

@@ -146,13 +146,12 @@ public sealed interface DeskNodeRequest {
       return known.stream()
           .filter(each -> each.name().equals(name))
           .findAny()
-          .orElseThrow(
-              () ->
-                  new SiteRefusal(
-                      "UNKNOWN_CASHIER",
-                      "there is no cashier "
-                          + name
-                          + "; see the console or \"meshpay web cashier list\""));
+          .orElseThrow(() ->
+              new SiteRefusal(
+                  "UNKNOWN_CASHIER",
+                  "there is no cashier "
+                      + name
+                      + "; see the console or \"meshpay web cashier list\""));
     }
   }
 

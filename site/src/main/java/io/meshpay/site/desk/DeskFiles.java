@@ -80,10 +80,8 @@ public final class DeskFiles {
     try (Stream<Path> all = Files.list(directory)) {
       // The archives, whose names have a time after the hyphen, sort before the current file.
       files =
-          all.filter(
-                  each ->
-                      String.valueOf(each.getFileName())
-                          .matches("console-actions(-[0-9]+)?\\.json"))
+          all.filter(each ->
+                  String.valueOf(each.getFileName()).matches("console-actions(-[0-9]+)?\\.json"))
               .sorted()
               .toList();
     }

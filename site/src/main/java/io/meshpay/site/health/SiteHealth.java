@@ -103,14 +103,13 @@ public final class SiteHealth {
       }
       judgeAuthority(listed == null ? member.name() : listed.machine(), report.withStatus(page));
     }
-    pages.forEach(
-        (service, page) -> {
-          switch (service.role()) {
-            case GATEWAY -> judgeGateway(service);
-            case DESK, WEB -> judgeWebNode(service, page);
-            case AUTHORITY -> {}
-          }
-        });
+    pages.forEach((service, page) -> {
+      switch (service.role()) {
+        case GATEWAY -> judgeGateway(service);
+        case DESK, WEB -> judgeWebNode(service, page);
+        case AUTHORITY -> {}
+      }
+    });
     judgeRoles(pages.keySet(), committee);
     machines.forEach(this::judgeMachine);
     judgeQuorum();
@@ -367,23 +366,21 @@ public final class SiteHealth {
   /** Compares with the median, so that a wrong clock on this machine does not blame the others. */
   private void judgeClocks(Map<Service, Page> pages) {
     Map<String, Long> ahead = new LinkedHashMap<>();
-    pages.forEach(
-        (service, page) -> {
-          if (page.secondsAhead() != null) {
-            ahead.putIfAbsent(service.machine(), page.secondsAhead());
-          }
-        });
+    pages.forEach((service, page) -> {
+      if (page.secondsAhead() != null) {
+        ahead.putIfAbsent(service.machine(), page.secondsAhead());
+      }
+    });
     List<Long> sorted = ahead.values().stream().sorted().toList();
-    ahead.forEach(
-        (machine, seconds) -> {
-          long error = seconds - sorted.get(sorted.size() / 2);
-          if (Math.abs(error) > CLOCK_SECONDS_MAX) {
-            String detail =
-                "the clock of %s is %d s %s the others; set the clocks under Health in the console, or with \"sudo date -s\""
-                    .formatted(machine, Math.abs(error), error > 0 ? "ahead of" : "behind");
-            problems.add(new SiteProblem(Code.CLOCK_WRONG, false, machine, null, error, detail));
-          }
-        });
+    ahead.forEach((machine, seconds) -> {
+      long error = seconds - sorted.get(sorted.size() / 2);
+      if (Math.abs(error) > CLOCK_SECONDS_MAX) {
+        String detail =
+            "the clock of %s is %d s %s the others; set the clocks under Health in the console, or with \"sudo date -s\""
+                .formatted(machine, Math.abs(error), error > 0 ? "ahead of" : "behind");
+        problems.add(new SiteProblem(Code.CLOCK_WRONG, false, machine, null, error, detail));
+      }
+    });
   }
 
   private void judgeBackup(JsonNode backup) {
@@ -498,18 +495,17 @@ public final class SiteHealth {
             .put("canPay", canPay())
             .put("failuresTolerated", failuresTolerated());
     ArrayNode list = json.putArray("machines");
-    machines.forEach(
-        (name, services) -> {
-          ArrayNode states =
-              list.addObject().put("name", name).put("up", isUp(services)).putArray("services");
-          for (Seen each : services) {
-            states
-                .addObject()
-                .put("name", each.name())
-                .put("role", each.role().text())
-                .put("state", each.state().name().toLowerCase(Locale.ROOT));
-          }
-        });
+    machines.forEach((name, services) -> {
+      ArrayNode states =
+          list.addObject().put("name", name).put("up", isUp(services)).putArray("services");
+      for (Seen each : services) {
+        states
+            .addObject()
+            .put("name", each.name())
+            .put("role", each.role().text())
+            .put("state", each.state().name().toLowerCase(Locale.ROOT));
+      }
+    });
     if (certificateExpiry != null) {
       json.put("certificateExpiryMillis", Long.toString(certificateExpiry.toEpochMilli()));
     }

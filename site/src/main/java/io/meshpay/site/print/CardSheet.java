@@ -95,11 +95,9 @@ public final class CardSheet {
   private String refundNotice(TillRequest.RefundTerms refunds) {
     Stream<String> help =
         languages.stream()
-            .map(
-                each ->
-                    "<bdi %s>%s</bdi>"
-                        .formatted(
-                            attributes(each), Html.escape(each.refundHelp(refunds.deadline()))));
+            .map(each ->
+                "<bdi %s>%s</bdi>"
+                    .formatted(attributes(each), Html.escape(each.refundHelp(refunds.deadline()))));
     Stream<String> details =
         Stream.of(refunds.contact(), refunds.terms())
             .filter(each -> !each.isEmpty())

@@ -75,11 +75,11 @@ public final class Logo {
    */
   String definition() {
     return """
-        <style>
-        .logo { display: block; background: url(data:%s;base64,%s) center / contain no-repeat;
-          -webkit-print-color-adjust: exact; print-color-adjust: exact }
-        </style>
-        """
+    <style>
+    .logo { display: block; background: url(data:%s;base64,%s) center / contain no-repeat;
+      -webkit-print-color-adjust: exact; print-color-adjust: exact }
+    </style>
+    """
         .formatted(mediaType, Base64.getEncoder().encodeToString(content));
   }
 }

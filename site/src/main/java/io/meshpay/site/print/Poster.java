@@ -119,9 +119,10 @@ public record Poster(
             .map(Html::escape)
             .collect(Collectors.joining(" · "));
     return """
-        <p><b>Money left?</b> Choose “Withdraw” in your wallet, or take your card to the cash desk.%s</p>
-        <p lang="de"><b>Geld übrig?</b> Wählen Sie im Wallet „Auszahlen“ oder gehen Sie mit Ihrer Karte zum Schalter.%s</p>
-        %s"""
+    <p><b>Money left?</b> Choose “Withdraw” in your wallet, or take your card to the cash desk.%s</p>
+    <p lang="de"><b>Geld übrig?</b> Wählen Sie im Wallet „Auszahlen“ oder gehen Sie mit Ihrer Karte zum Schalter.%s</p>
+    %s\
+    """
         .formatted(
             deadline.isEmpty()
                 ? ""

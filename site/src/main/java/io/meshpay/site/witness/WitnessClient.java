@@ -75,13 +75,12 @@ public final class WitnessClient implements LedgerLog {
   public List<Copy> copies() {
     Map<Member, WitnessStatus> statuses = statuses();
     return group.members().stream()
-        .map(
-            member -> {
-              WitnessStatus status = statuses.get(member);
-              return status == null
-                  ? new Copy(member.machine(), null, "does not answer")
-                  : new Copy(member.machine(), status.state(), status.problem());
-            })
+        .map(member -> {
+          WitnessStatus status = statuses.get(member);
+          return status == null
+              ? new Copy(member.machine(), null, "does not answer")
+              : new Copy(member.machine(), status.state(), status.problem());
+        })
         .toList();
   }
 
@@ -91,12 +90,11 @@ public final class WitnessClient implements LedgerLog {
     // On a busy machine, a command's own start can use up the first timeout.
     for (int attempt = 0; attempt < 2 && !unconfirmed.isEmpty(); attempt++) {
       statuses()
-          .forEach(
-              (member, status) -> {
-                if (status.formatLevelMax() >= level.number()) {
-                  unconfirmed.remove(member);
-                }
-              });
+          .forEach((member, status) -> {
+            if (status.formatLevelMax() >= level.number()) {
+              unconfirmed.remove(member);
+            }
+          });
     }
     return unconfirmed.stream().map(Member::machine).toList();
   }
@@ -112,15 +110,14 @@ public final class WitnessClient implements LedgerLog {
       for (Member member : group.members()) {
         // A failure only leaves out its witness.
         var _ =
-            threads.submit(
-                () ->
-                    statuses.put(
-                        member,
-                        WitnessStatus.read(
-                            ask(
-                                member,
-                                WitnessConnection.encode(WitnessConnection.STATUS, _ -> {}),
-                                ATTEMPT_MILLIS))));
+            threads.submit(() ->
+                statuses.put(
+                    member,
+                    WitnessStatus.read(
+                        ask(
+                            member,
+                            WitnessConnection.encode(WitnessConnection.STATUS, _ -> {}),
+                            ATTEMPT_MILLIS))));
       }
     }
     statuses.entrySet().stream()

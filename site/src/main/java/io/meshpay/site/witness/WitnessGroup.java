@@ -78,13 +78,12 @@ public record WitnessGroup(
           .filter(each -> each.command().equals("authority"))
           .findFirst()
           .map(each -> URI.create(each.statusUrl()).getPort())
-          .ifPresent(
-              port ->
-                  members.add(
-                      new Member(
-                          machine.name(),
-                          new InetSocketAddress(machine.address(), port + RAFT_PORT_OFFSET),
-                          new InetSocketAddress(machine.address(), port + CLIENT_PORT_OFFSET))));
+          .ifPresent(port ->
+              members.add(
+                  new Member(
+                      machine.name(),
+                      new InetSocketAddress(machine.address(), port + RAFT_PORT_OFFSET),
+                      new InetSocketAddress(machine.address(), port + CLIENT_PORT_OFFSET))));
     }
     MachineManifest.Machine own = manifest.machine();
     if (members.size() < MEMBERS_MIN

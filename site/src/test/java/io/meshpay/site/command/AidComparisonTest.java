@@ -47,34 +47,34 @@ final class AidComparisonTest {
       delimiter = '|',
       textBlock =
           """
-      # The period itself.
-      5/a/Al               | a/Al b/Bo   | false | NEW PAID
-      5/a/Al 5/b/Bo        | a/Al/2 b/Cy | false | CHANGED CHANGED
-      5/a/Al 5/b/Bo        | a/Al        | false | PAID MISSING
-      5/a/Al               | b/Bo        | false | NEW MISSING?
-      4/b/Bo 5/a/Al        | b/Bo        | false | NEW MISSING?
-      4/b/Bo 5/a/Al        | a/Al b/Bo   | false | NEW PAID
-      # An additional list of the period.
-      5/a/Jörg             | /Joerg      | true  | NEW MISSING?
-      5/a/Jörg             | b/Joerg     | true  | NEW MISSING
-      5/a/Al               | /Bo         | true  | NEW MISSING
-      5/a/Al               | b/AL        | true  | NEW MISSING?
-      5/a/Zoë              | b/Zo?       | true  | NEW MISSING?
-      5/a/Al 5/b/Bo        | a/Al c/Cy   | true  | NEW PAID MISSING
-      5/a/Al 5/b/Bo        | a/Al /Cy    | true  | NEW PAID MISSING?
-      # Earlier periods: the latest one, and the latest regular one.
-      4/a/Al               | a/Al b/Bo   | false | NEW
-      4/a/Al 4/b/Bo        | a/Al        | false | MISSING
-      4/a/Al 4/b/Bo        | a/Al c/Cy   | false | NEW MISSING?
-      4/a/Al               | b/Bo        | false | NEW
-      4/a/Al               | b/Al        | false | NEW MISSING?
-      4/b/Bo 5/a/Al        | a/Al c/Bo   | false | NEW PAID
-      4/a/Al 4/b/Bo 5/a/Al | a/Al c/Cy   | false | NEW PAID
-      4/a/Al 4/b/Bo 5/a/Al | a/Al c/Bo   | false | NEW PAID MISSING?
-      3/a/Al 4/b/Bo        | a/Al c/Cy   | false | NEW
-      3/a/Al 3/b/Bo 4/a/Al | a/Al c/Cy   | false | NEW
-      4/a/Al 4/b/Bo 4-x/a/Al 4-x/c/Cy 4-y/a/Al 4-y/d/Di | a/Al e/Ed | false | NEW MISSING MISSING?
-      """)
+          # The period itself.
+          5/a/Al               | a/Al b/Bo   | false | NEW PAID
+          5/a/Al 5/b/Bo        | a/Al/2 b/Cy | false | CHANGED CHANGED
+          5/a/Al 5/b/Bo        | a/Al        | false | PAID MISSING
+          5/a/Al               | b/Bo        | false | NEW MISSING?
+          4/b/Bo 5/a/Al        | b/Bo        | false | NEW MISSING?
+          4/b/Bo 5/a/Al        | a/Al b/Bo   | false | NEW PAID
+          # An additional list of the period.
+          5/a/Jörg             | /Joerg      | true  | NEW MISSING?
+          5/a/Jörg             | b/Joerg     | true  | NEW MISSING
+          5/a/Al               | /Bo         | true  | NEW MISSING
+          5/a/Al               | b/AL        | true  | NEW MISSING?
+          5/a/Zoë              | b/Zo?       | true  | NEW MISSING?
+          5/a/Al 5/b/Bo        | a/Al c/Cy   | true  | NEW PAID MISSING
+          5/a/Al 5/b/Bo        | a/Al /Cy    | true  | NEW PAID MISSING?
+          # Earlier periods: the latest one, and the latest regular one.
+          4/a/Al               | a/Al b/Bo   | false | NEW
+          4/a/Al 4/b/Bo        | a/Al        | false | MISSING
+          4/a/Al 4/b/Bo        | a/Al c/Cy   | false | NEW MISSING?
+          4/a/Al               | b/Bo        | false | NEW
+          4/a/Al               | b/Al        | false | NEW MISSING?
+          4/b/Bo 5/a/Al        | a/Al c/Bo   | false | NEW PAID
+          4/a/Al 4/b/Bo 5/a/Al | a/Al c/Cy   | false | NEW PAID
+          4/a/Al 4/b/Bo 5/a/Al | a/Al c/Bo   | false | NEW PAID MISSING?
+          3/a/Al 4/b/Bo        | a/Al c/Cy   | false | NEW
+          3/a/Al 3/b/Bo 4/a/Al | a/Al c/Cy   | false | NEW
+          4/a/Al 4/b/Bo 4-x/a/Al 4-x/c/Cy 4-y/a/Al 4-y/d/Di | a/Al e/Ed | false | NEW MISSING MISSING?
+          """)
   void aNewLineThatMayBeAPaidOneNeedsAConfirmation(
       String paid, String list, boolean isAdditional, String kinds) throws Exception {
     List<AidCredit> credits =

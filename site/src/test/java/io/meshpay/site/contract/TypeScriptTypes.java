@@ -45,15 +45,14 @@ final class TypeScriptTypes {
       apis.computeIfAbsent(each.api(), _ -> new TreeMap<>()).put(each.name(), row);
     }
     StringBuilder text = new StringBuilder(HEADER);
-    apis.forEach(
-        (api, rows) ->
-            text.append(
-                block(
-                    "interface "
-                        + api.substring(0, 1).toUpperCase(Locale.ROOT)
-                        + api.substring(1)
-                        + "Operations",
-                    rows)));
+    apis.forEach((api, rows) ->
+        text.append(
+            block(
+                "interface "
+                    + api.substring(0, 1).toUpperCase(Locale.ROOT)
+                    + api.substring(1)
+                    + "Operations",
+                rows)));
     types.namespaces.forEach(
         (name, members) -> text.append(block("declare namespace " + name, members)));
     return text.toString();

@@ -31,7 +31,8 @@ final class DeskFilesTest {
   private static String line(int key, String state) {
     String json =
         """
-          {"kind":"TOP_UP","key":"%032d","cashier":"anna","address":"%s","token":"USD","units":"700","sequenceNumber":"0","state":"%s","atMillis":"5"}"""
+        {"kind":"TOP_UP","key":"%032d","cashier":"anna","address":"%s","token":"USD","units":"700","sequenceNumber":"0","state":"%s","atMillis":"5"}\
+        """
             .formatted(key, TestNode.address(20), state);
     CRC32C checksum = new CRC32C();
     checksum.update(json.getBytes(StandardCharsets.UTF_8));

@@ -62,22 +62,21 @@ final class ClockSetterTest {
   private SocketAddress serve(String name, AtomicLong clock) throws IOException {
     ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     sockets.add(server.bind(UnixDomainSocketAddress.of(folder.resolve(name))));
-    Thread.startVirtualThread(
-        () -> {
-          while (server.isOpen()) {
-            try (SocketChannel client = server.accept()) {
-              ByteBuffer line = ByteBuffer.allocate(11);
-              client.read(line);
-              String seconds = new String(line.array(), StandardCharsets.US_ASCII).strip();
-              clock.set(1_000 * Long.parseLong(seconds));
-              client.write(StandardCharsets.US_ASCII.encode(confirmation));
-            } catch (IOException e) {
-              if (server.isOpen()) {
-                throw new UncheckedIOException(e);
-              }
-            }
+    Thread.startVirtualThread(() -> {
+      while (server.isOpen()) {
+        try (SocketChannel client = server.accept()) {
+          ByteBuffer line = ByteBuffer.allocate(11);
+          client.read(line);
+          String seconds = new String(line.array(), StandardCharsets.US_ASCII).strip();
+          clock.set(1_000 * Long.parseLong(seconds));
+          client.write(StandardCharsets.US_ASCII.encode(confirmation));
+        } catch (IOException e) {
+          if (server.isOpen()) {
+            throw new UncheckedIOException(e);
           }
-        });
+        }
+      }
+    });
     return server.getLocalAddress();
   }
 

@@ -219,9 +219,8 @@ final class SiteHealthTest {
     assertEquals(
         List.of(expected),
         health().problems().stream()
-            .map(
-                each ->
-                    (each.code() + " " + each.machine() + " " + each.figure()).replace(" null", ""))
+            .map(each ->
+                (each.code() + " " + each.machine() + " " + each.figure()).replace(" null", ""))
             .toList());
   }
 

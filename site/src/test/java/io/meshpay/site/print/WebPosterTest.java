@@ -52,11 +52,10 @@ final class WebPosterTest {
       Pattern.compile("M(\\d+) (\\d+)")
           .matcher(code.group())
           .results()
-          .forEach(
-              dark ->
-                  modules.set(
-                      Integer.parseInt(dark.group(1)) - QUIET_MODULES,
-                      Integer.parseInt(dark.group(2)) - QUIET_MODULES));
+          .forEach(dark ->
+              modules.set(
+                  Integer.parseInt(dark.group(1)) - QUIET_MODULES,
+                  Integer.parseInt(dark.group(2)) - QUIET_MODULES));
       texts.add(new Decoder().decode(modules).getText());
     }
     return texts;

@@ -33,18 +33,17 @@ final class LeaderSearchTest {
 
   /** Witnesses other than the relays behave as those of release 1.1.0. */
   private Route ask(Member leader, List<Member> cut, List<Member> relays) throws IOException {
-    return search.ask(
-        route -> {
-          if (cut.contains(route.witness())) {
-            nowMillis += timeoutMillis;
-            throw new IOException("no answer");
-          }
-          if (route.equals(new Route(leader, null))
-              || (leader.equals(route.relayTo()) && relays.contains(route.witness()))) {
-            return route;
-          }
-          throw new DeclinedException("does not lead", leader);
-        });
+    return search.ask(route -> {
+      if (cut.contains(route.witness())) {
+        nowMillis += timeoutMillis;
+        throw new IOException("no answer");
+      }
+      if (route.equals(new Route(leader, null))
+          || (leader.equals(route.relayTo()) && relays.contains(route.witness()))) {
+        return route;
+      }
+      throw new DeclinedException("does not lead", leader);
+    });
   }
 
   @ParameterizedTest

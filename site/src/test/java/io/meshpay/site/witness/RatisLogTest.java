@@ -72,12 +72,11 @@ final class RatisLogTest extends LedgerLogContract {
     return new WitnessGroup(
         id,
         IntStream.of(numbers)
-            .mapToObj(
-                i ->
-                    new Member(
-                        "m" + i,
-                        new InetSocketAddress(loopback, port + 2 * i),
-                        new InetSocketAddress(loopback, port + 2 * i + 1)))
+            .mapToObj(i ->
+                new Member(
+                    "m" + i,
+                    new InetSocketAddress(loopback, port + 2 * i),
+                    new InetSocketAddress(loopback, port + 2 * i + 1)))
             .toList(),
         PinnedTls.derive(new byte[] {1}),
         1_000,
@@ -165,11 +164,10 @@ final class RatisLogTest extends LedgerLogContract {
     start(3);
     awaitCopies(4);
     for (Member each : group.members()) {
-      Await.until(
-          () -> {
-            Member leader = group.member(leader());
-            return leader != null && relays(each, leader);
-          });
+      Await.until(() -> {
+        Member leader = group.member(leader());
+        return leader != null && relays(each, leader);
+      });
     }
     LogState start = snapshot();
 
@@ -219,11 +217,10 @@ final class RatisLogTest extends LedgerLogContract {
               0,
               700,
               TimeUnit.MILLISECONDS);
-      Await.until(
-          () -> {
-            WitnessStatus status = client.statuses().get(leader);
-            return status != null && !status.isLeader();
-          });
+      Await.until(() -> {
+        WitnessStatus status = client.statuses().get(leader);
+        return status != null && !status.isLeader();
+      });
     }
   }
 
@@ -233,15 +230,13 @@ final class RatisLogTest extends LedgerLogContract {
   }
 
   private void awaitMembers(String... machines) throws Exception {
-    Await.until(
-        () ->
-            client.statuses().values().stream()
-                .anyMatch(
-                    each ->
-                        each.members().stream()
-                            .map(WitnessGroup::machineOf)
-                            .toList()
-                            .equals(List.of(machines))));
+    Await.until(() ->
+        client.statuses().values().stream()
+            .anyMatch(each ->
+                each.members().stream()
+                    .map(WitnessGroup::machineOf)
+                    .toList()
+                    .equals(List.of(machines))));
   }
 
   private String leader() throws Exception {
@@ -324,10 +319,9 @@ final class RatisLogTest extends LedgerLogContract {
     var _ = snapshot();
     for (int i = 0; i < 4; i++) {
       int number = i;
-      Await.until(
-          () ->
-              segments(number).stream()
-                  .noneMatch(each -> each.getFileName().toString().startsWith("log_0-")));
+      Await.until(() ->
+          segments(number).stream()
+              .noneMatch(each -> each.getFileName().toString().startsWith("log_0-")));
     }
 
     stop(2);
@@ -358,11 +352,10 @@ final class RatisLogTest extends LedgerLogContract {
 
   /** Destroys two of the three copies of an entry. One of their machines stays off at first. */
   private void restartWithout(int first, int second, int lagging) throws Exception {
-    Await.until(
-        () ->
-            requireNonNull(ReplicaRecord.read(directory(lagging).resolve("replica")))
-                .checkpoint()
-                .isBegun());
+    Await.until(() ->
+        requireNonNull(ReplicaRecord.read(directory(lagging).resolve("replica")))
+            .checkpoint()
+            .isBegun());
     stop(lagging);
     LogState committed = append(77);
     for (int each : List.of(first, second)) {

@@ -44,7 +44,8 @@ final class TillForwardingTest {
   private static final String LOGIN = LoginCodes.newCode();
   private static final String NAMES =
       """
-      {"stalls":[{"address":"a","name":"Custodial"}],"withdrawn":["b"],"salesEnded":true}""";
+      {"stalls":[{"address":"a","name":"Custodial"}],"withdrawn":["b"],"salesEnded":true}\
+      """;
 
   /** A wrong login or card gets its response only for a permit. */
   private final Semaphore wrongLogins = new Semaphore(0);
@@ -205,7 +206,8 @@ final class TillForwardingTest {
   void stallNamesAreMergedWithTheNodesOwnAndSurviveARestartWithoutTheGateway() throws Exception {
     String own =
         """
-        {"stalls":[{"address":"a","name":"Old"},{"address":"b","name":"Closed"},{"address":"c","name":"Own"}]}""";
+        {"stalls":[{"address":"a","name":"Old"},{"address":"b","name":"Closed"},{"address":"c","name":"Own"}]}\
+        """;
     Files.writeString(folder.resolve("stalls.json"), own);
     Path copy = Files.writeString(folder.resolve("site-stalls.json"), "{\"version\":1,\"stal");
     try (TestWebNode site = TestWebNode.start(folder, settings)) {

@@ -462,15 +462,14 @@ public final class Ledger {
     changes.requireIntact();
     into.set(0);
     Int128 term = new Int128();
-    store.forEach(
-        (account, offset, slot, record) -> {
-          if (record.token() == token) {
-            record.readBalance(term);
-            into.add(term);
-            record.readLocked(term);
-            into.add(term);
-          }
-        });
+    store.forEach((account, offset, slot, record) -> {
+      if (record.token() == token) {
+        record.readBalance(term);
+        into.add(term);
+        record.readLocked(term);
+        into.add(term);
+      }
+    });
   }
 
   /** Writes the 32 bytes of the {@link StateDigest} at {@code offset}. */

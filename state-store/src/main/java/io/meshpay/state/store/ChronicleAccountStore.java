@@ -64,10 +64,9 @@ public final class ChronicleAccountStore implements AccountStore {
             AccountRecord.class,
             AccountSlotMarshaller.class,
             AccountRecordMarshaller.class)
-        .forEach(
-            type ->
-                ClassAliasPool.CLASS_ALIASES.addAlias(
-                    type, "io.meshpay.state." + type.getSimpleName()));
+        .forEach(type ->
+            ClassAliasPool.CLASS_ALIASES.addAlias(
+                type, "io.meshpay.state." + type.getSimpleName()));
   }
 
   private final ChronicleMap<AccountSlot, AccountRecord> map;
@@ -285,14 +284,13 @@ public final class ChronicleAccountStore implements AccountStore {
   public void forEach(Visitor visitor) {
     AccountSlot key = new AccountSlot();
     AccountRecord record = new AccountRecord();
-    map.forEachEntry(
-        entry -> {
-          entry.key().getUsing(key);
-          if (key.slot() != DESCRIPTION_SLOT) {
-            entry.value().getUsing(record);
-            visitor.entry(key.account(), 0, key.slot(), record);
-          }
-        });
+    map.forEachEntry(entry -> {
+      entry.key().getUsing(key);
+      if (key.slot() != DESCRIPTION_SLOT) {
+        entry.value().getUsing(record);
+        visitor.entry(key.account(), 0, key.slot(), record);
+      }
+    });
   }
 
   @Override
@@ -300,12 +298,11 @@ public final class ChronicleAccountStore implements AccountStore {
     AccountSlot key = new AccountSlot();
     int[] copied = new int[1];
     var _ =
-        map.forEachEntryWhile(
-            entry -> {
-              entry.key().getUsing(key);
-              copied[0] += key.copyHead(keys, copied[0]) ? 1 : 0;
-              return copied[0] < keys.length / PublicKey.BYTES;
-            });
+        map.forEachEntryWhile(entry -> {
+          entry.key().getUsing(key);
+          copied[0] += key.copyHead(keys, copied[0]) ? 1 : 0;
+          return copied[0] < keys.length / PublicKey.BYTES;
+        });
     return copied[0];
   }
 

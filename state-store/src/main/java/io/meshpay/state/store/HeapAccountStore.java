@@ -51,22 +51,20 @@ public final class HeapAccountStore implements AccountStore {
   @Override
   public void forEach(Visitor visitor) {
     AccountRecord copy = new AccountRecord();
-    records.forEach(
-        (key, record) -> {
-          copy.copy(record);
-          visitor.entry(key.account(), 0, key.slot(), copy);
-        });
+    records.forEach((key, record) -> {
+      copy.copy(record);
+      visitor.entry(key.account(), 0, key.slot(), copy);
+    });
   }
 
   /** Visits all pending orders in one call. */
   @Override
   public int forEachPending(int part, Visitor visitor) {
-    forEach(
-        (account, offset, slot, record) -> {
-          if (record.hasPending()) {
-            visitor.entry(account, offset, slot, record);
-          }
-        });
+    forEach((account, offset, slot, record) -> {
+      if (record.hasPending()) {
+        visitor.entry(account, offset, slot, record);
+      }
+    });
     return 0;
   }
 

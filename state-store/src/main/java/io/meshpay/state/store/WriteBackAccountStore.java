@@ -109,11 +109,10 @@ public final class WriteBackAccountStore implements AccountStore {
     SecureRandom random = new SecureRandom();
     keys =
         new EntryKeys(backingStore.entriesMax(), new SipHash(random.nextLong(), random.nextLong()));
-    backingStore.forEach(
-        (account, offset, slot, record) -> {
-          var _ = keys.add(account, offset, slot);
-          checksum += EntryChecksum.of(account, offset, slot, record);
-        });
+    backingStore.forEach((account, offset, slot, record) -> {
+      var _ = keys.add(account, offset, slot);
+      checksum += EntryChecksum.of(account, offset, slot, record);
+    });
   }
 
   @Override

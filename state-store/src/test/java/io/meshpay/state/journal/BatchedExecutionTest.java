@@ -66,9 +66,8 @@ final class BatchedExecutionTest {
       SignedLeaf leaf = single.votes().getFirst();
       List<SignedLeaf> votes =
           IntStream.range(0, voters)
-              .mapToObj(
-                  i ->
-                      new SignedLeaf(3 * i, leaf.leafIndex(), size, signatures.get(i), leaf.path()))
+              .mapToObj(i ->
+                  new SignedLeaf(3 * i, leaf.leafIndex(), size, signatures.get(i), leaf.path()))
               .toList();
       certificates.add(
           new TransferCertificate(JournalFixture.EPOCH, (TransferOrder) single.order(), votes));

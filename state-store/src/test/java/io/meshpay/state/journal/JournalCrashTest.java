@@ -172,8 +172,7 @@ class JournalCrashTest {
 
   @Test
   void durableChangesSurviveWithDeferredFsync() {
-    forAllSeeds(
-        random ->
-            live(random, random.nextBoolean() ? JournalSync.INTERVAL : JournalSync.NONE, true));
+    forAllSeeds(random ->
+        live(random, random.nextBoolean() ? JournalSync.INTERVAL : JournalSync.NONE, true));
   }
 }

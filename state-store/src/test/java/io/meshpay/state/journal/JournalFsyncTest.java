@@ -57,14 +57,13 @@ final class JournalFsyncTest {
     FutureTask<?> ending =
         new FutureTask<>(() -> assertThrows(JournalFailedException.class, journal::write));
     Thread writing = Thread.ofPlatform().unstarted(ending);
-    disk.duringForce(
-        () -> {
-          disk.duringForce(() -> {});
-          writing.start();
-          // Wait until the writer blocks on the fsync of the segment that it is rotating.
-          Await.until(() -> writing.getState() == Thread.State.BLOCKED);
-          throw new UncheckedIOException(new IOException("input/output error"));
-        });
+    disk.duringForce(() -> {
+      disk.duringForce(() -> {});
+      writing.start();
+      // Wait until the writer blocks on the fsync of the segment that it is rotating.
+      Await.until(() -> writing.getState() == Thread.State.BLOCKED);
+      throw new UncheckedIOException(new IOException("input/output error"));
+    });
     assertThrows(JournalFailedException.class, journal::force);
     ending.get();
     assertEquals(0, journal.durablePosition());

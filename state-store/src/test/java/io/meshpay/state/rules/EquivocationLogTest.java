@@ -23,11 +23,10 @@ final class EquivocationLogTest {
     authority
         .ledger
         .equivocations()
-        .forEach(
-            (known, order) ->
-                proofs.add(
-                    HexFormat.of().formatHex(known.toBytes())
-                        + HexFormat.of().formatHex(order.toBytes())));
+        .forEach((known, order) ->
+            proofs.add(
+                HexFormat.of().formatHex(known.toBytes())
+                    + HexFormat.of().formatHex(order.toBytes())));
     return proofs;
   }
 

@@ -387,12 +387,11 @@ final class LedgerWithdrawalsTest {
     accepts(execute(order));
     accepts(settle(receipt(order, Outcome.SETTLED, 0)));
     AccountStore withoutReceipts = new HeapAccountStore(1000);
-    authority.store.forEach(
-        (account, offset, slot, record) -> {
-          if (slot != AccountStore.RECEIPT_SLOT) {
-            withoutReceipts.store(account, offset, slot, record);
-          }
-        });
+    authority.store.forEach((account, offset, slot, record) -> {
+      if (slot != AccountStore.RECEIPT_SLOT) {
+        withoutReceipts.store(account, offset, slot, record);
+      }
+    });
     LedgerFixture upgraded = new LedgerFixture(withoutReceipts, GATEWAYS);
     LedgerState before = upgraded.state();
     settle(receipt(order, Outcome.SETTLED, 0)).to(upgraded);
@@ -636,11 +635,10 @@ final class LedgerWithdrawalsTest {
         while (!left.isEmpty()) {
           Collections.shuffle(left, new Random(random.nextLong()));
           int before = left.size();
-          left.removeIf(
-              request -> {
-                request.to(ledger);
-                return ledger.verdict.isAccepted();
-              });
+          left.removeIf(request -> {
+            request.to(ledger);
+            return ledger.verdict.isAccepted();
+          });
           assertTrue(left.size() < before, "something can always be taken");
         }
         LedgerState end = ledger.state();

@@ -52,11 +52,10 @@ final class OrderFingerprintTest {
     without.executed(pay(ALICE, BOB, 100, 0));
     with.executed(pay(ALICE, BOB, 100, 0));
 
-    without.store.forEach(
-        (account, offset, slot, record) -> {
-          assertTrue(slot >= AccountStore.HEAD_SLOT);
-          assertEquals(0, record.fingerprint());
-        });
+    without.store.forEach((account, offset, slot, record) -> {
+      assertTrue(slot >= AccountStore.HEAD_SLOT);
+      assertEquals(0, record.fingerprint());
+    });
     assertEquals(without.state().digest(), with.state().digest());
     assertEquals(ErrorCode.UNSUPPORTED, without.vote(thaw(pay(BOB, CAROL, 1, 0))));
     assertEquals(ErrorCode.UNSUPPORTED, without.execute(thaw(pay(BOB, CAROL, 1, 0))));

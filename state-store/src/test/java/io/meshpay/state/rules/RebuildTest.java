@@ -153,12 +153,11 @@ final class RebuildTest {
     AccountStore withoutReceipts = new HeapAccountStore(1000);
     settled
         .store()
-        .forEach(
-            (account, offset, slot, record) -> {
-              if (slot != AccountStore.RECEIPT_SLOT) {
-                withoutReceipts.store(account, offset, slot, record);
-              }
-            });
+        .forEach((account, offset, slot, record) -> {
+          if (slot != AccountStore.RECEIPT_SLOT) {
+            withoutReceipts.store(account, offset, slot, record);
+          }
+        });
     snapshots.write(withoutReceipts, 2, StateDigest.of(withoutReceipts));
 
     StateRebuilder.RebuiltState migrated =

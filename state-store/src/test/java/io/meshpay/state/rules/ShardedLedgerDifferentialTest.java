@@ -222,10 +222,9 @@ final class ShardedLedgerDifferentialTest {
       TestShard destination = sharded.get(other);
       long payees =
           voted.stream()
-              .filter(
-                  order ->
-                      order instanceof TransferOrder transfer
-                          && destination.ledger().shard().owns(transfer.recipient()))
+              .filter(order ->
+                  order instanceof TransferOrder transfer
+                      && destination.ledger().shard().owns(transfer.recipient()))
               .count();
       if (other != index) {
         assertEquals(payees, ledger.credits().capacity().unreported(other));

@@ -70,14 +70,13 @@ final class SnapshotStoreTest {
 
   private static Map<String, String> dump(AccountStore store) {
     Map<String, String> entries = new TreeMap<>();
-    store.forEach(
-        (account, offset, slot, record) -> {
-          byte[] key = new byte[PublicKey.BYTES];
-          account.getBytes(offset, key);
-          byte[] value = new byte[AccountRecord.BYTES];
-          record.buffer().getBytes(0, value);
-          entries.put(HexFormat.of().formatHex(key) + slot, HexFormat.of().formatHex(value));
-        });
+    store.forEach((account, offset, slot, record) -> {
+      byte[] key = new byte[PublicKey.BYTES];
+      account.getBytes(offset, key);
+      byte[] value = new byte[AccountRecord.BYTES];
+      record.buffer().getBytes(0, value);
+      entries.put(HexFormat.of().formatHex(key) + slot, HexFormat.of().formatHex(value));
+    });
     return entries;
   }
 

@@ -140,12 +140,11 @@ abstract class AccountStoreContract {
         expected.put(key(account(i / 2), 0, i % 2 * 5), record(i).buffer());
       }
       Set<DirectBuffer> seen = new HashSet<>();
-      store.forEach(
-          (account, offset, slot, record) -> {
-            DirectBuffer key = key(account, offset, slot);
-            assertTrue(seen.add(key));
-            assertEquals(expected.get(key), record.buffer());
-          });
+      store.forEach((account, offset, slot, record) -> {
+        DirectBuffer key = key(account, offset, slot);
+        assertTrue(seen.add(key));
+        assertEquals(expected.get(key), record.buffer());
+      });
       assertEquals(expected.keySet(), seen);
     }
   }

@@ -50,12 +50,11 @@ final class SimulatedFile {
     copy.cached = Arrays.copyOf(stored, cached.length);
     copy.stored = copy.cached;
     dirtySectors.stream()
-        .forEach(
-            sector -> {
-              int at = sector * SimulatedDisk.SECTOR_BYTES;
-              int bytes = Math.min(SimulatedDisk.SECTOR_BYTES, cached.length - at);
-              System.arraycopy(cached, at, copy.cached, at, Math.max(0, bytes));
-            });
+        .forEach(sector -> {
+          int at = sector * SimulatedDisk.SECTOR_BYTES;
+          int bytes = Math.min(SimulatedDisk.SECTOR_BYTES, cached.length - at);
+          System.arraycopy(cached, at, copy.cached, at, Math.max(0, bytes));
+        });
     return copy;
   }
 

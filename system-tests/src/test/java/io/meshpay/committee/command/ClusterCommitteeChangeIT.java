@@ -424,12 +424,11 @@ final class ClusterCommitteeChangeIT {
         KeyDocument.read(Files.readString(change.root().resolve("coordinator.key")), null);
     try (CoordinatorNetwork network = CoordinatorNetwork.open(known, committee, null)) {
       // A running authority notices an approval with a short delay.
-      Await.until(
-          () ->
-              ChangeCoordinator.status(known, plan, network, SignatureVerifiers.best())
-                  .members()
-                  .stream()
-                  .allMatch(each -> each.hasApproved() || !plan.continues(each.member().name())));
+      Await.until(() ->
+          ChangeCoordinator.status(known, plan, network, SignatureVerifiers.best())
+              .members()
+              .stream()
+              .allMatch(each -> each.hasApproved() || !plan.continues(each.member().name())));
       Committee next =
           new ChangeCoordinator(
                   known,

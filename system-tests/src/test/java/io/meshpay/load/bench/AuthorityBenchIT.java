@@ -113,11 +113,10 @@ final class AuthorityBenchIT {
         Set.of("throughput", "latency", "percentiles", "steps", "cpu", "underway"),
         pixels.keySet());
     // In such a short run one line may hide another.
-    pixels.forEach(
-        (chart, series) ->
-            assertTrue(
-                series.values().stream().mapToInt(Integer::intValue).max().orElse(0) > 100,
-                chart + series));
+    pixels.forEach((chart, series) ->
+        assertTrue(
+            series.values().stream().mapToInt(Integer::intValue).max().orElse(0) > 100,
+            chart + series));
   }
 
   @Test

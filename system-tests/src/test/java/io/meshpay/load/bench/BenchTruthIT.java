@@ -394,14 +394,13 @@ final class BenchTruthIT {
             .min()
             .orElseThrow();
     return IntStream.range(0, seen.size())
-        .mapToDouble(
-            k -> {
-              double startNanos =
-                  perSecond == 0
-                      ? (double) seen.get(k).requestedNanos
-                      : beginNanos + k * 1e9 / perSecond;
-              return (Objects.requireNonNull(seen.get(k).acknowledgedNanos) - startNanos) / 1e6;
-            })
+        .mapToDouble(k -> {
+          double startNanos =
+              perSecond == 0
+                  ? (double) seen.get(k).requestedNanos
+                  : beginNanos + k * 1e9 / perSecond;
+          return (Objects.requireNonNull(seen.get(k).acknowledgedNanos) - startNanos) / 1e6;
+        })
         .sorted()
         .toArray();
   }
@@ -411,21 +410,19 @@ final class BenchTruthIT {
       Map<String, Double> fields,
       double[] sortedMillis,
       double machineStallMillis) {
-    fields.forEach(
-        (field, percentile) -> {
-          double actual = sortedMillis[(int) Math.ceil(percentile * sortedMillis.length / 100) - 1];
-          double told = reported.required(field).asDouble() / 1e3;
-          String text =
-              "%s is %.0f ms in the report, and %.0f ms at the proxy"
-                  .formatted(field, told, actual);
+    fields.forEach((field, percentile) -> {
+      double actual = sortedMillis[(int) Math.ceil(percentile * sortedMillis.length / 100) - 1];
+      double told = reported.required(field).asDouble() / 1e3;
+      String text =
+          "%s is %.0f ms in the report, and %.0f ms at the proxy".formatted(field, told, actual);
 
-          assertTrue(
-              told
-                  >= Math.max(
-                      2 * FaultInjectingProxy.BASE_DELAY_NANOS / 1e6,
-                      actual - REORDERING_MILLIS_MAX - machineStallMillis),
-              text);
-          assertTrue(told <= actual + OVERHEAD_MILLIS_MAX + 2 * machineStallMillis, text);
-        });
+      assertTrue(
+          told
+              >= Math.max(
+                  2 * FaultInjectingProxy.BASE_DELAY_NANOS / 1e6,
+                  actual - REORDERING_MILLIS_MAX - machineStallMillis),
+          text);
+      assertTrue(told <= actual + OVERHEAD_MILLIS_MAX + 2 * machineStallMillis, text);
+    });
   }
 }

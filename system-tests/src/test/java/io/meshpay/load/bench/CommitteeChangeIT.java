@@ -43,10 +43,9 @@ final class CommitteeChangeIT {
       Path oldFile = Files.copy(first.files().committee(), folder.resolve("old-committee.json"));
       payers.setPaymentTimeout(Duration.ofMinutes(2));
       FutureTask<LocalCommittee> change =
-          new FutureTask<>(
-              () ->
-                  LocalChange.prepareReplacement(MeshPayCommand::commandLine, first, "authority-4")
-                      .apply(System.out::println));
+          new FutureTask<>(() ->
+              LocalChange.prepareReplacement(MeshPayCommand::commandLine, first, "authority-4")
+                  .apply(System.out::println));
       Thread.ofPlatform().start(change);
       while (!change.isDone()) {
         payFor(payers, 1);

@@ -97,11 +97,10 @@ final class DuetIT {
     for (int first = 0; first < 2; first++) {
       Set<String> ofBaseline = Set.of(cores.get(first));
       Set<String> ofCandidate = Set.of(cores.get(1 - first));
-      Await.until(
-          () ->
-              endsSoon(pending)
-                  || (affinities(baseline, processes).equals(ofBaseline)
-                      && affinities(candidate, processes).equals(ofCandidate)));
+      Await.until(() ->
+          endsSoon(pending)
+              || (affinities(baseline, processes).equals(ofBaseline)
+                  && affinities(candidate, processes).equals(ofCandidate)));
       assertFalse(pending.isDone(), () -> "placement not seen: " + pending.join());
     }
 

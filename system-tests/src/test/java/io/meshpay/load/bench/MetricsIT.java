@@ -75,15 +75,14 @@ final class MetricsIT {
       assertEquals(0, ScrapeAssertions.value(before, "meshpay_load_payments_finished_total", DONE));
       AuthorityBenchPlan plan = plan(target);
       CompletableFuture<LoadResult> run =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  return new AuthorityBench(plan, statistics, new Interruption(), Commands.SILENT)
-                      .run();
-                } catch (Exception e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              return new AuthorityBench(plan, statistics, new Interruption(), Commands.SILENT)
+                  .run();
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+          });
       PrometheusScrape during = awaitPayments(http, run);
       assertEquals(200, ScrapeAssertions.value(during, "meshpay_load_target_rate"));
       assertTrue(ScrapeAssertions.value(during, "meshpay_load_generator_cpu_seconds_total") > 0);

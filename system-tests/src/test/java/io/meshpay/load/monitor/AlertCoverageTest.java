@@ -65,11 +65,10 @@ final class AlertCoverageTest {
             AlertCoverageTest.class.getPackageName(),
             type -> !type.isAnnotationPresent(Disabled.class),
             name -> name.endsWith("AlertsIT"))
-        .flatMap(
-            type ->
-                AnnotationSupport.findAnnotatedMethods(
-                    type, Test.class, HierarchyTraversalMode.TOP_DOWN)
-                    .stream())
+        .flatMap(type ->
+            AnnotationSupport.findAnnotatedMethods(
+                type, Test.class, HierarchyTraversalMode.TOP_DOWN)
+                .stream())
         .filter(test -> !test.isAnnotationPresent(Disabled.class));
   }
 }

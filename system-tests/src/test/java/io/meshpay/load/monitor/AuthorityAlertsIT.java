@@ -174,13 +174,12 @@ final class AuthorityAlertsIT {
       String payee = site.address(2);
       // The alert would also end with the load, so that continues.
       FutureTask<Void> load =
-          new FutureTask<>(
-              () -> {
-                while (isPaying.get()) {
-                  var _ = wallet.pay(payee, "0.01 USD");
-                }
-                return null;
-              });
+          new FutureTask<>(() -> {
+            while (isPaying.get()) {
+              var _ = wallet.pay(payee, "0.01 USD");
+            }
+            return null;
+          });
       Thread.ofPlatform().start(load);
       try {
         alert.awaitInactive(prometheus, site);
@@ -212,11 +211,10 @@ final class AuthorityAlertsIT {
       site.runWallet(0, 1, "pay", "--to", site.address(2), "--amount=1");
       site.awaitEqualDigests();
       for (Server each : site.authorities()) {
-        Poll.until(
-            () ->
-                !each.isStarted()
-                    || each.metric("meshpay_snapshot_position")
-                        == each.metric("meshpay_journal_position"));
+        Poll.until(() ->
+            !each.isStarted()
+                || each.metric("meshpay_snapshot_position")
+                    == each.metric("meshpay_journal_position"));
       }
     }
   }

@@ -119,12 +119,11 @@ final class DashboardsIT {
 
     prometheus.await(
         "meshpay_gateway_withdrawals_payable == 0 and on () sum(meshpay_gateway_money_total) == 2");
-    eventually(
-        () -> {
-          Page gateway = renderer.firstScreen("gateway.json", ALL, Instant.now(), "gateway-money");
-          assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money in since start"));
-          assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money out since start"));
-        });
+    eventually(() -> {
+      Page gateway = renderer.firstScreen("gateway.json", ALL, Instant.now(), "gateway-money");
+      assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money in since start"));
+      assertEquals(Map.of("USD", "1, neutral"), gateway.tiles("Money out since start"));
+    });
   }
 
   /**
@@ -190,11 +189,10 @@ final class DashboardsIT {
   /** Returns the panels without data, except those that are empty while nothing goes wrong. */
   private static List<String> emptyPanels(Page page) {
     return page.panels().stream()
-        .filter(
-            panel ->
-                panel.has("message")
-                    ? !panel.path("message").asString().equals("None seen")
-                    : panel.findValuesAsString("text").contains("Unknown"))
+        .filter(panel ->
+            panel.has("message")
+                ? !panel.path("message").asString().equals("None seen")
+                : panel.findValuesAsString("text").contains("Unknown"))
         .map(panel -> panel.path("title").asString())
         .toList();
   }
@@ -319,11 +317,10 @@ final class DashboardsIT {
           assertEquals(members(UNKNOWN, UNKNOWN, UNKNOWN, DOWN), own.tiles("Authorities"));
           assertEquals(List.of(), own.panelsWith("green"));
         });
-    eventually(
-        () -> {
-          Page details = renderer.whole(HOME, OWN, Instant.now(), "own-member-down-whole");
-          assertEquals(Map.of("", UNKNOWN), details.tiles("Active voting power"));
-        });
+    eventually(() -> {
+      Page details = renderer.whole(HOME, OWN, Instant.now(), "own-member-down-whole");
+      assertEquals(Map.of("", UNKNOWN), details.tiles("Active voting power"));
+    });
   }
 
   @Test
@@ -406,15 +403,14 @@ final class DashboardsIT {
     } else {
       awaitCauses(committee, verdicts);
     }
-    eventually(
-        () -> {
-          Instant time = LongRun.IS_ON ? deadline : Instant.now();
-          Page home = renderer.firstScreen(HOME, committee, time, "home-" + state);
-          assertEquals(verdicts, QUESTIONS.stream().map(home::tiles).toList());
-          assertReadable(home);
-          assertFitsTheScreen(home);
-          check.accept(home);
-        });
+    eventually(() -> {
+      Instant time = LongRun.IS_ON ? deadline : Instant.now();
+      Page home = renderer.firstScreen(HOME, committee, time, "home-" + state);
+      assertEquals(verdicts, QUESTIONS.stream().map(home::tiles).toList());
+      assertReadable(home);
+      assertFitsTheScreen(home);
+      check.accept(home);
+    });
   }
 
   private interface Check {

@@ -208,10 +208,9 @@ final class GrafanaFilesTest {
         .map(DOCUMENTED::matcher)
         .filter(row -> row.find())
         .map(row -> row.group(1))
-        .filter(
-            metric ->
-                Stream.of("", "_bucket", "_sum", "_count")
-                    .noneMatch(part -> used.contains(metric + part)))
+        .filter(metric ->
+            Stream.of("", "_bucket", "_sum", "_count")
+                .noneMatch(part -> used.contains(metric + part)))
         .forEach(unused::add);
     GrafanaConfigFiles.rules().stream()
         .filter(rule -> !rule.isAlert() && !used.contains(rule.name()))

@@ -56,10 +56,9 @@ final class TestPrometheus implements AutoCloseable {
   private static List<ScrapeTarget> targets(TestSite site, String prefix) {
     return site.servers().stream()
         .filter(each -> each.name().startsWith(prefix))
-        .map(
-            each ->
-                new ScrapeTarget(
-                    each.name(), each.statusOrigin().getHost(), each.statusOrigin().getPort()))
+        .map(each ->
+            new ScrapeTarget(
+                each.name(), each.statusOrigin().getHost(), each.statusOrigin().getPort()))
         .toList();
   }
 

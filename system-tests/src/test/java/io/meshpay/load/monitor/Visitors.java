@@ -66,14 +66,13 @@ final class Visitors implements AutoCloseable {
 
   private CompletableFuture<?> start(Callable<?> action) {
     CompletableFuture<Object> result = new CompletableFuture<>();
-    threads.execute(
-        () -> {
-          try {
-            result.complete(action.call());
-          } catch (Exception | AssertionError failure) {
-            result.completeExceptionally(failure);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        result.complete(action.call());
+      } catch (Exception | AssertionError failure) {
+        result.completeExceptionally(failure);
+      }
+    });
     return result;
   }
 

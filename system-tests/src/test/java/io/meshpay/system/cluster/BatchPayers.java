@@ -69,12 +69,11 @@ final class BatchPayers {
             .mapToObj(i -> order(i, (i + distance) % size(), amount))
             .toList();
     List<Outcome> outcomes = Stream.generate(Outcome::new).limit(payers).toList();
-    client.execute(
-        () -> {
-          for (int i = 0; i < payers; i++) {
-            client.pay(orders.get(i), Evidence.NONE, PATIENT, outcomes.get(i));
-          }
-        });
+    client.execute(() -> {
+      for (int i = 0; i < payers; i++) {
+        client.pay(orders.get(i), Evidence.NONE, PATIENT, outcomes.get(i));
+      }
+    });
     for (Outcome outcome : outcomes) {
       PaymentOutcome result = outcome.result.get(2, TimeUnit.MINUTES);
       assertInstanceOf(PaymentOutcome.Confirmed.class, result, result::toString);

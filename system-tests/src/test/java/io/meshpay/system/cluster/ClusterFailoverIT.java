@@ -82,10 +82,8 @@ class ClusterFailoverIT {
     return Poll.until(
             () ->
                 site.machines(1).stream()
-                    .filter(
-                        each ->
-                            each.isStarted()
-                                && each.status().at(role).asString("").equals("LEADER"))
+                    .filter(each ->
+                        each.isStarted() && each.status().at(role).asString("").equals("LEADER"))
                     .toList(),
             leaders -> !leaders.isEmpty())
         .getLast();

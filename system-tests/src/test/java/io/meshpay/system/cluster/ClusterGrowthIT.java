@@ -71,25 +71,20 @@ final class ClusterGrowthIT {
     machines.addAll(site.convertToCluster(1, new ClusterShape(3, 2, 3)));
     site.start(site.machines(1, 2, 3));
     site.start(List.of(site.gateway(), site.web()));
-    whilePaying(
-        () -> {
-          Server added = add(1).getFirst();
-          Path change = plan();
-          JsonNode refused = approve(1, change, "--add-machines=machine-4", "--dry-run");
-          assertEquals("not_ready", refused.path("status").asString());
-          added.launch().awaitStatus("state", AuthorityState.STANDBY);
-          JsonNode approved =
-              approve(
-                  0,
-                  change,
-                  "--add-machines=machine-4",
-                  "--remove-machines=machine-2",
-                  "--shards=3");
-          assertEquals("machine-4", approved.at("/machines/2/name").asString());
-          apply(change, List.of(machines.get(1)));
-          awaitMachinesIn(GatewayConfig.read(site.gateway().config()).committee());
-          awaitMachinesIn(WebConfig.read(site.web().config()).committee());
-        });
+    whilePaying(() -> {
+      Server added = add(1).getFirst();
+      Path change = plan();
+      JsonNode refused = approve(1, change, "--add-machines=machine-4", "--dry-run");
+      assertEquals("not_ready", refused.path("status").asString());
+      added.launch().awaitStatus("state", AuthorityState.STANDBY);
+      JsonNode approved =
+          approve(
+              0, change, "--add-machines=machine-4", "--remove-machines=machine-2", "--shards=3");
+      assertEquals("machine-4", approved.at("/machines/2/name").asString());
+      apply(change, List.of(machines.get(1)));
+      awaitMachinesIn(GatewayConfig.read(site.gateway().config()).committee());
+      awaitMachinesIn(WebConfig.read(site.web().config()).committee());
+    });
     site.stop(List.of(site.web(), site.gateway()));
     assertHistoryAndAudit();
   }
@@ -110,32 +105,29 @@ final class ClusterGrowthIT {
     machines.addAll(site.convertToCluster(1, new ClusterShape(1, 1, 1)));
     site.authorities().forEach(Server::asProcess);
     site.start(voters());
-    whilePaying(
-        () -> {
-          grow(2, "--add-machines=machine-2,machine-3", "--replicas=3");
-          Path change = plan();
-          for (Server each : add(3)) {
-            each.launch().awaitStatus("state", AuthorityState.STANDBY);
-          }
-          var _ = approve(0, change, "--add-machines=machine-4,machine-5,machine-6");
-          if (killsAMachine) {
-            Server primary = machines.getFirst();
-            CompletableFuture<?> applied = CompletableFuture.runAsync(() -> apply(change));
-            Poll.until(
-                () ->
-                    !primary.status().path("state").asString("").equals("VOTING")
-                        || applied.isDone());
-            primary.kill();
-            applied.join();
-            primary.launch();
-            awaitHealthy();
-          } else {
-            apply(change, List.of());
-          }
-          Path shrinking = plan();
-          var _ = approve(0, shrinking, "--remove-machines=machine-2,machine-4,machine-6");
-          apply(shrinking, List.of(machines.get(1), machines.get(3), machines.get(5)));
-        });
+    whilePaying(() -> {
+      grow(2, "--add-machines=machine-2,machine-3", "--replicas=3");
+      Path change = plan();
+      for (Server each : add(3)) {
+        each.launch().awaitStatus("state", AuthorityState.STANDBY);
+      }
+      var _ = approve(0, change, "--add-machines=machine-4,machine-5,machine-6");
+      if (killsAMachine) {
+        Server primary = machines.getFirst();
+        CompletableFuture<?> applied = CompletableFuture.runAsync(() -> apply(change));
+        Poll.until(() ->
+            !primary.status().path("state").asString("").equals("VOTING") || applied.isDone());
+        primary.kill();
+        applied.join();
+        primary.launch();
+        awaitHealthy();
+      } else {
+        apply(change, List.of());
+      }
+      Path shrinking = plan();
+      var _ = approve(0, shrinking, "--remove-machines=machine-2,machine-4,machine-6");
+      apply(shrinking, List.of(machines.get(1), machines.get(3), machines.get(5)));
+    });
     assertHistoryAndAudit();
     site.start(voters());
     whilePaying(this::replaceByNewCluster);

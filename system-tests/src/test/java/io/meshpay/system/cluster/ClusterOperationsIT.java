@@ -67,9 +67,8 @@ final class ClusterOperationsIT {
     FileTrees.delete(data);
     CompletableFuture<CommandRun> replacing =
         CompletableFuture.supplyAsync(() -> site.machine(2).replaceMachine("--wait", "60"));
-    Poll.until(
-        () ->
-            replacing.isDone() || (Files.exists(ClusterLayout.identity(data)) && !isLocked(data)));
+    Poll.until(() ->
+        replacing.isDone() || (Files.exists(ClusterLayout.identity(data)) && !isLocked(data)));
     site.machine(2).launch();
     var _ = replacing.join();
     site.machine(1).expect(ExitCode.DONE, "cluster status", "--wait", "60");

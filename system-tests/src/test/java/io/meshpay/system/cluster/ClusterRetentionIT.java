@@ -55,23 +55,21 @@ final class ClusterRetentionIT {
       }
       SelectivePayers payers = new SelectivePayers(site.start(site.authorities()));
       Path backup = folder.resolve("backup");
-      Poll.until(
-          () ->
-              site.machine(2).run("authority backup", "--to", backup).exitCode() == ExitCode.DONE);
+      Poll.until(() ->
+          site.machine(2).run("authority backup", "--to", backup).exitCode() == ExitCode.DONE);
       payers.withdrawRound(1, 2, 3);
       payers.payRound(1, 2, 3);
       site.awaitEqualReplicas(SHARDS);
       long afterBackup = site.machine(3).status().at("/cluster/shards/0/journalPosition").asLong();
-      Poll.until(
-          () -> {
-            payers.payRound(1, 2, 3);
-            site.awaitEqualDigests(); // Member 4 catches up only while the committee is idle.
-            return site.machines(1).stream().allMatch(ClusterRetentionIT::isPruned)
-                && JournalReader.segmentAfter(
-                            FileDisk.existing(site.machine(3).file("data/shards/0/journal")), 0)
-                        .orElse(1)
-                    > afterBackup;
-          });
+      Poll.until(() -> {
+        payers.payRound(1, 2, 3);
+        site.awaitEqualDigests(); // Member 4 catches up only while the committee is idle.
+        return site.machines(1).stream().allMatch(ClusterRetentionIT::isPruned)
+            && JournalReader.segmentAfter(
+                        FileDisk.existing(site.machine(3).file("data/shards/0/journal")), 0)
+                    .orElse(1)
+                > afterBackup;
+      });
       Poll.until(() -> site.machine(1).metric("meshpay_segments_archived_total") > 0);
       Poll.until(() -> site.machine(3).metric("meshpay_segments_deleted_total") > 0);
 
@@ -165,11 +163,10 @@ final class ClusterRetentionIT {
               .set("segmentsKept", 0)
               .set("segments", "'archive'\narchive = '" + archive + "'");
       SelectivePayers payers = new SelectivePayers(site.start(site.authorities()));
-      Poll.until(
-          () -> {
-            payers.payRound(1, 2, 3);
-            return single.metric("meshpay_segments_archived_total") > 0;
-          });
+      Poll.until(() -> {
+        payers.payRound(1, 2, 3);
+        return single.metric("meshpay_segments_archived_total") > 0;
+      });
       site.awaitEqualDigests();
       single.stop();
       Files.delete(single.file("data").resolve(FormatLevelFile.NAME));
@@ -222,10 +219,8 @@ final class ClusterRetentionIT {
 
   private static boolean isPruned(Server machine) {
     return IntStream.range(0, SHARDS)
-        .noneMatch(
-            shard ->
-                Files.exists(
-                    machine.file("data/shards/" + shard + "/journal/" + SegmentName.of(1))));
+        .noneMatch(shard ->
+            Files.exists(machine.file("data/shards/" + shard + "/journal/" + SegmentName.of(1))));
   }
 
   private static long newestSnapshot(Server machine) throws IOException {

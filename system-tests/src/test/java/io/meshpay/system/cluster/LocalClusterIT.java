@@ -113,11 +113,8 @@ final class LocalClusterIT {
     options.add("-Xlog:class+load:file=" + classes + ":none:filecount=0");
     List<String> command =
         Launcher.java(options, List.of("authority", "run", "--config", config)).stream()
-            .map(
-                word ->
-                    word.equals(own)
-                        ? "-D" + JavaCommand.PARENT_PROPERTY + "=" + parent.pid()
-                        : word)
+            .map(word ->
+                word.equals(own) ? "-D" + JavaCommand.PARENT_PROPERTY + "=" + parent.pid() : word)
             .toList();
     Path log = folder.resolve("log");
     Process authority =

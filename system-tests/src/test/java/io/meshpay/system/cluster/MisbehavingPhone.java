@@ -136,17 +136,16 @@ final class MisbehavingPhone implements AutoCloseable {
 
   private void repeat(Activity activity) {
     activities.add(
-        threads.submit(
-            () -> {
-              while (!threads.isShutdown()) {
-                try {
-                  activity.run();
-                } catch (IOException _) {
-                  // The web node has closed or refused a connection.
-                }
-              }
-              return null;
-            }));
+        threads.submit(() -> {
+          while (!threads.isShutdown()) {
+            try {
+              activity.run();
+            } catch (IOException _) {
+              // The web node has closed or refused a connection.
+            }
+          }
+          return null;
+        }));
   }
 
   /** Sends every message, its own reads, proofs and mutants to any node, until it is cut off. */

@@ -33,12 +33,11 @@ final class ReplicationLagIT {
   /** Waits until the fourth authority has caught up through anti-entropy. */
   private void awaitInSync() throws Exception {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SYNC_TIMEOUT_SECONDS);
-    Poll.until(
-        () -> {
-          List<String> gaps = compare().gaps();
-          assertTrue(gaps.isEmpty() || System.nanoTime() - deadlineNanos < 0, gaps.toString());
-          return gaps.isEmpty();
-        });
+    Poll.until(() -> {
+      List<String> gaps = compare().gaps();
+      assertTrue(gaps.isEmpty() || System.nanoTime() - deadlineNanos < 0, gaps.toString());
+      return gaps.isEmpty();
+    });
   }
 
   @BeforeEach

@@ -281,11 +281,10 @@ final class AuthorityRolesIT {
       roles.put(machinesAndRoles[i], machinesAndRoles[i + 1]);
     }
     StringBuilder toml = new StringBuilder(EVENT.replace("PORT", "" + firstPort));
-    roles.forEach(
-        (name, role) ->
-            toml.append(
-                "[[machine]]\nname = '%s'\nroles = ['%s']\n"
-                    .formatted(name, role.replace(" ", "', '"))));
+    roles.forEach((name, role) ->
+        toml.append(
+            "[[machine]]\nname = '%s'\nroles = ['%s']\n"
+                .formatted(name, role.replace(" ", "', '"))));
     Files.writeString(directory.resolve("site.toml"), toml);
     Commands.json(0, "site build", "--dir", directory);
   }

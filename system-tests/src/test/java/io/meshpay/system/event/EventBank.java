@@ -93,10 +93,10 @@ public final class EventBank {
   /** Returns a camt.053 statement of all payments. */
   public String statement() {
     return """
-        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
-        <GrpHdr><MsgId>1</MsgId></GrpHdr>
-        <Stmt><Id>1</Id><Acct><Id><IBAN>%s</IBAN></Id></Acct>%s</Stmt></BkToCstmrStmt></Document>
-        """
+    <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
+    <GrpHdr><MsgId>1</MsgId></GrpHdr>
+    <Stmt><Id>1</Id><Acct><Id><IBAN>%s</IBAN></Id></Acct>%s</Stmt></BkToCstmrStmt></Document>
+    """
         .formatted(
             account, balance("OPBD", OPENING_CENTS) + balance("CLBD", balanceCents) + entries);
   }

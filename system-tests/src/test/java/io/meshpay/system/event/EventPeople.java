@@ -137,12 +137,11 @@ final class EventPeople {
 
   /** Tills report their baskets again when a restore is confirmed. */
   void repeatBaskets(Map<String, TillLogin> tills) {
-    baskets.forEach(
-        each ->
-            api.call(
-                "/till/basket",
-                Objects.requireNonNull(tills.get(each.getKey())).code(),
-                each.getValue()));
+    baskets.forEach(each ->
+        api.call(
+            "/till/basket",
+            Objects.requireNonNull(tills.get(each.getKey())).code(),
+            each.getValue()));
     tills.values().forEach(this::confirmReports);
   }
 
@@ -242,12 +241,11 @@ final class EventPeople {
     String number = "" + visitor.nextNumber;
     long cents = withdrawAll(visitor, SiteApi.cashRecipient(secret));
     Map<String, ?> pickup = Map.of("address", visitor.address, "secret", secret);
-    Poll.until(
-        () ->
-            desk(cashier, "visitor", pickup)
-                .at("/withdrawals/0/status")
-                .asString("")
-                .equals("payable"));
+    Poll.until(() ->
+        desk(cashier, "visitor", pickup)
+            .at("/withdrawals/0/status")
+            .asString("")
+            .equals("payable"));
     Map<String, Object> request = new HashMap<>(pickup);
     request.putAll(Map.of("key", newKey(), "units", "" + cents, "sequenceNumber", number));
     desk(cashier, "cash-out", request);
@@ -289,12 +287,11 @@ final class EventPeople {
   }
 
   void awaitBalance(CardCode card, long cents) throws Exception {
-    Poll.until(
-        () ->
-            desk("cashier-1", "card", Map.of("card", card.digits()))
-                .path("balanceUnits")
-                .asString("")
-                .equals("" + cents));
+    Poll.until(() ->
+        desk("cashier-1", "card", Map.of("card", card.digits()))
+            .path("balanceUnits")
+            .asString("")
+            .equals("" + cents));
   }
 
   long withdrawAll(Visitor visitor, String recipient) throws Exception {

@@ -310,7 +310,8 @@ final class LedgerLogIT {
           INSERT INTO stall_payment (stall, payment_id, kind, units, number, transfer, at_millis, business_day, hour_millis, order_id)
           WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?)
           SELECT 'stall-' || (i % 50), hex(randomblob(32)), 'SALE', 1 + i % 997, i % 20, hex(randomblob(112)),
-            1780272000000 + 50 * i, '2026-06-01', 1780272000000 + i / 72000 * 3600000, hex(randomblob(18)) FROM n""",
+            1780272000000 + 50 * i, '2026-06-01', 1780272000000 + i / 72000 * 3600000, hex(randomblob(18)) FROM n\
+          """,
           SALES);
     }
   }

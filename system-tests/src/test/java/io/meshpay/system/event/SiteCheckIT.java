@@ -131,9 +131,8 @@ final class SiteCheckIT {
     return health
         .path("problems")
         .valueStream()
-        .map(
-            each ->
-                (each.path("code").asString() + " " + each.path("machine").asString("")).strip())
+        .map(each ->
+            (each.path("code").asString() + " " + each.path("machine").asString("")).strip())
         .toList();
   }
 

@@ -83,12 +83,11 @@ final class TwoDayEventIT {
   /** Every third stall is paid in cash, beginning with the first. */
   private final List<StallBook> stalls =
       IntStream.range(0, STALLS)
-          .mapToObj(
-              i ->
-                  new StallBook(
-                      "stall-" + i,
-                      FEES_BASIS_POINTS.get(i % FEES_BASIS_POINTS.size()),
-                      i % 3 == 0 ? "" : EventBank.iban(100 + i)))
+          .mapToObj(i ->
+              new StallBook(
+                  "stall-" + i,
+                  FEES_BASIS_POINTS.get(i % FEES_BASIS_POINTS.size()),
+                  i % 3 == 0 ? "" : EventBank.iban(100 + i)))
           .toList();
 
   private final StallBook cupReturn = new StallBook("cups", 500, "");
@@ -252,9 +251,8 @@ final class TwoDayEventIT {
     assertSalesByDay();
     Instant time = localTime(text);
     site.setClock(time);
-    Poll.until(
-        () ->
-            reports.statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
+    Poll.until(() ->
+        reports.statement(stalls.getFirst()).path("atMillis").asLong() >= time.toEpochMilli());
   }
 
   private TillLogin printedTill(StallBook stall) {
@@ -502,9 +500,8 @@ final class TwoDayEventIT {
 
   /** A withdrawal is payable only when a quorum has acknowledged its receipt. */
   private void awaitReceipts() throws Exception {
-    Poll.until(
-        () ->
-            !people.console("payouts", Map.of()).findValuesAsString("status").contains("pending"));
+    Poll.until(() ->
+        !people.console("payouts", Map.of()).findValuesAsString("status").contains("pending"));
   }
 
   /** Two runs start at once, and the gateway is killed as soon as they begin another stall. */
@@ -606,17 +603,16 @@ final class TwoDayEventIT {
   private void assertSalesByDay() throws Exception {
     Map<String, Long> shown = new TreeMap<>();
     long total = books.netByDay.values().stream().mapToLong(each -> each).sum();
-    Poll.until(
-        () -> {
-          JsonNode sales = people.console("sales", Map.of("day", "all"));
-          shown.clear();
-          sales
-              .path("days")
-              .valueStream()
-              .filter(each -> cents(each, "netUnits") != 0)
-              .forEach(each -> shown.put(each.path("day").asString(), cents(each, "netUnits")));
-          return cents(sales.path("total"), "netUnits") == total;
-        });
+    Poll.until(() -> {
+      JsonNode sales = people.console("sales", Map.of("day", "all"));
+      shown.clear();
+      sales
+          .path("days")
+          .valueStream()
+          .filter(each -> cents(each, "netUnits") != 0)
+          .forEach(each -> shown.put(each.path("day").asString(), cents(each, "netUnits")));
+      return cents(sales.path("total"), "netUnits") == total;
+    });
     assertEquals(books.netByDay, shown);
   }
 }

@@ -178,10 +178,9 @@ final class ConflictWorkload implements AutoCloseable {
   void awaitProgress() throws Exception {
     List<Long> before =
         thread.submit(() -> spenders.stream().map(DoubleSpender::acknowledged).toList()).get();
-    awaitUntil(
-        () ->
-            IntStream.range(0, before.size())
-                .allMatch(i -> spenders.get(i).acknowledged() > before.get(i)));
+    awaitUntil(() ->
+        IntStream.range(0, before.size())
+            .allMatch(i -> spenders.get(i).acknowledged() > before.get(i)));
   }
 
   /** Waits, after {@link #stop}, until the machines have answered every request that they got. */

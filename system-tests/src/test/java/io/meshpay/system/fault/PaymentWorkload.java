@@ -71,17 +71,16 @@ final class PaymentWorkload implements AutoCloseable {
       working.add(done);
       Thread.ofPlatform()
           .name("payer-" + payer)
-          .start(
-              () -> {
-                try {
-                  while (!isStopping) {
-                    step(self, own);
-                  }
-                  done.complete(null);
-                } catch (Exception | Error failure) {
-                  done.completeExceptionally(failure);
-                }
-              });
+          .start(() -> {
+            try {
+              while (!isStopping) {
+                step(self, own);
+              }
+              done.complete(null);
+            } catch (Exception | Error failure) {
+              done.completeExceptionally(failure);
+            }
+          });
     }
   }
 

@@ -97,10 +97,9 @@ final class RawLink implements AutoCloseable {
         }
       }
     } catch (InterruptedException | MalformedMessageException e) {
-      responses.execute(
-          () -> {
-            throw new AssertionError("the link to " + endpoint + " failed", e);
-          });
+      responses.execute(() -> {
+        throw new AssertionError("the link to " + endpoint + " failed", e);
+      });
     }
   }
 

@@ -63,11 +63,10 @@ final class VoteProbe implements AutoCloseable {
 
   /** Repeats the orders until each has a vote, and returns the time of the last. */
   long awaitVotedNanos() {
-    Poll.until(
-        () -> {
-          orders.forEach(this::offer);
-          return votedNanos.size() == orders.size();
-        });
+    Poll.until(() -> {
+      orders.forEach(this::offer);
+      return votedNanos.size() == orders.size();
+    });
     return Collections.max(votedNanos.values());
   }
 

@@ -29,10 +29,8 @@ final class CancelledWithdrawalIT {
       }
       site.runWallet(3, wallet, "withdraw", "--cancel", "--timeout=0.5");
       Path restoredEarly = Files.copy(site.wallet(3), folder.resolve("early.wallet"));
-      UnansweredWithdrawal.lock(
-          () ->
-              site.runWallet(
-                  3, site.wallet(3), "withdraw", "--to=Erika", "--amount=5", "--timeout=1"));
+      UnansweredWithdrawal.lock(() ->
+          site.runWallet(3, site.wallet(3), "withdraw", "--to=Erika", "--amount=5", "--timeout=1"));
       site.gateway().start();
       assertEquals("voided", site.runWallet(0, wallet, "resume").path("status").asString());
       try (MeshPay restored = site.open(backup)) {

@@ -82,10 +82,9 @@ final class CardBenchIT {
       site.authorities().forEach(Server::asProcess);
       site.gateway().asProcess("-XX:+UseSerialGC"); // As the launcher starts it.
       site.start(Stream.concat(site.authorities().stream(), Stream.of(site.gateway())).toList());
-      Poll.until(
-          () ->
-              site.gateway().metric("meshpay_gateway_ledger_copies")
-                  == (HAS_LOG ? machines.size() : 0));
+      Poll.until(() ->
+          site.gateway().metric("meshpay_gateway_ledger_copies")
+              == (HAS_LOG ? machines.size() : 0));
       CustodialKeys keys = CustodialKeys.read(site.file("gateway-1/site.secret"));
       List<CardCode> cards =
           Stream.generate(() -> CardCode.random(keys))

@@ -612,12 +612,9 @@ final class CustodialStallsIT {
         assertEquals("Tea", tea.at("/stall/name").asString());
         JsonNode stalls = api.call("/console/stalls", "o", Map.of());
         assertTrue(stalls.path("restoreUnconfirmed").asBoolean());
-        Await.until(
-            () ->
-                api.call("/console/stalls", "o", Map.of())
-                        .at("/stalls/0/refundRemainingUnits")
-                        .asLong()
-                    == 300);
+        Await.until(() ->
+            api.call("/console/stalls", "o", Map.of()).at("/stalls/0/refundRemainingUnits").asLong()
+                == 300);
       }
     }
   }

@@ -122,10 +122,8 @@ final class EpochWalletsIT {
         "--to=" + payee,
         "--amount=5",
         "--receipt=" + folder.resolve("early"));
-    UnansweredWithdrawal.lock(
-        () ->
-            wallet(
-                3, site.wallet(WITHDRAWING), "withdraw", "--to=desk", "--amount=4", "--timeout=1"));
+    UnansweredWithdrawal.lock(() ->
+        wallet(3, site.wallet(WITHDRAWING), "withdraw", "--to=desk", "--amount=4", "--timeout=1"));
     var _ = sign(site.wallet(SIGNED), 200);
 
     Certificate hidden =

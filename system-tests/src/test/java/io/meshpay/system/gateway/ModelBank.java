@@ -240,10 +240,10 @@ final class ModelBank {
     String element = "<AcctSvcrRef>" + reference + "</AcctSvcrRef>";
     Kind kind = entry.kind();
     return """
-        <Ntry><Amt Ccy="USD">%s</Amt><CdtDbtInd>%s</CdtDbtInd>%s<Sts><Cd>BOOK</Cd></Sts>
-        <BookgDt><Dt>%s</Dt></BookgDt>%s<NtryDtls><TxDtls><Refs>%s<EndToEndId>%s</EndToEndId></Refs>
-        <RmtInf><Ustrd>%s</Ustrd></RmtInf>%s</TxDtls></NtryDtls></Ntry>
-        """
+    <Ntry><Amt Ccy="USD">%s</Amt><CdtDbtInd>%s</CdtDbtInd>%s<Sts><Cd>BOOK</Cd></Sts>
+    <BookgDt><Dt>%s</Dt></BookgDt>%s<NtryDtls><TxDtls><Refs>%s<EndToEndId>%s</EndToEndId></Refs>
+    <RmtInf><Ustrd>%s</Ustrd></RmtInf>%s</TxDtls></NtryDtls></Ntry>
+    """
         .formatted(
             decimal(entry.cents()),
             kind == Kind.TOP_UP || kind == Kind.RETURN ? "CRDT" : "DBIT",

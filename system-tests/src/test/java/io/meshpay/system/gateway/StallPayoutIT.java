@@ -111,24 +111,20 @@ final class StallPayoutIT {
    * A payout can become payable in the background, and the test of a refusal compares all payouts.
    */
   private static void awaitAllPayable(String stall) {
-    Await.until(
-        () ->
-            statement(stall).path("periods").findValuesAsString("status").stream()
-                .allMatch("payable"::equals));
+    Await.until(() ->
+        statement(stall).path("periods").findValuesAsString("status").stream()
+            .allMatch("payable"::equals));
   }
 
   /** The index writes to the ledger too, and would otherwise take the first crash points. */
   private static void awaitIndexed(String stall, int sales) {
-    Await.until(
-        () ->
-            organiser
-                .call("sales", Map.of("day", "all"))
-                .path("stalls")
-                .valueStream()
-                .anyMatch(
-                    each ->
-                        each.path("id").asString().equals(stall)
-                            && each.path("sales").asInt() == sales));
+    Await.until(() ->
+        organiser
+            .call("sales", Map.of("day", "all"))
+            .path("stalls")
+            .valueStream()
+            .anyMatch(each ->
+                each.path("id").asString().equals(stall) && each.path("sales").asInt() == sales));
   }
 
   @Test

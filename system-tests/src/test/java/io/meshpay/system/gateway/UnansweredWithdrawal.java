@@ -18,11 +18,10 @@ final class UnansweredWithdrawal {
    */
   static JsonNode lock(Callable<JsonNode> withdraw) throws Exception {
     List<JsonNode> results = new ArrayList<>();
-    Await.until(
-        () -> {
-          results.add(withdraw.call());
-          return !results.getLast().path("code").asString().equals("NO_QUORUM");
-        });
+    Await.until(() -> {
+      results.add(withdraw.call());
+      return !results.getLast().path("code").asString().equals("NO_QUORUM");
+    });
     assertEquals("NO_RECEIPT", results.getLast().path("code").asString());
     return results.getLast();
   }

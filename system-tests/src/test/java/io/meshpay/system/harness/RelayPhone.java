@@ -222,9 +222,8 @@ public final class RelayPhone implements AutoCloseable {
         response ->
             response instanceof AccountInfoResponse account
                     && account.info().balances().stream()
-                        .anyMatch(
-                            each ->
-                                each.balance().longValue() == units && each.locked().signum() == 0)
+                        .anyMatch(each ->
+                            each.balance().longValue() == units && each.locked().signum() == 0)
                 ? account
                 : null);
   }

@@ -83,10 +83,9 @@ public final class ReleasedData {
       if (file.toString().matches(".*\\.(toml|json|committee)")) {
         String moved =
             PORT.matcher(Files.readString(file))
-                .replaceAll(
-                    port ->
-                        moves.computeIfAbsent(
-                            port.group(), _ -> "" + assertDoesNotThrow(TestSite::freePort)));
+                .replaceAll(port ->
+                    moves.computeIfAbsent(
+                        port.group(), _ -> "" + assertDoesNotThrow(TestSite::freePort)));
         Files.writeString(file, moved);
       }
     }

@@ -122,9 +122,8 @@ public final class TestSite implements AutoCloseable {
     StringBuilder toml = new StringBuilder(event);
     toml.append("[web]\ndomain = 'localhost'\n[network]\nlink = 'loopback'\nfirstPort = ");
     toml.append(FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * roles.size()));
-    roles.forEach(
-        (name, each) ->
-            toml.append("\n[[machine]]\nname = '%s'\nroles = [%s]".formatted(name, each)));
+    roles.forEach((name, each) ->
+        toml.append("\n[[machine]]\nname = '%s'\nroles = [%s]".formatted(name, each)));
     Files.writeString(directory.resolve("site.toml"), toml);
     Commands.json(0, "site build", "--dir", directory);
 
@@ -312,10 +311,8 @@ public final class TestSite implements AutoCloseable {
   /** Stops servers that may be damaged, and returns those that did not stop cleanly. */
   public List<Server> tryStop(List<Server> wanted) {
     Map<Server, CompletableFuture<Boolean>> stops = new HashMap<>();
-    wanted.forEach(
-        each ->
-            stops.put(
-                each, CompletableFuture.supplyAsync(each::tryStop, Thread.ofPlatform()::start)));
+    wanted.forEach(each ->
+        stops.put(each, CompletableFuture.supplyAsync(each::tryStop, Thread.ofPlatform()::start)));
     return wanted.stream().filter(each -> !Objects.requireNonNull(stops.get(each)).join()).toList();
   }
 
@@ -345,11 +342,10 @@ public final class TestSite implements AutoCloseable {
                   .filter(Server::isStarted)
                   .map(each -> each.get(page).json())
                   .filter(status -> !status.has("error"))
-                  .map(
-                      status ->
-                          status.requiredAt("/treeHead/treeSize")
-                              + " "
-                              + status.requiredAt("/treeHead/root"))
+                  .map(status ->
+                      status.requiredAt("/treeHead/treeSize")
+                          + " "
+                          + status.requiredAt("/treeHead/root"))
                   .distinct()
                   .toList(),
           heads -> heads.size() == 1);

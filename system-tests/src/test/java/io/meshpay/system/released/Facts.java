@@ -49,12 +49,11 @@ public final class Facts {
   /** Returns the facts about elements whose name has the given prefix. */
   Facts of(String start) {
     Facts some = new Facts();
-    all.forEach(
-        (thing, facts) -> {
-          if (thing.startsWith(start)) {
-            some.all.put(thing, facts);
-          }
-        });
+    all.forEach((thing, facts) -> {
+      if (thing.startsWith(start)) {
+        some.all.put(thing, facts);
+      }
+    });
     return some;
   }
 

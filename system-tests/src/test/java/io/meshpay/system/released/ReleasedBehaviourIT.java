@@ -107,15 +107,14 @@ final class ReleasedBehaviourIT {
     for (String version : versions()) {
       Map<String, String> recorded = entries(FILES.resolve(version).resolve(script + ".txt"));
       assertEquals(recorded.keySet(), results.keySet(), "record " + version + " again");
-      results.forEach(
-          (step, actual) -> {
-            JsonNode released = JsonMapper.shared().readTree(recorded.get(step));
-            String name = String.join(" ", version, script, step);
-            boolean applies = !step.contains("@") || step.endsWith("@" + version);
-            if (applies && !isKept(released, actual) && !corrections.remove(name)) {
-              problems.add("%s%n  was %s%n  is  %s".formatted(name, released, actual));
-            }
-          });
+      results.forEach((step, actual) -> {
+        JsonNode released = JsonMapper.shared().readTree(recorded.get(step));
+        String name = String.join(" ", version, script, step);
+        boolean applies = !step.contains("@") || step.endsWith("@" + version);
+        if (applies && !isKept(released, actual) && !corrections.remove(name)) {
+          problems.add("%s%n  was %s%n  is  %s".formatted(name, released, actual));
+        }
+      });
     }
     corrections.forEach(each -> problems.add(each + " does not differ; delete its correction"));
     assertEquals(
@@ -154,11 +153,10 @@ final class ReleasedBehaviourIT {
   private static boolean isKept(JsonNode released, JsonNode actual) {
     if (released.isObject() && actual.isObject()) {
       return released.properties().stream()
-          .allMatch(
-              each ->
-                  LEVEL_FIELDS.contains(each.getKey())
-                      ? actual.path(each.getKey()).equals(LATEST_LEVEL)
-                      : isKept(each.getValue(), actual.path(each.getKey())));
+          .allMatch(each ->
+              LEVEL_FIELDS.contains(each.getKey())
+                  ? actual.path(each.getKey()).equals(LATEST_LEVEL)
+                  : isKept(each.getValue(), actual.path(each.getKey())));
     }
     if (released.isArray() && actual.isArray()) {
       return released.size() == actual.size()

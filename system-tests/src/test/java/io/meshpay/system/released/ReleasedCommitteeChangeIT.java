@@ -144,11 +144,9 @@ final class ReleasedCommitteeChangeIT {
     List<Object> unlock =
         Files.exists(passphrase) ? List.of("--passphrase-file", passphrase) : List.of();
     site.authorities().forEach(each -> each.approve(site.file("change"), unlock));
-    Poll.until(
-        () ->
-            Commands.run("committee change apply", "--dir", site.file("change"), "--dry-run")
-                    .exitCode()
-                == 0);
+    Poll.until(() ->
+        Commands.run("committee change apply", "--dir", site.file("change"), "--dry-run").exitCode()
+            == 0);
     for (int repetition = 0; repetition < 2; repetition++) {
       assertEquals(
           "2",
@@ -156,11 +154,10 @@ final class ReleasedCommitteeChangeIT {
               .path("epoch")
               .asString());
     }
-    Poll.until(
-        () ->
-            Commands.run("committee status", "--committee", site.file("change/committee.json"))
-                    .exitCode()
-                == 0);
+    Poll.until(() ->
+        Commands.run("committee status", "--committee", site.file("change/committee.json"))
+                .exitCode()
+            == 0);
   }
 
   private void auditAll() {

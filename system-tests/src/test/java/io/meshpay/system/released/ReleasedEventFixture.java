@@ -104,14 +104,13 @@ abstract class ReleasedEventFixture {
   }
 
   void finalizeUpgrade(TestSite event) throws Exception {
-    Poll.until(
-        () ->
-            event
-                .gateway()
-                .json(1, "gateway finalize")
-                .path("code")
-                .asString()
-                .equals("LEDGER_IN_USE"));
+    Poll.until(() ->
+        event
+            .gateway()
+            .json(1, "gateway finalize")
+            .path("code")
+            .asString()
+            .equals("LEDGER_IN_USE"));
     assertLevelIsKept(event);
     assertTrue(Commands.run("site check", "--dir", file("m1")).out().contains("site finalize"));
 

@@ -121,12 +121,11 @@ final class ReleasedSettingsTest {
     // Also try the released values, which an error message may no longer list.
     for (Path version : ReleasedList.SETTINGS.versions()) {
       Facts released = Facts.read(ReleasedList.SETTINGS.file(version));
-      released.forEach(
-          (name, fact) -> {
-            if (fact.startsWith("takes ")) {
-              tryOut(name, fact.substring("takes ".length()));
-            }
-          });
+      released.forEach((name, fact) -> {
+        if (fact.startsWith("takes ")) {
+          tryOut(name, fact.substring("takes ".length()));
+        }
+      });
     }
     assertFalse(facts.isEmpty());
     ReleasedList.SETTINGS.check("", facts);

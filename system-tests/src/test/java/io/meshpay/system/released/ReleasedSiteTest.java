@@ -184,10 +184,9 @@ final class ReleasedSiteTest {
       String config = file("authority-" + i + "/authority.toml");
       run("committee change approve", "--plan", change + "/plan.json", "--config", config, "--yes");
     }
-    Await.until(
-        () ->
-            CommandRun.of("committee", "change", "apply", "--dir", change, "--dry-run").exitCode()
-                == 0);
+    Await.until(() ->
+        CommandRun.of("committee", "change", "apply", "--dir", change, "--dry-run").exitCode()
+            == 0);
     run("committee change apply", "--dir", change, "--dry-run");
     run("committee change status", "--dir", change);
     assertEquals(

@@ -261,21 +261,20 @@ final class ArrivalHub {
 
   /** Ends the polls for which there is a response, and those of closed phones. */
   private void answer(Watch watch, Function<Waiter, @Nullable Message> responses) {
-    watch.waiters.removeIf(
-        waiter -> {
-          Message response = responses.apply(waiter);
-          if (response == null && !waiter.phone.isClosed) {
-            return false;
-          }
-          // The relay must not make an unreachable authority appear to respond.
-          if (response != null && upstream.isConnected()) {
-            phones.send(waiter.phone, RelayFrame.of(address, response));
-          }
-          waiter.phone.longPolls[node]--;
-          waiters--;
-          watch.usedAtMillis = milliClock.getAsLong();
-          return true;
-        });
+    watch.waiters.removeIf(waiter -> {
+      Message response = responses.apply(waiter);
+      if (response == null && !waiter.phone.isClosed) {
+        return false;
+      }
+      // The relay must not make an unreachable authority appear to respond.
+      if (response != null && upstream.isConnected()) {
+        phones.send(waiter.phone, RelayFrame.of(address, response));
+      }
+      waiter.phone.longPolls[node]--;
+      waiters--;
+      watch.usedAtMillis = milliClock.getAsLong();
+      return true;
+    });
   }
 
   /** Jitter spreads an account's refreshes across the authorities; the first one suffices. */

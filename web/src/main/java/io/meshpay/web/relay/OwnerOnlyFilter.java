@@ -96,11 +96,10 @@ final class OwnerOnlyFilter {
     }
     List<Certificate> kept =
         page.certificates().stream()
-            .filter(
-                each ->
-                    each.order().sequenceNumber() == spent
-                        || (each instanceof ThawCertificate
-                            && each.order().sequenceNumber() == spent + 1))
+            .filter(each ->
+                each.order().sequenceNumber() == spent
+                    || (each instanceof ThawCertificate
+                        && each.order().sequenceNumber() == spent + 1))
             .toList();
     // The payer's next payment is reported as if it had not been made.
     long first = request.firstSequenceNumber();

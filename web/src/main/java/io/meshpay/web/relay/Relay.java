@@ -124,11 +124,10 @@ public final class Relay {
    * Calls the listener on the event loop with the current committee, and then with each later one.
    */
   public void watchCommittee(Consumer<Committee> listener) {
-    context.runOnContext(
-        _ -> {
-          changeListener = listener;
-          listener.accept(status.committee());
-        });
+    context.runOnContext(_ -> {
+      changeListener = listener;
+      listener.accept(status.committee());
+    });
   }
 
   /** Returns the event loop on which the HTTP server that calls {@link #accept} must listen. */
@@ -197,14 +196,13 @@ public final class Relay {
   /** Closes all WebSockets and links. Thread-safe. */
   public Future<Void> close() {
     Promise<Void> stopped = Promise.promise();
-    context.runOnContext(
-        _ -> {
-          isClosed = true;
-          context.owner().cancelTimer(timer);
-          router.phones().closeAll();
-          links.close();
-          stopped.complete();
-        });
+    context.runOnContext(_ -> {
+      isClosed = true;
+      context.owner().cancelTimer(timer);
+      router.phones().closeAll();
+      links.close();
+      stopped.complete();
+    });
     return stopped.future().compose(_ -> network.close());
   }
 }

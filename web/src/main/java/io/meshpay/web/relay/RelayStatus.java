@@ -64,9 +64,8 @@ public record RelayStatus(
         polled.committee().id().equals(committee.id()) ? polled.members() : readiness;
     List<Boolean> answering =
         IntStream.range(0, reachable.size())
-            .mapToObj(
-                node ->
-                    reachable.get(node) && (node >= answers.size() || answers.get(node).isKnown()))
+            .mapToObj(node ->
+                reachable.get(node) && (node >= answers.size() || answers.get(node).isKnown()))
             .toList();
     long power = committee.power(node -> answering.get(node) && answers.get(node).isReady());
     return new RelayStatus(

@@ -32,16 +32,15 @@ public final class Pages {
    *     /till}
    */
   public Pages(Map<String, byte[]> files) {
-    files.forEach(
-        (name, contents) -> {
-          StaticFile file = new StaticFile(name, contents);
-          byPath.put("/" + name, file);
-          if (name.equals(INDEX)) {
-            byPath.put("/", file);
-          } else if (name.endsWith(HTML)) {
-            byPath.put("/" + name.substring(0, name.length() - HTML.length()), file);
-          }
-        });
+    files.forEach((name, contents) -> {
+      StaticFile file = new StaticFile(name, contents);
+      byPath.put("/" + name, file);
+      if (name.equals(INDEX)) {
+        byPath.put("/", file);
+      } else if (name.endsWith(HTML)) {
+        byPath.put("/" + name.substring(0, name.length() - HTML.length()), file);
+      }
+    });
   }
 
   /**

@@ -133,15 +133,14 @@ public final class RunningWebNode implements AutoCloseable {
     NodeHttpServer server = routes.server(httpLimits(), relay::accept).configure(relay::configure);
     site.apis().forEach(api -> routes.addApi(server, api));
     metrics.watchNode(config.isDemo(), telemetry::state, server);
-    relay.watchCommittee(
-        current -> {
-          members.follow(current);
-          metrics.watchLinks(status);
-          if (current.epoch() > committee.epoch()) {
-            routes.publish(current);
-            var _ = mesh.vertx().executeBlocking(Executors.callable(() -> save(current)));
-          }
-        });
+    relay.watchCommittee(current -> {
+      members.follow(current);
+      metrics.watchLinks(status);
+      if (current.epoch() > committee.epoch()) {
+        routes.publish(current);
+        var _ = mesh.vertx().executeBlocking(Executors.callable(() -> save(current)));
+      }
+    });
     // The relay closes its WebSockets first; otherwise the server would wait for them.
     shutdown.add("HTTP", _ -> server.close());
     shutdown.add("relay", millis -> VertxFutures.await(relay.close(), millis));

@@ -27,10 +27,9 @@ public interface WebNodeSiteProvider {
   static WebNodeSiteProvider load() throws OperatorException {
     return ServiceLoader.load(WebNodeSiteProvider.class)
         .findFirst()
-        .orElseThrow(
-            () ->
-                OperatorException.configuration(
-                    "the configuration has a [desk] or [gateway] section, but this program was built without"
-                        + " the site module; start the node with \"meshpay web run\""));
+        .orElseThrow(() ->
+            OperatorException.configuration(
+                "the configuration has a [desk] or [gateway] section, but this program was built without"
+                    + " the site module; start the node with \"meshpay web run\""));
   }
 }

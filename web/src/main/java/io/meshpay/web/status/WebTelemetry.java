@@ -114,9 +114,8 @@ public final class WebTelemetry {
   private static ArrayNode nodes(RelayStatus now) {
     ArrayNode nodes = JsonTrees.array();
     now.reachableByName()
-        .forEach(
-            (name, isReachable) ->
-                nodes.add(JsonTrees.object().put("name", name).put("reachable", isReachable)));
+        .forEach((name, isReachable) ->
+            nodes.add(JsonTrees.object().put("name", name).put("reachable", isReachable)));
     return nodes;
   }
 }

@@ -105,13 +105,12 @@ class RelayTest {
     Promise<HttpServer> listening = Promise.promise();
     opened
         .context()
-        .runOnContext(
-            _ ->
-                mesh.vertx()
-                    .createHttpServer(opened.configure(new HttpServerOptions()))
-                    .requestHandler(opened::accept)
-                    .listen(0, "127.0.0.1")
-                    .onComplete(listening));
+        .runOnContext(_ ->
+            mesh.vertx()
+                .createHttpServer(opened.configure(new HttpServerOptions()))
+                .requestHandler(opened::accept)
+                .listen(0, "127.0.0.1")
+                .onComplete(listening));
     port = await(listening.future()).actualPort();
     Await.until(() -> opened.status().hasQuorum());
     return opened;
@@ -154,17 +153,14 @@ class RelayTest {
     void assertServed(long requestId) {
       byte[] frame = RelayFrame.of(0, query(requestId, 42));
       byte[] expected = RelayFrame.of(0, answer(requestId, 42));
-      Await.until(
-          () -> {
-            response = new CompletableFuture<>();
-            socket.sendBinary(ByteBuffer.wrap(frame, 0, 1), false).join();
-            socket.sendBinary(ByteBuffer.wrap(frame, 1, frame.length - 1), true).join();
-            return Arrays.equals(
-                expected,
-                response
-                    .completeOnTimeout(new byte[0], RESEND_MILLIS, TimeUnit.MILLISECONDS)
-                    .join());
-          });
+      Await.until(() -> {
+        response = new CompletableFuture<>();
+        socket.sendBinary(ByteBuffer.wrap(frame, 0, 1), false).join();
+        socket.sendBinary(ByteBuffer.wrap(frame, 1, frame.length - 1), true).join();
+        return Arrays.equals(
+            expected,
+            response.completeOnTimeout(new byte[0], RESEND_MILLIS, TimeUnit.MILLISECONDS).join());
+      });
     }
 
     int closeStatus() throws Exception {

@@ -64,17 +64,16 @@ final class ClosingLedger {
 
   private void startExport() {
     long exportedVersion = version;
-    ledger.export(
-        result -> {
-          if (exportedVersion != version) {
-            startExport();
-            return;
-          }
-          export = result;
-          var callbacks = List.copyOf(waiting);
-          waiting.clear();
-          callbacks.forEach(callback -> callback.accept(result));
-        });
+    ledger.export(result -> {
+      if (exportedVersion != version) {
+        startExport();
+        return;
+      }
+      export = result;
+      var callbacks = List.copyOf(waiting);
+      waiting.clear();
+      callbacks.forEach(callback -> callback.accept(result));
+    });
   }
 
   /** Remembers the amended state of the latest report. */

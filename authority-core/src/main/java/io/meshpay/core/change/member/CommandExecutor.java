@@ -149,11 +149,10 @@ final class CommandExecutor {
     ledger.execute(
         reconcile.missing(),
         () ->
-            ledger.export(
-                export -> {
-                  isLedgerBusy = false;
-                  finish(done, () -> report(export, reconcile.amendments()));
-                }));
+            ledger.export(export -> {
+              isLedgerBusy = false;
+              finish(done, () -> report(export, reconcile.amendments()));
+            }));
   }
 
   private void requireGenuineReceipts(List<Amendment> amendments) throws InvalidChangeException {
@@ -201,17 +200,16 @@ final class CommandExecutor {
     download = scope;
     List<AuthorityMember> others =
         base.members().stream().filter(member -> !member.key().equals(key.publicKey())).toList();
-    ledger.export(
-        _ -> {
-          if (scope.isActive()) {
-            loader.loadState(
-                scope,
-                reports.state(),
-                others,
-                state -> finish(done, () -> acceptDerived(ballot, reports, state)),
-                e -> done.accept(failure(e)));
-          }
-        });
+    ledger.export(_ -> {
+      if (scope.isActive()) {
+        loader.loadState(
+            scope,
+            reports.state(),
+            others,
+            state -> finish(done, () -> acceptDerived(ballot, reports, state)),
+            e -> done.accept(failure(e)));
+      }
+    });
   }
 
   private Answer acceptDerived(Ballot ballot, ReportQuorum reports, EpochState reported)

@@ -193,13 +193,12 @@ final class EpochFollower {
       fetchHeader(scope, next, null);
       return;
     }
-    ledger.export(
-        export -> {
-          if (scope.isActive()) {
-            Digest ownAccounts = export == null ? null : export.state().accountsHash();
-            attempt(() -> fetchHeader(scope, next, ownAccounts));
-          }
-        });
+    ledger.export(export -> {
+      if (scope.isActive()) {
+        Digest ownAccounts = export == null ? null : export.state().accountsHash();
+        attempt(() -> fetchHeader(scope, next, ownAccounts));
+      }
+    });
   }
 
   private void saveLinks() throws IOException {
@@ -228,16 +227,15 @@ final class EpochFollower {
         OpeningHeader.idOf(next),
         peers(),
         bytes ->
-            attempt(
-                () -> {
-                  OpeningHeader header = OpeningHeader.parse(bytes);
-                  boolean isComplete = header.accountsHash().equals(ownAccounts);
-                  if (isMember) {
-                    fetchBody(scope, next, header, isComplete);
-                  } else {
-                    retire(next, isComplete);
-                  }
-                }));
+            attempt(() -> {
+              OpeningHeader header = OpeningHeader.parse(bytes);
+              boolean isComplete = header.accountsHash().equals(ownAccounts);
+              if (isMember) {
+                fetchBody(scope, next, header, isComplete);
+              } else {
+                retire(next, isComplete);
+              }
+            }));
   }
 
   private void fetchBody(Scope scope, Committee next, OpeningHeader header, boolean isComplete) {
@@ -254,12 +252,11 @@ final class EpochFollower {
         opening.header().state(),
         peers(),
         state ->
-            attempt(
-                () -> {
-                  blobs.save(next.epoch() - 1, opening, state);
-                  ports.host().start(next, opening, state, isComplete);
-                  polling.cancel();
-                }),
+            attempt(() -> {
+              blobs.save(next.epoch() - 1, opening, state);
+              ports.host().start(next, opening, state, isComplete);
+              polling.cancel();
+            }),
         this::retryAfter);
   }
 

@@ -57,14 +57,13 @@ public final class PipelineLedger implements ChangeLedger {
                 ledger -> new Contents(EpochState.export(ledger), ledger.pendingOrders()), _ -> {})
             .thenCombine(
                 pipeline.treeHead(), (read, head) -> new Export(read.state, read.pending, head))
-            .whenComplete(
-                (export, failure) -> {
-                  if (failure != null) {
-                    LOG.warn("Cannot export the ledger for the committee change", failure);
-                  }
-                  boolean isDurable = failure == null && !pipeline.isJournalBroken();
-                  thread.accept(() -> done.accept(isDurable ? export : null));
-                });
+            .whenComplete((export, failure) -> {
+              if (failure != null) {
+                LOG.warn("Cannot export the ledger for the committee change", failure);
+              }
+              boolean isDurable = failure == null && !pipeline.isJournalBroken();
+              thread.accept(() -> done.accept(isDurable ? export : null));
+            });
   }
 
   @Override

@@ -41,15 +41,14 @@ public final class CarryRule {
     }
     long absent = absentPower(reports);
     List<Order> carried = new ArrayList<>(carriedBefore());
-    support.forEach(
-        (order, power) -> {
-          if (mayHaveCertificate(power, absent)
-              && !hasCarriedOrders(order.payer())
-              && isPayable(order)
-              && isSignedByPayer(order)) {
-            carried.add(order);
-          }
-        });
+    support.forEach((order, power) -> {
+      if (mayHaveCertificate(power, absent)
+          && !hasCarriedOrders(order.payer())
+          && isPayable(order)
+          && isSignedByPayer(order)) {
+        carried.add(order);
+      }
+    });
     return carried;
   }
 

@@ -161,13 +161,12 @@ public final class ChangePlanJson {
 
     /** Bounds every list by the longest; validation applies the exact limits. */
     private static <T> void list(StrictJson json, List<T> into, Supplier<T> read) {
-      json.array(
-          () -> {
-            if (into.size() == Committee.AUTHORITIES_MAX) {
-              throw json.wrong("more than " + Committee.AUTHORITIES_MAX + " entries");
-            }
-            into.add(read.get());
-          });
+      json.array(() -> {
+        if (into.size() == Committee.AUTHORITIES_MAX) {
+          throw json.wrong("more than " + Committee.AUTHORITIES_MAX + " entries");
+        }
+        into.add(read.get());
+      });
     }
   }
 }

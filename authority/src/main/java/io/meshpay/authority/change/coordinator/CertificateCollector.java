@@ -76,14 +76,13 @@ final class CertificateCollector {
         StateDifferences differences = own.differences(other, DIFFERENCES_MAX);
         List<StateDifferences.SequenceGap> gaps =
             differences.gaps().stream().filter(gap -> gap.own() > gap.other()).toList();
-        states.forEach(
-            (index, state) -> {
-              if (state.hash().equals(own.hash())) {
-                onReceipts.accept(index, differences.receipts());
-                new Pair(base.members().get(index), gaps, budget)
-                    .start(Math.max(1, REQUESTS_PER_SOURCE_MAX / targets));
-              }
-            });
+        states.forEach((index, state) -> {
+          if (state.hash().equals(own.hash())) {
+            onReceipts.accept(index, differences.receipts());
+            new Pair(base.members().get(index), gaps, budget)
+                .start(Math.max(1, REQUESTS_PER_SOURCE_MAX / targets));
+          }
+        });
       }
     }
   }

@@ -55,10 +55,9 @@ final class CertificatePool {
   /** Returns the certificates that a state has not executed, or all if the state is unknown. */
   List<Certificate> missingFrom(@Nullable EpochState state) {
     List<Certificate> missing = new ArrayList<>();
-    accounts.forEach(
-        (account, known) ->
-            missing.addAll(
-                known.tailMap(state == null ? 0 : state.nextSequenceNumber(account)).values()));
+    accounts.forEach((account, known) ->
+        missing.addAll(
+            known.tailMap(state == null ? 0 : state.nextSequenceNumber(account)).values()));
     return missing;
   }
 }

@@ -132,11 +132,10 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
 
   /** Returns the power of the current members whose own status matches. */
   long power(Predicate<MemberStatus> matches) {
-    return newest.power(
-        index -> {
-          MemberStatus status = members.get(index).ownStatus();
-          return status != null && matches.test(status);
-        });
+    return newest.power(index -> {
+      MemberStatus status = members.get(index).ownStatus();
+      return status != null && matches.test(status);
+    });
   }
 
   long vouched(ToLongFunction<MemberStatus> value) {

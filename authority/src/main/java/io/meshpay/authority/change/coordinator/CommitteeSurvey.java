@@ -99,9 +99,8 @@ final class CommitteeSurvey {
   private boolean isComplete(boolean countsErrors) {
     return downloading.isEmpty()
         && IntStream.range(0, peers.size())
-            .allMatch(
-                index ->
-                    statuses.containsKey(index) || (countsErrors && unreachable.contains(index)));
+            .allMatch(index ->
+                statuses.containsKey(index) || (countsErrors && unreachable.contains(index)));
   }
 
   CommitteeStatus status() {

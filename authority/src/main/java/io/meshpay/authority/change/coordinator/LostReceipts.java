@@ -58,26 +58,23 @@ final class LostReceipts {
    *     member's entry is tried in one of the following rounds
    */
   void choose(Map<Integer, EpochState> states, Predicate<Settlement> isGenuine, int turn) {
-    losers.forEach(
-        (withdrawal, lacking) -> {
-          Map<EndedWithdrawal, BitSet> holders = new LinkedHashMap<>();
-          states.forEach(
-              (member, state) -> {
-                EndedWithdrawal ended = state.ended(withdrawal.account, withdrawal.sequenceNumber);
-                if (ended != null
-                    && !lacking.get(member)
-                    && base.token(ended.token()) != null
-                    && isGenuine.test(ended.receipt())) {
-                  holders.computeIfAbsent(ended, _ -> new BitSet()).set(member);
-                }
-              });
-          EndedWithdrawal chosen = choose(holders, turn);
-          if (chosen != null) {
-            amendments.put(
-                withdrawal,
-                new Amendment(chosen.receipt(), false, chosen.token(), chosen.amount()));
-          }
-        });
+    losers.forEach((withdrawal, lacking) -> {
+      Map<EndedWithdrawal, BitSet> holders = new LinkedHashMap<>();
+      states.forEach((member, state) -> {
+        EndedWithdrawal ended = state.ended(withdrawal.account, withdrawal.sequenceNumber);
+        if (ended != null
+            && !lacking.get(member)
+            && base.token(ended.token()) != null
+            && isGenuine.test(ended.receipt())) {
+          holders.computeIfAbsent(ended, _ -> new BitSet()).set(member);
+        }
+      });
+      EndedWithdrawal chosen = choose(holders, turn);
+      if (chosen != null) {
+        amendments.put(
+            withdrawal, new Amendment(chosen.receipt(), false, chosen.token(), chosen.amount()));
+      }
+    });
   }
 
   private @Nullable EndedWithdrawal choose(Map<EndedWithdrawal, BitSet> holders, int turn) {

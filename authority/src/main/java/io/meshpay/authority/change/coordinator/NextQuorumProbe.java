@@ -94,11 +94,8 @@ final class NextQuorumProbe {
   String missing(Committee draft) {
     return IntStream.range(0, draft.members().size())
         .filter(index -> !ready.get(index))
-        .mapToObj(
-            index ->
-                draft.members().get(index).name()
-                    + ": "
-                    + obstacles.getOrDefault(index, "no answer"))
+        .mapToObj(index ->
+            draft.members().get(index).name() + ": " + obstacles.getOrDefault(index, "no answer"))
         .collect(Collectors.joining("; "));
   }
 }

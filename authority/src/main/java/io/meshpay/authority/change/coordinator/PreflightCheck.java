@@ -91,11 +91,10 @@ final class PreflightCheck {
 
   private void checkSerial() {
     long promised =
-        status.power(
-            each -> {
-              SignedBallot promise = each.promise();
-              return promise != null && promise.ballot().plan().compareTo(plan.id()) > 0;
-            });
+        status.power(each -> {
+          SignedBallot promise = each.promise();
+          return promise != null && promise.ballot().plan().compareTo(plan.id()) > 0;
+        });
     long approved = status.power(each -> each.highestSerial() > plan.serial());
     if (promised > base.faultyMax()) {
       problems.add(
@@ -193,10 +192,8 @@ final class PreflightCheck {
 
   private CommitteeStatus.Entry entryOf(ChangePlan.Member member) {
     return status.members().stream()
-        .filter(
-            entry ->
-                entry.member().name().equals(member.name())
-                    && entry.isNew() == (member.key() != null))
+        .filter(entry ->
+            entry.member().name().equals(member.name()) && entry.isNew() == (member.key() != null))
         .findFirst()
         .orElseThrow();
   }

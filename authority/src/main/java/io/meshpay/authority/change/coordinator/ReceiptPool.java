@@ -163,12 +163,11 @@ final class ReceiptPool {
   /** Returns the receipts that a state does not reflect, or all if the state is unknown. */
   List<Settlement> missingFrom(@Nullable EpochState state) {
     return receipts.values().stream()
-        .filter(
-            receipt -> {
-              EndedWithdrawal ended =
-                  state == null ? null : state.ended(receipt.account(), receipt.sequenceNumber());
-              return ended == null || receipt.supersedes(ended.receipt());
-            })
+        .filter(receipt -> {
+          EndedWithdrawal ended =
+              state == null ? null : state.ended(receipt.account(), receipt.sequenceNumber());
+          return ended == null || receipt.supersedes(ended.receipt());
+        })
         .toList();
   }
 }

@@ -43,12 +43,11 @@ final class ReportedBlobs<T> {
   void retain(Collection<Report> reports) {
     Set<BlobId> wanted = reports.stream().map(idOf).collect(Collectors.toSet());
     parsed.keySet().retainAll(wanted);
-    running.forEach(
-        (id, download) -> {
-          if (!wanted.contains(id)) {
-            download.cancel();
-          }
-        });
+    running.forEach((id, download) -> {
+      if (!wanted.contains(id)) {
+        download.cancel();
+      }
+    });
     running.keySet().retainAll(wanted);
   }
 

@@ -398,10 +398,9 @@ final class AntiEntropyTest {
                     .findFirst()
                     .<Message.Response>map(
                         found -> new SettlementResponse(found.withRequestId(asked.requestId())))
-                    .orElseGet(
-                        () ->
-                            new ErrorMessage(
-                                asked.requestId(), ErrorCode.NOT_ENDED, asked.templateId(), 0)));
+                    .orElseGet(() ->
+                        new ErrorMessage(
+                            asked.requestId(), ErrorCode.NOT_ENDED, asked.templateId(), 0)));
         default -> {}
       }
     }

@@ -415,9 +415,8 @@ final class CatchUpTest {
     public void progress(List<PublicKey> accounts, Consumer<List<AccountProgress>> use) {
       List<AccountProgress> found =
           accounts.stream()
-              .map(
-                  account ->
-                      new AccountProgress(nextNumbers.getOrDefault(account, 0L), openWithdrawal))
+              .map(account ->
+                  new AccountProgress(nextNumbers.getOrDefault(account, 0L), openWithdrawal))
               .toList();
       if (readDelayMicros == 0) {
         use.accept(found);

@@ -65,10 +65,8 @@ final class CertificateFetcherTest {
     public void execute(Certificate certificate, Consumer<Message.Response> answer) {
       submitted.add(certificate.order());
       Digest digest = certificate.order().digest();
-      executions.add(
-          () ->
-              answer.accept(
-                  new ConfirmationResponse(0, digest, committee.acknowledgement(0, digest))));
+      executions.add(() ->
+          answer.accept(new ConfirmationResponse(0, digest, committee.acknowledgement(0, digest))));
     }
 
     @Override

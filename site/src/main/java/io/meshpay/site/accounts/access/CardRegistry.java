@@ -87,14 +87,12 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
     if (isRegistered(code) || !code.hasNonce()) {
       return code;
     }
-    return actions.atomically(
-        () -> {
-          String key = ActionKind.REGISTER_CARD.key(code.serial());
-          String subject = SiteAction.cardSubject(code.serial());
-          actions.record(
-              key, SiteAction.GATEWAY, ActionKind.REGISTER_CARD, subject, 0, code.nonce());
-          return verify(digits);
-        });
+    return actions.atomically(() -> {
+      String key = ActionKind.REGISTER_CARD.key(code.serial());
+      String subject = SiteAction.cardSubject(code.serial());
+      actions.record(key, SiteAction.GATEWAY, ActionKind.REGISTER_CARD, subject, 0, code.nonce());
+      return verify(digits);
+    });
   }
 
   /** Returns the nonce that is registered for a serial, or an empty string. */
@@ -207,24 +205,23 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
   private CustodialCard change(
       String key, String caller, ActionKind kind, String serial, UnaryOperator<CustodialCard> edit)
       throws SiteRefusal, LedgerException {
-    return actions.atomically(
-        () -> {
-          CustodialCard old = card(serial);
-          SiteAction earlier = actions.find(key);
-          if (earlier != null) {
-            if (earlier.kind() != kind || !earlier.stallId().equals(old.subject())) {
-              throw SiteRefusal.keyReused();
-            }
-            return old;
-          }
-          if (kind == ActionKind.BLOCK_CARD && old.blocked()) {
-            return old;
-          }
-          requireNotReplaced(old);
-          CustodialCard changed = edit.apply(old);
-          actions.change(key, caller, kind, changed);
-          return changed;
-        });
+    return actions.atomically(() -> {
+      CustodialCard old = card(serial);
+      SiteAction earlier = actions.find(key);
+      if (earlier != null) {
+        if (earlier.kind() != kind || !earlier.stallId().equals(old.subject())) {
+          throw SiteRefusal.keyReused();
+        }
+        return old;
+      }
+      if (kind == ActionKind.BLOCK_CARD && old.blocked()) {
+        return old;
+      }
+      requireNotReplaced(old);
+      CustodialCard changed = edit.apply(old);
+      actions.change(key, caller, kind, changed);
+      return changed;
+    });
   }
 
   /**
@@ -234,51 +231,49 @@ public record CardRegistry(CustodialKeys keys, ActionLog actions) {
   public void replace(String caller, String serial, String newDigits, Candidate candidate)
       throws SiteRefusal, LedgerException {
     var _ =
-        actions.atomically(
-            () -> {
-              SiteState state = actions.refresh();
-              CustodialCard old = card(serial);
-              CustodialCard next = card(register(newDigits).serial());
-              if (old.successor().equals(next.serial())) {
-                return false;
-              }
-              requireNotReplaced(old);
-              if (CardCode.isCrew(old.serial()) != CardCode.isCrew(next.serial())) {
-                throw new SiteRefusal(
-                    "CARD_KIND",
-                    "replace a crew card with a spare crew card, and any other card with a blank one");
-              }
-              if (candidate != Candidate.FORMER_SUCCESSOR) {
-                state.requireRestoreConfirmed();
-              }
-              if (candidate == Candidate.IN_USE
-                  || next.blocked()
-                  || next.serial().equals(old.serial())
-                  || !predecessors(next).isEmpty()) {
-                throw new SiteRefusal(
-                    "CARD_IN_USE", "the new card has been used; take a blank one");
-              }
-              if (predecessors(old).size() == PREDECESSORS_MAX) {
-                throw new SiteRefusal(
-                    "TOO_MANY",
-                    "this card has been replaced %d times; unblock it and move its money to a new card"
-                        .formatted(PREDECESSORS_MAX));
-              }
-              actions.change(
-                  ActionLog.randomKey(),
-                  caller,
-                  ActionKind.ISSUE_CARD,
-                  new CustodialCard(next.serial(), false, old.pinHash(), old.serial(), ""),
-                  old.serial());
-              actions.change(
-                  ActionLog.randomKey(),
-                  caller,
-                  ActionKind.REPLACE_CARD,
-                  new CustodialCard(
-                      old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
-                  next.serial());
-              return true;
-            });
+        actions.atomically(() -> {
+          SiteState state = actions.refresh();
+          CustodialCard old = card(serial);
+          CustodialCard next = card(register(newDigits).serial());
+          if (old.successor().equals(next.serial())) {
+            return false;
+          }
+          requireNotReplaced(old);
+          if (CardCode.isCrew(old.serial()) != CardCode.isCrew(next.serial())) {
+            throw new SiteRefusal(
+                "CARD_KIND",
+                "replace a crew card with a spare crew card, and any other card with a blank one");
+          }
+          if (candidate != Candidate.FORMER_SUCCESSOR) {
+            state.requireRestoreConfirmed();
+          }
+          if (candidate == Candidate.IN_USE
+              || next.blocked()
+              || next.serial().equals(old.serial())
+              || !predecessors(next).isEmpty()) {
+            throw new SiteRefusal("CARD_IN_USE", "the new card has been used; take a blank one");
+          }
+          if (predecessors(old).size() == PREDECESSORS_MAX) {
+            throw new SiteRefusal(
+                "TOO_MANY",
+                "this card has been replaced %d times; unblock it and move its money to a new card"
+                    .formatted(PREDECESSORS_MAX));
+          }
+          actions.change(
+              ActionLog.randomKey(),
+              caller,
+              ActionKind.ISSUE_CARD,
+              new CustodialCard(next.serial(), false, old.pinHash(), old.serial(), ""),
+              old.serial());
+          actions.change(
+              ActionLog.randomKey(),
+              caller,
+              ActionKind.REPLACE_CARD,
+              new CustodialCard(
+                  old.serial(), true, old.pinHash(), old.predecessor(), next.serial()),
+              next.serial());
+          return true;
+        });
   }
 
   private static void requireNotReplaced(CustodialCard card) throws SiteRefusal {

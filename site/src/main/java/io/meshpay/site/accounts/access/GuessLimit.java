@@ -42,17 +42,16 @@ enum GuessLimit {
       throws SiteRefusal, LedgerException {
     long windowMillis = TimeUnit.MINUTES.toMillis(WINDOW_MINUTES);
     boolean isLocked =
-        actions.atomically(
-            () -> {
-              long wrong =
-                  actions.recent(subject, action, windowMillis).stream()
-                      .filter(each -> each.key().startsWith(action.keyPrefix(counter)))
-                      .count();
-              if (wrong < WRONG_GUESSES_MAX && !isRight) {
-                actions.record(action.key(counter), caller, action, subject, 0);
-              }
-              return wrong >= WRONG_GUESSES_MAX;
-            });
+        actions.atomically(() -> {
+          long wrong =
+              actions.recent(subject, action, windowMillis).stream()
+                  .filter(each -> each.key().startsWith(action.keyPrefix(counter)))
+                  .count();
+          if (wrong < WRONG_GUESSES_MAX && !isRight) {
+            actions.record(action.key(counter), caller, action, subject, 0);
+          }
+          return wrong >= WRONG_GUESSES_MAX;
+        });
     if (isLocked) {
       throw new SiteRefusal(
           lockedCode,

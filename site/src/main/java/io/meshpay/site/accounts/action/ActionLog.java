@@ -207,26 +207,24 @@ public final class ActionLog {
 
   /** Records a restore that nobody has announced, unless one is waiting for confirmation. */
   public void suspectRollback() throws LedgerException {
-    ledger.run(
-        () -> {
-          if (!refresh().isRestoreUnconfirmed()) {
-            record(SiteAction.GATEWAY, ActionKind.RESTORE, "");
-          }
-        });
+    ledger.run(() -> {
+      if (!refresh().isRestoreUnconfirmed()) {
+        record(SiteAction.GATEWAY, ActionKind.RESTORE, "");
+      }
+    });
   }
 
   /** Records an action that creates or changes a stall. */
   public void change(
       String key, String caller, ActionKind kind, CustodialStall stall, Object... details)
       throws LedgerException {
-    ledger.run(
-        () -> {
-          append(
-              new Action(key, caller, kind, stall.id(), 0, details),
-              CustodyJson.MAPPER.writeValueAsString(stall));
-          CustodialStall recorded = Objects.requireNonNull(refresh().find(stall.id()));
-          new Payees(ledger).set(recorded.address(), recorded.payee());
-        });
+    ledger.run(() -> {
+      append(
+          new Action(key, caller, kind, stall.id(), 0, details),
+          CustodyJson.MAPPER.writeValueAsString(stall));
+      CustodialStall recorded = Objects.requireNonNull(refresh().find(stall.id()));
+      new Payees(ledger).set(recorded.address(), recorded.payee());
+    });
   }
 
   public void change(String caller, ActionKind kind, CustodialStall stall, Object... details)
@@ -263,11 +261,10 @@ public final class ActionLog {
   }
 
   private void append(Action action, String stallJson) throws LedgerException {
-    ledger.run(
-        () -> {
-          table().append(action, stallJson, nowMillis(), clock.stamp());
-          ledger.afterCommit(publication);
-        });
+    ledger.run(() -> {
+      table().append(action, stallJson, nowMillis(), clock.stamp());
+      ledger.afterCommit(publication);
+    });
   }
 
   public long nowMillis() {

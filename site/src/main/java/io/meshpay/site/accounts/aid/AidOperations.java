@@ -60,7 +60,8 @@ public final class AidOperations {
       """
       SELECT aid_period, COUNT(*), SUM(amount), COUNT(*) - COUNT(receipt)
       FROM aid_credit JOIN credit ON id = aid_credit.credit_id LEFT JOIN deposit ON deposit.credit_id = id
-      GROUP BY aid_period ORDER BY aid_period""";
+      GROUP BY aid_period ORDER BY aid_period\
+      """;
 
   private final Custody site;
   private final PrimaryLedger ledger;
@@ -189,18 +190,17 @@ public final class AidOperations {
   private void book(String period, List<Line> lines) throws LedgerException {
     TransactionRunner transactions = ledger.transactions();
     var _ =
-        transactions.atomically(
-            () -> {
-              var _ = ledger.book(lines.stream().map(Line::credit).toList(), Channel.AID);
-              for (Line each : lines) {
-                transactions.update(
-                    "INSERT INTO aid_credit SELECT id, ?, ? FROM credit WHERE request_id = ? ON CONFLICT DO NOTHING",
-                    period,
-                    each.first().pseudonym(),
-                    each.credit().requestId());
-              }
-              return true;
-            });
+        transactions.atomically(() -> {
+          var _ = ledger.book(lines.stream().map(Line::credit).toList(), Channel.AID);
+          for (Line each : lines) {
+            transactions.update(
+                "INSERT INTO aid_credit SELECT id, ?, ? FROM credit WHERE request_id = ? ON CONFLICT DO NOTHING",
+                period,
+                each.first().pseudonym(),
+                each.credit().requestId());
+          }
+          return true;
+        });
   }
 
   /**
@@ -335,8 +335,9 @@ public final class AidOperations {
               .transactions()
               .query(
                   """
- SELECT request_id, name, COALESCE(aid_period, ''), COALESCE(pseudonym, '')
- FROM credit LEFT JOIN aid_credit ON credit_id = id WHERE account = ? ORDER BY id""",
+                  SELECT request_id, name, COALESCE(aid_period, ''), COALESCE(pseudonym, '')
+                  FROM credit LEFT JOIN aid_credit ON credit_id = id WHERE account = ? ORDER BY id\
+                  """,
                   row ->
                       new EarlierCredit(
                           row.getString(1), row.getString(2), row.getString(3), row.getString(4)),

@@ -147,14 +147,13 @@ public record CrewCards(
     return fundedRanges(funding)
         .flatMap(range -> range.cards(site.keys()))
         .map(CardCode::serial)
-        .map(
-            serial ->
-                new Credit(
-                    funding.key() + ":" + serial,
-                    address(serial),
-                    site.token().symbol(),
-                    funding.units(),
-                    ""))
+        .map(serial ->
+            new Credit(
+                funding.key() + ":" + serial,
+                address(serial),
+                site.token().symbol(),
+                funding.units(),
+                ""))
         .toList();
   }
 

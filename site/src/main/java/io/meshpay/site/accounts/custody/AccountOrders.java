@@ -187,22 +187,19 @@ final class AccountOrders {
     long finishedBelow = Math.min(executedBelow, openWithdrawalNumber(paid.keySet()));
     List<Order> ascending =
         paid.keySet().stream().sorted(Comparator.comparingLong(Order::sequenceNumber)).toList();
-    commit(
-        () -> {
-          for (Entry each : List.copyOf(rows.values())) {
-            boolean isOvertaken =
-                !each.isCertified() && each.number() < end && !paid.containsKey(each.order());
-            if (isOvertaken || isCancelled.test(each.order())) {
-              delete(each.order());
-            }
-          }
-          for (Order each : ascending) {
-            advance(
-                each,
-                Objects.requireNonNull(paid.get(each)),
-                each.sequenceNumber() < finishedBelow);
-          }
-        });
+    commit(() -> {
+      for (Entry each : List.copyOf(rows.values())) {
+        boolean isOvertaken =
+            !each.isCertified() && each.number() < end && !paid.containsKey(each.order());
+        if (isOvertaken || isCancelled.test(each.order())) {
+          delete(each.order());
+        }
+      }
+      for (Order each : ascending) {
+        advance(
+            each, Objects.requireNonNull(paid.get(each)), each.sequenceNumber() < finishedBelow);
+      }
+    });
   }
 
   /** A thaw pays only the largest of the duplicates that it lists, and no withdrawal. */
@@ -230,17 +227,16 @@ final class AccountOrders {
    * @param receipt has ended the open withdrawal at a quorum; null if none is open
    */
   void finish(@Nullable Settlement receipt) throws LedgerException {
-    commit(
-        () -> {
-          for (Entry each : List.copyOf(rows.values())) {
-            if (each.certificate() != null && !each.isFinished()) {
-              advance(each.order(), each.certificate(), true);
-            }
-          }
-          if (receipt != null) {
-            site.outbox().end(name, receipt);
-          }
-        });
+    commit(() -> {
+      for (Entry each : List.copyOf(rows.values())) {
+        if (each.certificate() != null && !each.isFinished()) {
+          advance(each.order(), each.certificate(), true);
+        }
+      }
+      if (receipt != null) {
+        site.outbox().end(name, receipt);
+      }
+    });
   }
 
   /** Deletes a thaw for which no quorum will ever vote. */
@@ -250,11 +246,10 @@ final class AccountOrders {
 
   /** Commits a thaw in place of a refused one. */
   void replace(ThawOrder refused, ThawOrder thaw) throws LedgerException {
-    commit(
-        () -> {
-          delete(refused);
-          insertFound(thaw, null, false);
-        });
+    commit(() -> {
+      delete(refused);
+      insertFound(thaw, null, false);
+    });
   }
 
   /** Records that the mesh has used the numbers below this one, whose certificates are missing. */

@@ -88,23 +88,22 @@ final class CustodyRecovery implements AutoCloseable {
 
   private void adopt(String id, int number) throws LedgerException {
     var _ =
-        actions.atomically(
-            () -> {
-              SiteState state = actions.refresh();
-              if (state.find(id) != null) {
-                return false;
-              }
-              if (number > state.lastAddedNumber()) {
-                markRestored();
-              }
+        actions.atomically(() -> {
+          SiteState state = actions.refresh();
+          if (state.find(id) != null) {
+            return false;
+          }
+          if (number > state.lastAddedNumber()) {
+            markRestored();
+          }
 
-              StallSettings unknown = StallSettings.named("Recovered stall " + number);
-              actions.change(
-                  SiteAction.GATEWAY,
-                  ActionKind.RECOVER_STALL,
-                  CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown));
-              return true;
-            });
+          StallSettings unknown = StallSettings.named("Recovered stall " + number);
+          actions.change(
+              SiteAction.GATEWAY,
+              ActionKind.RECOVER_STALL,
+              CustodialStall.create(keys, id, CustodialStall.Status.RECOVERED, unknown));
+          return true;
+        });
   }
 
   void start() {

@@ -63,12 +63,11 @@ final class GroupCommit {
     try {
       ledger
           .transactions()
-          .run(
-              () -> {
-                for (Write each : group) {
-                  each.work().run();
-                }
-              });
+          .run(() -> {
+            for (Write each : group) {
+              each.work().run();
+            }
+          });
       group.forEach(each -> each.committed().complete(true));
     } catch (LedgerException e) {
       failure = e;

@@ -83,7 +83,8 @@ final class Outbox {
         """
         account = ? AND number > COALESCE((SELECT number FROM held_order
           WHERE account = ? AND unfinished = 0 ORDER BY number DESC LIMIT 1), -1) - ?
-        ORDER BY number, part""",
+        ORDER BY number, part\
+        """,
         account,
         account,
         RECENT_NUMBERS);
@@ -171,7 +172,8 @@ final class Outbox {
         """
         INSERT INTO held_order (account, number, part, order_id, refund_group, kind, units, steady_millis, caller,
           signed_order, certificate, unfinished, payout_code, payout_text)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+        """,
         account,
         entry.number(),
         isNew ? 0 : nextPart(account, entry.number()),
@@ -240,7 +242,8 @@ final class Outbox {
     ledger.update(
         """
         UPDATE held_order SET outcome = ?
-        WHERE account = ? AND number = ? AND kind = 'WITHDRAWAL' AND COALESCE(outcome, '') <> 'VOIDED'""",
+        WHERE account = ? AND number = ? AND kind = 'WITHDRAWAL' AND COALESCE(outcome, '') <> 'VOIDED'\
+        """,
         receipt.outcome().name(),
         account,
         receipt.sequenceNumber());

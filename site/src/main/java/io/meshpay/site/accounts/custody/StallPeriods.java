@@ -125,12 +125,11 @@ public final class StallPeriods {
       throw OrderDriver.noQuorum();
     }
     account.synchronize();
-    return ledger.atomically(
-        () -> {
-          site.outbox().end(account.name(), receipt);
-          end(account, period, false);
-          return true;
-        });
+    return ledger.atomically(() -> {
+      site.outbox().end(account.name(), receipt);
+      end(account, period, false);
+      return true;
+    });
   }
 
   /** Returns the open period, with its refunds and the fee that it has transferred so far. */
@@ -176,22 +175,21 @@ public final class StallPeriods {
   /** The new period includes whatever the voided ones have left in the account. */
   private void insert(CustodialAccount account, Due due, String state) throws LedgerException {
     Period period = due.period();
-    ledger.run(
-        () -> {
-          ledger.update(
-              "DELETE FROM stall_period WHERE account = ? AND state = 'VOIDED'", account.name());
-          ledger.update(
-              "INSERT INTO stall_period VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-              account.name(),
-              period.number(),
-              state,
-              period.refundUnits(),
-              period.feeUnits(),
-              due.unpaidFeeUnits(),
-              period.payoutUnits(),
-              period.payoutNumber(),
-              due.recipient());
-        });
+    ledger.run(() -> {
+      ledger.update(
+          "DELETE FROM stall_period WHERE account = ? AND state = 'VOIDED'", account.name());
+      ledger.update(
+          "INSERT INTO stall_period VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+          account.name(),
+          period.number(),
+          state,
+          period.refundUnits(),
+          period.feeUnits(),
+          due.unpaidFeeUnits(),
+          period.payoutUnits(),
+          period.payoutNumber(),
+          due.recipient());
+    });
   }
 
   /**
@@ -271,7 +269,8 @@ public final class StallPeriods {
     return ledger.number(
         """
         SELECT COALESCE(SUM(payout_units), 0) FROM stall_period
-        WHERE account = ? AND state = 'VOIDED' AND fee_units > 0""",
+        WHERE account = ? AND state = 'VOIDED' AND fee_units > 0\
+        """,
         account);
   }
 

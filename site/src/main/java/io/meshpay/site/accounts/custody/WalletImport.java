@@ -44,14 +44,13 @@ record WalletImport(CustodyContext site) {
     for (List<ImportedWallet> cards = nextCards(); !cards.isEmpty(); cards = nextCards()) {
       List<ImportedWallet> batch = cards;
       var _ =
-          ledger.atomically(
-              () -> {
-                for (ImportedWallet each : batch) {
-                  var _ = merge(each);
-                  ledger.update("DELETE FROM held_import WHERE account = ?", each.name());
-                }
-                return batch;
-              });
+          ledger.atomically(() -> {
+            for (ImportedWallet each : batch) {
+              var _ = merge(each);
+              ledger.update("DELETE FROM held_import WHERE account = ?", each.name());
+            }
+            return batch;
+          });
     }
     if (directory != null && Files.isDirectory(directory)) {
       importFiles(directory);
@@ -157,22 +156,21 @@ record WalletImport(CustodyContext site) {
     }
     List<Withdrawal> withdrawals = old.view().withdrawals();
     site.commits()
-        .commit(
-            () -> {
-              orders.certify(sent, finishedBelow);
-              if (pending != null && orders.signed() == null && end >= orders.nextNumber()) {
-                orders.adopt(pending.order());
-              }
-              if (thaw != null
-                  && orders.signedThaw() == null
-                  && thaw.order().sequenceNumber() >= orders.nextNumber()) {
-                orders.adopt(thaw.order());
-              }
-              for (Withdrawal each : withdrawals) {
-                if (each.receipt() != null && each.order().sequenceNumber() != openNumber) {
-                  site.outbox().end(name, each.receipt());
-                }
-              }
-            });
+        .commit(() -> {
+          orders.certify(sent, finishedBelow);
+          if (pending != null && orders.signed() == null && end >= orders.nextNumber()) {
+            orders.adopt(pending.order());
+          }
+          if (thaw != null
+              && orders.signedThaw() == null
+              && thaw.order().sequenceNumber() >= orders.nextNumber()) {
+            orders.adopt(thaw.order());
+          }
+          for (Withdrawal each : withdrawals) {
+            if (each.receipt() != null && each.order().sequenceNumber() != openNumber) {
+              site.outbox().end(name, each.receipt());
+            }
+          }
+        });
   }
 }

@@ -63,17 +63,16 @@ record DeskImport(DeskLedger desk) {
     // The copy has concurrent entries in any order.
     lost.sort(Comparator.comparingLong(DeskRecord::steadyMillis));
     var _ =
-        desk.atomically(
-            () -> {
-              for (DeskRecord each : lost) {
-                // Gateways that share a ledger may start together.
-                if (desk.tables().find(each.entry().key()) == null) {
-                  adopt(each, false);
-                  desk.site().clock().advanceTo(each.steadyMillis());
-                }
-              }
-              return lost;
-            });
+        desk.atomically(() -> {
+          for (DeskRecord each : lost) {
+            // Gateways that share a ledger may start together.
+            if (desk.tables().find(each.entry().key()) == null) {
+              adopt(each, false);
+              desk.site().clock().advanceTo(each.steadyMillis());
+            }
+          }
+          return lost;
+        });
     if (!copied.containsAll(keys)) {
       desk.copy(
           desk.tables().all().stream()
@@ -189,24 +188,23 @@ record DeskImport(DeskLedger desk) {
    * Books the missing top-ups, and records the missing cash-outs whose withdrawals have turned up.
    */
   DeskReplay replay(String caller) throws LedgerException {
-    return desk.atomically(
-        () -> {
-          int cashOuts = 0;
-          List<String> problems = new ArrayList<>();
-          for (DeskRecord each : desk.tables().missing()) {
-            String problem = match(each, true);
-            desk.drawers().empty(each);
-            if (problem != null) {
-              problems.add(problem);
-            } else if (each.isPayout()) {
-              cashOuts++;
-            }
-          }
-          desk.log(
-              new ActionTable.Action(LoginCodes.newCode(), caller, ActionKind.REPLAY_DESK, "", 0),
-              desk.site().clock().wallMillis());
-          return new DeskReplay(Math.toIntExact(desk.tables().countTopUps()), cashOuts, problems);
-        });
+    return desk.atomically(() -> {
+      int cashOuts = 0;
+      List<String> problems = new ArrayList<>();
+      for (DeskRecord each : desk.tables().missing()) {
+        String problem = match(each, true);
+        desk.drawers().empty(each);
+        if (problem != null) {
+          problems.add(problem);
+        } else if (each.isPayout()) {
+          cashOuts++;
+        }
+      }
+      desk.log(
+          new ActionTable.Action(LoginCodes.newCode(), caller, ActionKind.REPLAY_DESK, "", 0),
+          desk.site().clock().wallMillis());
+      return new DeskReplay(Math.toIntExact(desk.tables().countTopUps()), cashOuts, problems);
+    });
   }
 
   /** Connects an entry with its credit or payout. Returns why that is impossible, or null. */

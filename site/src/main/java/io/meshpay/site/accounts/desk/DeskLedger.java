@@ -50,11 +50,10 @@ record DeskLedger(SiteLedger site, LogCopy copy) {
     return tables().cashiers().stream()
         .filter(each -> each.codeHash().equals(hash))
         .findAny()
-        .orElseThrow(
-            () ->
-                new SiteRefusal(
-                    SiteRefusal.UNAUTHORIZED,
-                    "the login is unknown or revoked; ask the operator for a new link"));
+        .orElseThrow(() ->
+            new SiteRefusal(
+                SiteRefusal.UNAUTHORIZED,
+                "the login is unknown or revoked; ask the operator for a new link"));
   }
 
   /** Returns what a cashier's limit still allows. */

@@ -46,21 +46,18 @@ record DeskQueries(
   CashierRequest.Standing standing(String login) throws SiteRefusal, LedgerException {
     CashierLogin cashier = desk.authenticate(login);
     DeskTables tables = desk.tables();
-    return desk.atomically(
-        () -> {
-          long shift = tables.openShift(cashier.name());
-          return new CashierRequest.Standing(
-              desk.remainingUnits(cashier),
-              0,
-              desk.drawers().totals(cashier.name(), cashier.token(), shift),
-              List.of(),
-              entries(
-                  tables.notArrived(
-                      cashier.name(),
-                      desk.site().clock().steadyMillis() - AWAITED_MILLIS,
-                      LISTED_MAX)),
-              entries(tables.recent(cashier.name(), shift, LISTED_MAX)));
-        });
+    return desk.atomically(() -> {
+      long shift = tables.openShift(cashier.name());
+      return new CashierRequest.Standing(
+          desk.remainingUnits(cashier),
+          0,
+          desk.drawers().totals(cashier.name(), cashier.token(), shift),
+          List.of(),
+          entries(
+              tables.notArrived(
+                  cashier.name(), desk.site().clock().steadyMillis() - AWAITED_MILLIS, LISTED_MAX)),
+          entries(tables.recent(cashier.name(), shift, LISTED_MAX)));
+    });
   }
 
   private static List<DeskEntry> entries(List<DeskRecord> records) {
@@ -196,10 +193,9 @@ record DeskQueries(
       throws LedgerException {
     List<BookedWithdrawal> listed =
         desk.site().ledger().withdrawals().ofAccount(address, 0, WITHDRAWALS_MAX).stream()
-            .filter(
-                each ->
-                    each.withdrawal().recipient().equals(recipient)
-                        && each.withdrawal().token().equals(cashier.token()))
+            .filter(each ->
+                each.withdrawal().recipient().equals(recipient)
+                    && each.withdrawal().token().equals(cashier.token()))
             .toList();
     Map<Long, DeskEntry> handedOut = listed.isEmpty() ? Map.of() : handedOut(address);
     return listed.stream().map(each -> describe(each, handedOut.get(each.withdrawal().number())));

@@ -47,7 +47,8 @@ record DeskTables(TransactionRunner transactions) {
     transactions.update(
         """
         INSERT INTO desk_entry (request_key, kind, cashier, token, shift, address, units, top_up, steady_millis, is_missing, document)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?)""",
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?)\
+        """,
         entry.key(),
         entry.kind().name(),
         entry.cashier(),
@@ -63,7 +64,8 @@ record DeskTables(TransactionRunner transactions) {
       transactions.update(
           """
           INSERT INTO cashier VALUES (?, ?, (SELECT COUNT(*) FROM cashier), ?, ?, ?) ON CONFLICT (name, is_planned)
-          DO UPDATE SET token = excluded.token, limit_units = excluded.limit_units, code_hash = excluded.code_hash""",
+          DO UPDATE SET token = excluded.token, limit_units = excluded.limit_units, code_hash = excluded.code_hash\
+          """,
           login.name(),
           record.isPlanned() ? 1 : 0,
           login.token(),
@@ -120,7 +122,8 @@ record DeskTables(TransactionRunner transactions) {
         SELECT COUNT(*) FROM desk_entry AS counted WHERE cashier = ? AND kind = ? AND shift = ? AND EXISTS (
           SELECT 1 FROM desk_entry AS paid LEFT JOIN credit ON request_id = 'desk:' || paid.request_key
           WHERE paid.request_key = CASE counted.kind WHEN 'TOP_UP' THEN counted.request_key ELSE counted.top_up END
-            AND (channel = 'TERMINAL' OR paid.top_up <> ''))""",
+            AND (channel = 'TERMINAL' OR paid.top_up <> ''))\
+        """,
         cashier,
         kind.name(),
         shift);
@@ -149,7 +152,8 @@ record DeskTables(TransactionRunner transactions) {
         transactions.number(
             """
             SELECT SUM(journal.amount) FROM withdrawal JOIN journal ON withdrawal_id = withdrawal.id
-            WHERE withdrawal.account = ? AND journal.token = ? AND journal.credit = ?""",
+            WHERE withdrawal.account = ? AND journal.token = ? AND journal.credit = ?\
+            """,
             account,
             token,
             Channel.TERMINAL.account());
@@ -157,7 +161,8 @@ record DeskTables(TransactionRunner transactions) {
         transactions.number(
             """
             SELECT SUM(journal.amount) FROM credit JOIN journal ON credit_id = credit.id
-            WHERE credit.account = ? AND request_id LIKE ? AND journal.token = ? AND journal.debit = ?""",
+            WHERE credit.account = ? AND request_id LIKE ? AND journal.token = ? AND journal.debit = ?\
+            """,
             account,
             Credit.REVERSAL_PREFIX + "%",
             token,
@@ -186,7 +191,8 @@ record DeskTables(TransactionRunner transactions) {
         select(
             """
             cashier = ? AND kind = 'TOP_UP' AND steady_millis > ? AND NOT EXISTS (SELECT 1 FROM credit JOIN deposit ON credit_id = credit.id
-              WHERE request_id = 'desk:' || request_key AND receipt IS NOT NULL) ORDER BY id""",
+              WHERE request_id = 'desk:' || request_key AND receipt IS NOT NULL) ORDER BY id\
+            """,
             cashier,
             sinceMillis);
     List<DeskRecord> waiting = new ArrayList<>();
@@ -219,7 +225,8 @@ record DeskTables(TransactionRunner transactions) {
         """
         SELECT SUM(units - (SELECT COALESCE(SUM(units), 0) FROM desk_entry WHERE top_up <> '' AND top_up = paid.request_key))
         FROM desk_entry AS paid WHERE cashier = ? AND kind = 'TOP_UP' AND steady_millis > ?
-          AND NOT EXISTS (SELECT 1 FROM desk_entry WHERE request_key = paid.top_up AND kind = 'CASH_OUT')""",
+          AND NOT EXISTS (SELECT 1 FROM desk_entry WHERE request_key = paid.top_up AND kind = 'CASH_OUT')\
+        """,
         cashier,
         sinceMillis);
   }

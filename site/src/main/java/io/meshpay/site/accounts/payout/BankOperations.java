@@ -153,12 +153,10 @@ record BankOperations(Custody site, PayoutOperations payouts, Runnable onCreditB
   /** Searches all fields, ignoring case, spaces and punctuation, so that 38,00 finds 3800 units. */
   private static <T> List<T> found(Stream<T> all, @Nullable String search) {
     String wanted = plain(Objects.toString(search, ""));
-    return all.filter(
-            each ->
-                SiteJson.toTree(each)
-                    .valueStream()
-                    .anyMatch(
-                        field -> field.isString() && plain(field.asString()).contains(wanted)))
+    return all.filter(each ->
+            SiteJson.toTree(each)
+                .valueStream()
+                .anyMatch(field -> field.isString() && plain(field.asString()).contains(wanted)))
         .limit(BankRequest.LISTED_MAX)
         .toList();
   }

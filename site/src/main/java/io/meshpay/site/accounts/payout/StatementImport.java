@@ -100,12 +100,11 @@ record StatementImport(Custody site) {
         booked.units(),
         found.paid().size(),
         found.returned().stream()
-            .map(
-                each ->
-                    new PayoutRequest.ReturnedTransfer(
-                        Long.toString(each.id()),
-                        each.withdrawal().visibleRecipient(),
-                        each.withdrawal().amount()))
+            .map(each ->
+                new PayoutRequest.ReturnedTransfer(
+                    Long.toString(each.id()),
+                    each.withdrawal().visibleRecipient(),
+                    each.withdrawal().amount()))
             .toList(),
         listed(problems),
         listed(found.entryNotes()),

@@ -119,14 +119,13 @@ public record PriceList(int revision, List<Product> products, List<Product> plan
   /** Returns products as the API has them. */
   public static List<StallRequest.Product> describe(List<Product> products) {
     return products.stream()
-        .map(
-            each ->
-                new StallRequest.Product(
-                    each.name(),
-                    each.priceUnits(),
-                    each.depositUnits(),
-                    each.category().isEmpty() ? null : each.category(),
-                    each.colour().isEmpty() ? null : each.colour()))
+        .map(each ->
+            new StallRequest.Product(
+                each.name(),
+                each.priceUnits(),
+                each.depositUnits(),
+                each.category().isEmpty() ? null : each.category(),
+                each.colour().isEmpty() ? null : each.colour()))
         .toList();
   }
 }

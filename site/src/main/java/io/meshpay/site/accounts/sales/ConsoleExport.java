@@ -150,41 +150,39 @@ record ConsoleExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource
 
     long totals() throws LedgerException {
       header("day,stall,name,sales,sales_amount,refunds,refunds_amount,net,fees,payouts,deposits");
-      return byStallAndDay(
-          (stall, rowDay, totals) ->
-              row(
-                  rowDay,
-                  stall.id(),
-                  stall.name(),
-                  totals.sales(),
-                  amount(totals.saleUnits()),
-                  totals.refunds(),
-                  amount(totals.refundUnits()),
-                  amount(totals.netUnits()),
-                  amount(totals.feeUnits()),
-                  amount(totals.payoutUnits()),
-                  amount(totals.depositUnits())));
+      return byStallAndDay((stall, rowDay, totals) ->
+          row(
+              rowDay,
+              stall.id(),
+              stall.name(),
+              totals.sales(),
+              amount(totals.saleUnits()),
+              totals.refunds(),
+              amount(totals.refundUnits()),
+              amount(totals.netUnits()),
+              amount(totals.feeUnits()),
+              amount(totals.payoutUnits()),
+              amount(totals.depositUnits())));
     }
 
     /** The amounts of a stall and day add up to its net takings. */
     long products() throws LedgerException {
       header("day,stall,name,kind,product,price,quantity,amount");
       BasketIndex baskets = new BasketIndex(ledger.transactions());
-      return byStallAndDay(
-          (stall, rowDay, _) -> {
-            for (SaleItem item : baskets.of(stall.id(), rowDay)) {
-              boolean hasPrice = item.priceUnits() > 0 || item.kind() == SaleItem.Kind.PRODUCT;
-              row(
-                  rowDay,
-                  stall.id(),
-                  stall.name(),
-                  words(item.kind()),
-                  item.name(),
-                  hasPrice ? amount(item.priceUnits()) : "",
-                  item.quantity(),
-                  amount(item.units()));
-            }
-          });
+      return byStallAndDay((stall, rowDay, _) -> {
+        for (SaleItem item : baskets.of(stall.id(), rowDay)) {
+          boolean hasPrice = item.priceUnits() > 0 || item.kind() == SaleItem.Kind.PRODUCT;
+          row(
+              rowDay,
+              stall.id(),
+              stall.name(),
+              words(item.kind()),
+              item.name(),
+              hasPrice ? amount(item.priceUnits()) : "",
+              item.quantity(),
+              amount(item.units()));
+        }
+      });
     }
 
     /** The cursor counts stalls, whose list only grows. */
@@ -284,17 +282,16 @@ record ConsoleExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource
 
     long journal() throws LedgerException {
       header("day,time,number,kind,debit,credit,amount,concerning");
-      return byPosting(
-          (entry, posting, rowDay) ->
-              row(
-                  rowDay,
-                  time(posting.atMillis()),
-                  entry.id(),
-                  posting.description(),
-                  posting.debit(),
-                  posting.credit(),
-                  amount(posting.units()),
-                  entry.subject()));
+      return byPosting((entry, posting, rowDay) ->
+          row(
+              rowDay,
+              time(posting.atMillis()),
+              entry.id(),
+              posting.description(),
+              posting.debit(),
+              posting.credit(),
+              amount(posting.units()),
+              entry.subject()));
     }
 
     /**
@@ -309,26 +306,25 @@ record ConsoleExport(SalesSite site, PrimaryLedger ledger, SalesSite.ShiftSource
           site.token().symbol().matches("[A-Z]+")
               ? site.token().symbol()
               : '"' + site.token().symbol() + '"';
-      return byPosting(
-          (entry, posting, rowDay) -> {
-            String description =
-                (posting.description() + " " + SavedText.visible(entry.subject()).replace(';', ','))
-                    .strip();
-            if (day == null || day.equals(rowDay)) {
-              text.append(
-                  "\n%s (%d) %s\n    %s  %s %s\n    %s  %s %s\n"
-                      .formatted(
-                          rowDay,
-                          entry.id(),
-                          description,
-                          posting.debit(),
-                          site.token().format(posting.units()),
-                          symbol,
-                          posting.credit(),
-                          site.token().format(-posting.units()),
-                          symbol));
-            }
-          });
+      return byPosting((entry, posting, rowDay) -> {
+        String description =
+            (posting.description() + " " + SavedText.visible(entry.subject()).replace(';', ','))
+                .strip();
+        if (day == null || day.equals(rowDay)) {
+          text.append(
+              "\n%s (%d) %s\n    %s  %s %s\n    %s  %s %s\n"
+                  .formatted(
+                      rowDay,
+                      entry.id(),
+                      description,
+                      posting.debit(),
+                      site.token().format(posting.units()),
+                      symbol,
+                      posting.credit(),
+                      site.token().format(-posting.units()),
+                      symbol));
+        }
+      });
     }
 
     private long byPosting(PostingWriter writer) throws LedgerException {

@@ -90,12 +90,11 @@ final class MoneyAudit {
   synchronized MoneySummary read(boolean readsAllVouchers) throws LedgerException {
     String token = site.token().symbol();
     CashFlow.vouchers(ledger, token)
-        .forEach(
-            (address, units) -> {
-              if (!vouchers.containsKey(address)) {
-                vouchers.putFirst(address, units);
-              }
-            });
+        .forEach((address, units) -> {
+          if (!vouchers.containsKey(address)) {
+            vouchers.putFirst(address, units);
+          }
+        });
     CashFlow before = CashFlow.read(ledger, token);
     Long issuersUnits = sum(calls.committee().issuers());
     CashFlow after = CashFlow.read(ledger, token);

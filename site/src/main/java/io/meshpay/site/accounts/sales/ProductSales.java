@@ -35,9 +35,8 @@ public record ProductSales(SalesSite site, BasketIndex baskets) {
     return new ProductReport(
         totals(all),
         bestProducts(all).stream()
-            .map(
-                each ->
-                    new SoldProduct(each.name(), each.priceUnits(), each.quantity(), each.units()))
+            .map(each ->
+                new SoldProduct(each.name(), each.priceUnits(), each.quantity(), each.units()))
             .toList(),
         stalls);
   }

@@ -225,14 +225,13 @@ final class SalesFollower {
   private CompletableFuture<Long> startRead(
       Committee committee, int authority, long earliestMillis) {
     CompletableFuture<Long> power = new CompletableFuture<>();
-    readers.execute(
-        () -> {
-          try {
-            power.complete(read(committee, authority, earliestMillis));
-          } catch (IOException | LedgerException | RuntimeException e) {
-            power.completeExceptionally(e);
-          }
-        });
+    readers.execute(() -> {
+      try {
+        power.complete(read(committee, authority, earliestMillis));
+      } catch (IOException | LedgerException | RuntimeException e) {
+        power.completeExceptionally(e);
+      }
+    });
     return power;
   }
 

@@ -61,12 +61,11 @@ record SalesOperations(
             .toList(),
         figures(sums.stalls().values().stream().reduce(StallTotals.NONE, StallTotals::plus)),
         stalls.stream()
-            .map(
-                each ->
-                    new StallSales(
-                        each.id(),
-                        each.name(),
-                        figures(sums.stalls().getOrDefault(each.id(), StallTotals.NONE))))
+            .map(each ->
+                new StallSales(
+                    each.id(),
+                    each.name(),
+                    figures(sums.stalls().getOrDefault(each.id(), StallTotals.NONE))))
             .toList(),
         stalls.stream().filter(each -> !subsystem.isCurrent(each)).map(StallAccount::id).toList(),
         sums.hours().reversed().entrySet().stream()

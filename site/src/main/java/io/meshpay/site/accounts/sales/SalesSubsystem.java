@@ -223,20 +223,19 @@ public final class SalesSubsystem implements AutoCloseable {
   }
 
   private void repeat(String purpose, Wakeup wakeup, long pauseMillis, Task task) {
-    threads.execute(
-        () -> {
-          String problem = "";
-          try {
-            while (!threads.isShutdown()) {
-              problem = attempt(purpose, task, problem);
-              wakeup.pause(pauseMillis);
-            }
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } finally {
-            wakeup.close();
-          }
-        });
+    threads.execute(() -> {
+      String problem = "";
+      try {
+        while (!threads.isShutdown()) {
+          problem = attempt(purpose, task, problem);
+          wakeup.pause(pauseMillis);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } finally {
+        wakeup.close();
+      }
+    });
   }
 
   /** Returns why the task failed; empty if it succeeded. */

@@ -33,11 +33,10 @@ public record SettledShares(long settledUnits, long tipUnits, long basketUnits, 
     actions.table().all(stallId, SETTLE_SHARES).stream()
         .sorted(Comparator.comparingLong(SiteAction::id))
         .map(SiteAction::detailValues)
-        .forEach(
-            parts ->
-                byPeriod.put(
-                    Integer.valueOf(parts.get(0)),
-                    CustodyJson.MAPPER.readValue(parts.get(1), SettledShares.class)));
+        .forEach(parts ->
+            byPeriod.put(
+                Integer.valueOf(parts.get(0)),
+                CustodyJson.MAPPER.readValue(parts.get(1), SettledShares.class)));
     return byPeriod;
   }
 

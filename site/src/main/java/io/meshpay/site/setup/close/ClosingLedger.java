@@ -71,10 +71,9 @@ record ClosingLedger(Path file, @Nullable LogWriter writer) {
   void requireCurrent() throws IOException {
     try {
       if (writer != null) {
-        with(
-            ledger -> {
-              var _ = writer.join(ledger);
-            });
+        with(ledger -> {
+          var _ = writer.join(ledger);
+        });
       }
     } catch (WriterRefusal.RefusedException e) {
       if (e.reason() != WriterRefusal.CLOSED) {

@@ -181,11 +181,10 @@ public final class RefundHost {
         .map(each -> machines.resolve(each.name()).resolve(MachineHandover.CLOSED_LOG))
         .filter(Files::exists)
         .findFirst()
-        .orElseThrow(
-            () ->
-                refusal(
-                    "INCOMPLETE",
-                    "no machine on the disk has a copy of the ledger's log. Run \"meshpay site close\" again on the machine that was closed next after the desk"));
+        .orElseThrow(() ->
+            refusal(
+                "INCOMPLETE",
+                "no machine on the disk has a copy of the ledger's log. Run \"meshpay site close\" again on the machine that was closed next after the desk"));
   }
 
   /** Returns the manifest of the gateway's machine, if no other machine is missing by mistake. */

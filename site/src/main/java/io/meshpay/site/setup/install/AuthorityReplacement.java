@@ -220,12 +220,11 @@ public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
     return manifest
         .machine()
         .service("authority")
-        .orElseThrow(
-            () ->
-                CommandFailure.usage(
-                    "the machine "
-                        + manifest.name()
-                        + " runs no authority; see \"Replacing a machine\" in docs/event/restore.md"));
+        .orElseThrow(() ->
+            CommandFailure.usage(
+                "the machine "
+                    + manifest.name()
+                    + " runs no authority; see \"Replacing a machine\" in docs/event/restore.md"));
   }
 
   private @Nullable String apply(MachineManifest manifest, PlanFile plan, ChangeDirectory change)

@@ -271,9 +271,8 @@ public final class Installer {
     }
     settings
         .renamedRadios()
-        .forEach(
-            (name, old) ->
-                notes.add("The radio %s is used, and renamed to %s.".formatted(old, name)));
+        .forEach((name, old) ->
+            notes.add("The radio %s is used, and renamed to %s.".formatted(old, name)));
     notes.addAll(new HostWarnings(host, manifest).network(settings));
     return new Report(changes.descriptions(), List.copyOf(notes), isRefused);
   }

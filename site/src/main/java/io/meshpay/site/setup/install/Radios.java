@@ -98,20 +98,18 @@ final class Radios {
     List<Radio> best =
         assignments(names, wanted)
             .max(
-                Comparator.comparingLong(
-                    each ->
-                        IntStream.range(0, names.size())
-                            .filter(i -> each.get(i).name().equals(names.get(i)))
-                            .count()))
+                Comparator.comparingLong(each ->
+                    IntStream.range(0, names.size())
+                        .filter(i -> each.get(i).name().equals(names.get(i)))
+                        .count()))
             .orElseThrow(() -> refusal(wanted));
     Map<String, Radio> chosen = new LinkedHashMap<>();
     for (String name : names) {
       boolean isFree =
           !Files.exists(host.path("/sys/class/net/" + name))
               || present.stream()
-                  .anyMatch(
-                      radio ->
-                          radio.name().equals(name) && (best.contains(radio) || !radio.isInUse()));
+                  .anyMatch(radio ->
+                      radio.name().equals(name) && (best.contains(radio) || !radio.isInUse()));
       if (!isFree) {
         throw InstallationCheck.refusal(
             "INTERFACE_MISSING",
@@ -156,12 +154,11 @@ final class Radios {
       return Stream.of(List.of());
     }
     return assignments(names.subList(0, names.size() - 1), wanted)
-        .flatMap(
-            taken ->
-                present.stream()
-                    .filter(radio -> fits(radio, names.getLast(), wanted))
-                    .filter(radio -> taken.stream().noneMatch(radio::isSameDevice))
-                    .map(radio -> Stream.concat(taken.stream(), Stream.of(radio)).toList()));
+        .flatMap(taken ->
+            present.stream()
+                .filter(radio -> fits(radio, names.getLast(), wanted))
+                .filter(radio -> taken.stream().noneMatch(radio::isSameDevice))
+                .map(radio -> Stream.concat(taken.stream(), Stream.of(radio)).toList()));
   }
 
   private CommandFailure refusal(Map<String, Mode> wanted) {

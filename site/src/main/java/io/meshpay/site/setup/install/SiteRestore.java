@@ -117,10 +117,8 @@ public final class SiteRestore {
           installed != null
               ? List.of(place.directoryOf(installed.site().id()))
               : LinuxHost.list(place.root()).stream()
-                  .filter(
-                      each ->
-                          String.valueOf(each.getFileName())
-                              .startsWith(BackupPlace.DIRECTORY_PREFIX))
+                  .filter(each ->
+                      String.valueOf(each.getFileName()).startsWith(BackupPlace.DIRECTORY_PREFIX))
                   .toList();
       if (sites.size() > 1) {
         throw new IOException(

@@ -56,12 +56,11 @@ public record SiteUpgrade(LinuxHost host) {
   private void requireUpgraded() throws IOException, CommandFailure {
     Set<String> machines = new TreeSet<>();
     authorityPages()
-        .forEach(
-            (service, page) -> {
-              if (!FormatLevel.LATEST.isReadBy(page.json())) {
-                machines.add(service.machine());
-              }
-            });
+        .forEach((service, page) -> {
+          if (!FormatLevel.LATEST.isReadBy(page.json())) {
+            machines.add(service.machine());
+          }
+        });
     WitnessGroup group = WitnessGroup.read(host.data());
     if (group != null) {
       machines.addAll(new WitnessClient(group).notReading(FormatLevel.LATEST));
@@ -138,16 +137,15 @@ public record SiteUpgrade(LinuxHost host) {
   /** Warns of the machines with a service that answers, and is not finalized. */
   public static Optional<Finding> check(Map<SiteServices.Service, Page> pages) {
     Set<String> machines = new TreeSet<>();
-    pages.forEach(
-        (service, page) -> {
-          JsonNode status =
-              service.role() == SiteServices.Role.AUTHORITY
-                  ? page.json()
-                  : page.json().path(DeskNodeHealth.STATUS_FIELD).path("gateway");
-          if (!status.isMissingNode() && !FormatLevel.LATEST.isWrittenBy(status)) {
-            machines.add(service.machine());
-          }
-        });
+    pages.forEach((service, page) -> {
+      JsonNode status =
+          service.role() == SiteServices.Role.AUTHORITY
+              ? page.json()
+              : page.json().path(DeskNodeHealth.STATUS_FIELD).path("gateway");
+      if (!status.isMissingNode() && !FormatLevel.LATEST.isWrittenBy(status)) {
+        machines.add(service.machine());
+      }
+    });
     return machines.isEmpty()
         ? Optional.empty()
         : Optional.of(

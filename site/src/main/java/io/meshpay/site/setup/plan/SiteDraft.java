@@ -86,14 +86,12 @@ public final class SiteDraft {
   private static <T> Stream<T> column(
       List<StallList.Line> lines, String key, Function<String, T> parser) {
     return lines.stream()
-        .flatMap(
-            line -> {
-              try {
-                return Stream.of(
-                    parser.apply(Fields.cleaned(line.settings().getOrDefault(key, ""))));
-              } catch (IllegalArgumentException _) {
-                return Stream.empty();
-              }
-            });
+        .flatMap(line -> {
+          try {
+            return Stream.of(parser.apply(Fields.cleaned(line.settings().getOrDefault(key, ""))));
+          } catch (IllegalArgumentException _) {
+            return Stream.empty();
+          }
+        });
   }
 }

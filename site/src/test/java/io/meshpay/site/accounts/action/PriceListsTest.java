@@ -38,7 +38,8 @@ final class PriceListsTest {
       """
       {"orderId": "00000000-0000-4000-8000-000000000001", "keypadUnits": "30", "tipUnits": "5",
        "lines": [{"name": "Beer", "priceUnits": "400", "depositUnits": "200", "quantity": 2}],
-       "returns": [{"depositUnits": "200", "quantity": 1}]}""";
+       "returns": [{"depositUnits": "200", "quantity": 1}]}\
+      """;
 
   @TempDir private Path folder;
   private PrimaryLedger ledger;

@@ -31,11 +31,13 @@ final class StoredActionsTest extends SiteFixture {
 
     assertEquals(
         """
-        {"id":"bar","address":"mp13cms6y8wnz5d3e3095hzyn5kzejhhsf8wz5nx7lgm89k0nyxs0cs2aay2r","status":"OPEN","settings":{"name":"bar","feeBasisPoints":0,"payeeName":"","iban":"","refundLimitUnits":"1000","returnLimitUnits":"1000","town":""},"planned":{"name":"bar","feeBasisPoints":0,"payeeName":"","iban":"","refundLimitUnits":"1000","returnLimitUnits":"1000","town":""},"terminals":[{"name":"Till","loginHash":"fcde2b2edba56bf408601fb721fe9b5c338d10ee429ea04fae5511b68fbf8fb9","pinHash":"3b9ce3c7b48778724f723db79ca49c92ecd2c9fe2605c12abd9167ebbcabed5a","inPlan":true,"revoked":false}]}""",
+        {"id":"bar","address":"mp13cms6y8wnz5d3e3095hzyn5kzejhhsf8wz5nx7lgm89k0nyxs0cs2aay2r","status":"OPEN","settings":{"name":"bar","feeBasisPoints":0,"payeeName":"","iban":"","refundLimitUnits":"1000","returnLimitUnits":"1000","town":""},"planned":{"name":"bar","feeBasisPoints":0,"payeeName":"","iban":"","refundLimitUnits":"1000","returnLimitUnits":"1000","town":""},"terminals":[{"name":"Till","loginHash":"fcde2b2edba56bf408601fb721fe9b5c338d10ee429ea04fae5511b68fbf8fb9","pinHash":"3b9ce3c7b48778724f723db79ca49c92ecd2c9fe2605c12abd9167ebbcabed5a","inPlan":true,"revoked":false}]}\
+        """,
         last(BAR, ActionKind.ADD_TERMINAL).stallJson());
     assertEquals(
         """
-        {"serial":"000000000001","blocked":true,"pinHash":"","predecessor":"","successor":"","blank":false,"replaced":false}""",
+        {"serial":"000000000001","blocked":true,"pinHash":"","predecessor":"","successor":"","blank":false,"replaced":false}\
+        """,
         last("card:000000000001", ActionKind.BLOCK_CARD).stallJson());
     assertEquals("cashier:anna", SiteAction.cashierSubject("anna"));
   }
@@ -48,11 +50,13 @@ final class StoredActionsTest extends SiteFixture {
     assertEquals("prices:bar:1", last(BAR, ActionKind.EDIT_PRICES).key());
     assertEquals(
         """
-        {"list":{"revision":1,"products":[{"name":"Tea","priceUnits":"300","depositUnits":"0","category":"Hot","colour":"red"}],"planned":[]},"changes":{"removed":[],"added":[{"name":"Tea","priceUnits":"300","depositUnits":"0","category":"Hot","colour":"red"}]}}""",
+        {"list":{"revision":1,"products":[{"name":"Tea","priceUnits":"300","depositUnits":"0","category":"Hot","colour":"red"}],"planned":[]},"changes":{"removed":[],"added":[{"name":"Tea","priceUnits":"300","depositUnits":"0","category":"Hot","colour":"red"}]}}\
+        """,
         last(BAR, ActionKind.EDIT_PRICES).details());
     assertEquals(
         """
-        {"lines":[{"name":"Tea","priceUnits":"300","depositUnits":"200","quantity":1}]}""",
+        {"lines":[{"name":"Tea","priceUnits":"300","depositUnits":"200","quantity":1}]}\
+        """,
         SiteJson.write(new NamedItems(List.of(new TillRequest.Line("Tea", 3_00, 2_00, 1)))));
   }
 
@@ -63,7 +67,8 @@ final class StoredActionsTest extends SiteFixture {
 
     assertEquals(
         """
-        1 {"settledUnits":"300","tipUnits":"0","basketUnits":"300","baskets":"1"}""",
+        1 {"settledUnits":"300","tipUnits":"0","basketUnits":"300","baskets":"1"}\
+        """,
         last(BAR, ActionKind.SETTLE_SHARES).details());
     assertEquals(shares, SettledShares.read(custody().actions(), BAR).get(1));
   }
@@ -75,7 +80,8 @@ final class StoredActionsTest extends SiteFixture {
 
     assertEquals(
         """
-        {"name":"Club","iban":"DE02120300000000202051","details":{"bic":"","street":"","postcode":"","town":"","country":"DE"},"plannedIban":"DE89370400440532013000"}""",
+        {"name":"Club","iban":"DE02120300000000202051","details":{"bic":"","street":"","postcode":"","town":"","country":"DE"},"plannedIban":"DE89370400440532013000"}\
+        """,
         last("", ActionKind.SET_BANK_ACCOUNT).details());
   }
 
@@ -94,7 +100,8 @@ final class StoredActionsTest extends SiteFixture {
   void aLineOfTheCopy() {
     String line =
         """
-        {"id":"25","key":"k","atMillis":"1799080022127","caller":"Tea, Till 1","action":"sold-out","stallId":"tea","units":"0","details":"Cake","stallJson":""}""";
+        {"id":"25","key":"k","atMillis":"1799080022127","caller":"Tea, Till 1","action":"sold-out","stallId":"tea","units":"0","details":"Cake","stallJson":""}\
+        """;
     SiteAction action =
         new SiteAction(25, "k", 1799080022127L, "Tea, Till 1", "sold-out", "tea", 0, "Cake", "");
 

@@ -90,10 +90,8 @@ final class RecentOrdersTest {
   private void list(int authority, TransferOrder... newestFirst) {
     List<ExecutedPayment> payments =
         Stream.of(newestFirst)
-            .map(
-                each ->
-                    new ExecutedPayment(
-                        each.timestampMicros(), COMMITTEE.certificate(each, 0, 1, 2)))
+            .map(each ->
+                new ExecutedPayment(each.timestampMicros(), COMMITTEE.certificate(each, 0, 1, 2)))
             .toList();
     pages.put(authority, new HistoryOutcome.Answered(authority, payments, 0, false));
   }

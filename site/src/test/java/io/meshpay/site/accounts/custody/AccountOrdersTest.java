@@ -117,10 +117,9 @@ final class AccountOrdersTest extends SiteFixture {
   private void certify(long executedBelow, Order... certified) throws LedgerException {
     orders.certify(
         Stream.of(certified)
-            .map(
-                each ->
-                    Certificate.of(
-                        mesh.committee(), each, List.of(COMMITTEE.vote(0, each.digest())), 0))
+            .map(each ->
+                Certificate.of(
+                    mesh.committee(), each, List.of(COMMITTEE.vote(0, each.digest())), 0))
             .toList(),
         executedBelow);
   }
@@ -135,14 +134,13 @@ final class AccountOrdersTest extends SiteFixture {
     assertEquals(
         List.of(expected),
         rows.stream()
-            .map(
-                each ->
-                    each.number()
-                        + ":"
-                        + each.order().amount()
-                        + (each.isFinished()
-                            ? " finished"
-                            : each.isCertified() ? " certified" : " signed"))
+            .map(each ->
+                each.number()
+                    + ":"
+                    + each.order().amount()
+                    + (each.isFinished()
+                        ? " finished"
+                        : each.isCertified() ? " certified" : " signed"))
             .toList());
     assertTrue(rows.containsAll(orders.recent()));
   }

@@ -736,7 +736,8 @@ final class OrderDriverTest {
     String sql =
         """
         SELECT number || CASE WHEN certificate IS NULL THEN ' signed' WHEN unfinished = 1 THEN ' certified' ELSE ' finished' END
-        FROM held_order ORDER BY number, part""";
+        FROM held_order ORDER BY number, part\
+        """;
     assertEquals(
         List.of(expected), site.ledger().transactions().query(sql, row -> row.getString(1)));
   }

@@ -13,7 +13,8 @@ final class DeskEntryTest {
   private static final CashierLogin ANNA = new CashierLogin("anna", "USD", 100, "");
   private static final String RELEASED =
       """
-      {"kind":"KIND","key":"k","cashier":"anna","address":"","token":"USD","units":"0","sequenceNumber":"0","state":"DONE","atMillis":"0","topUp":"earlier"}""";
+      {"kind":"KIND","key":"k","cashier":"anna","address":"","token":"USD","units":"0","sequenceNumber":"0","state":"DONE","atMillis":"0","topUp":"earlier"}\
+      """;
 
   @Test
   void aCorrectionNamesOnlyATopUp() {

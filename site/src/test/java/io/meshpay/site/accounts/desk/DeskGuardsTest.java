@@ -130,11 +130,10 @@ final class DeskGuardsTest extends SiteFixture {
 
   @Test
   void onlyTopUpsWithACapWaitForEachOther() throws Exception {
-    mesh.duringNextQuery(
-        () -> {
-          assertFails(IOException.class, () -> call(BEN, cappedTopUp(50_00)));
-          return call(BEN, new TopUp(key(), CARD.account(), 1, null, null, null, null));
-        });
+    mesh.duringNextQuery(() -> {
+      assertFails(IOException.class, () -> call(BEN, cappedTopUp(50_00)));
+      return call(BEN, new TopUp(key(), CARD.account(), 1, null, null, null, null));
+    });
     call(ANNA, cappedTopUp(50_00));
 
     assertEquals(-50_01, accountBalance(Posting.TOP_UPS_DUE));

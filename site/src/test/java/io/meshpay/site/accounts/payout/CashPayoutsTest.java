@@ -25,10 +25,9 @@ final class CashPayoutsTest extends SiteFixture {
     PayoutPeriod period = new PayoutPeriod(1, 0, 0, 0, 5_00, false, withdrawal);
     return ledger()
         .transactions()
-        .atomically(
-            () ->
-                new CashPayouts(custody(), ledger())
-                    .pay(custody().state().stall(BAR), period, key, ORGANISER));
+        .atomically(() ->
+            new CashPayouts(custody(), ledger())
+                .pay(custody().state().stall(BAR), period, key, ORGANISER));
   }
 
   private void assertNotPayable(String state, @Nullable BookedWithdrawal withdrawal)

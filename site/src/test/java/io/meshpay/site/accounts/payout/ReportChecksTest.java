@@ -198,7 +198,8 @@ final class ReportChecksTest extends SiteFixture {
         <Acct><Id><IBAN>%s</IBAN></Id></Acct>
         <Ntry><Amt Ccy="USD">35.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><RvslInd>true</RvslInd>
         <Sts>BOOK</Sts><BookgDt><Dt>2026-08-10</Dt></BookgDt></Ntry>
-        </Stmt></BkToCstmrStmt></Document>"""
+        </Stmt></BkToCstmrStmt></Document>\
+        """
             .formatted(organiserIban);
     String file = Base64.getEncoder().encodeToString(statement.getBytes(StandardCharsets.UTF_8));
     call(ORGANISER, new PayoutRequest.ImportStatement(file));
@@ -207,7 +208,8 @@ final class ReportChecksTest extends SiteFixture {
         ORGANISER,
         "/console/book-entries",
         """
-        {"key": "%s", "entries": ["%s"], "as": "not-ours", "confirmed": true}"""
+        {"key": "%s", "entries": ["%s"], "as": "not-ours", "confirmed": true}\
+        """
             .formatted(key(), entry));
 
     String text = assertCheck("statements", NOT_CHECKED, MoneyStatus.BALANCED);

@@ -16,7 +16,8 @@ final class StatementImportTest extends SiteFixture {
   private static final String STATEMENT =
       """
       <Document><BkToCstmrStmt><Stmt><Ntry><Amt Ccy="USD">5</Amt><CdtDbtInd>DBIT</CdtDbtInd>
-      <Sts>BOOK</Sts></Ntry></Stmt></BkToCstmrStmt></Document>""";
+      <Sts>BOOK</Sts></Ntry></Stmt></BkToCstmrStmt></Document>\
+      """;
 
   /** Imports a file, and returns how many imports the action log has then. */
   private int loggedAfter(byte[] file) throws Exception {

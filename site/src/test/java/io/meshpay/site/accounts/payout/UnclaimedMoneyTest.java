@@ -59,11 +59,10 @@ final class UnclaimedMoneyTest extends SiteFixture {
             .cards(KEYS.signingWith(seed -> new Placeholder(PublicKey.of(seed))))
             .map(CardCode::account)
             .collect(Collectors.toSet());
-    return KEYS.signingWith(
-        seed ->
-            unused.contains(PublicKey.of(seed))
-                ? new Placeholder(PublicKey.of(seed))
-                : SigningKey.fromSeed(seed));
+    return KEYS.signingWith(seed ->
+        unused.contains(PublicKey.of(seed))
+            ? new Placeholder(PublicKey.of(seed))
+            : SigningKey.fromSeed(seed));
   }
 
   @BeforeEach

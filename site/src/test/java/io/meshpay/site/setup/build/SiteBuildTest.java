@@ -135,12 +135,12 @@ final class SiteBuildTest {
         new EditedSite(directory)
             .write(
                 """
-        version = 1
-        event = {name = "Fair", currency = "EUR", country = "DE", timeZone = "UTC", balanceCap = 150}
-        organiser = {name = "Association", logins = ["chair"]}
-        web = {domain = "localhost"}
-        network = {link = "loopback"}
-        """);
+                version = 1
+                event = {name = "Fair", currency = "EUR", country = "DE", timeZone = "UTC", balanceCap = 150}
+                organiser = {name = "Association", logins = ["chair"]}
+                web = {domain = "localhost"}
+                network = {link = "loopback"}
+                """);
     site.append(
         "[[machine]]\nname = 'desk'\nroles = [" + deskRole + "'gateway', 'desk', 'access-point']");
     site.append("[[machine]]\nname = 'gate'\nroles = ['access-point']");
@@ -298,12 +298,12 @@ final class SiteBuildTest {
             .toString()
             .contains(
                 """
-            The role "authority" moves from west to gate. Copy each bundle to its machine, and change the committee:
-              1. On desk, north, east, south: sudo meshpay site install MACHINE.zip
-              2. On gate: sudo meshpay site replace gate.zip
-              3. Approve its plan on the machines that it names, and repeat that command.
-              4. On west, unless it is lost: sudo meshpay site install --undo
-            """),
+                The role "authority" moves from west to gate. Copy each bundle to its machine, and change the committee:
+                  1. On desk, north, east, south: sudo meshpay site install MACHINE.zip
+                  2. On gate: sudo meshpay site replace gate.zip
+                  3. Approve its plan on the machines that it names, and repeat that command.
+                  4. On west, unless it is lost: sudo meshpay site install --undo
+                """),
         printed::toString);
     assertEquals("gate", bundle("gate").manifest().authorities().get("authority-6"));
   }

@@ -55,30 +55,31 @@ public record BasketIndex(TransactionRunner transactions) {
    */
   public void report(String stall, String terminal, UUID orderId, List<SaleItem> items)
       throws LedgerException {
-    transactions.run(
-        () -> {
-          transactions.update(
-              """
-              INSERT INTO basket (stall, order_id, terminal, items) VALUES (?, ?, ?, ?)
-              ON CONFLICT (order_id, stall) DO UPDATE SET items = excluded.items
-              WHERE basket.payment_id IS NULL""",
-              stall,
-              orderId.toString(),
-              terminal,
-              encode(items));
-          StallPayment paid = match(stall, orderId);
-          if (paid != null) {
-            follow(stall, orderId, paid.dated().day().toString(), null);
-          }
-          transactions.update(
-              """
-              DELETE FROM basket WHERE terminal = ? AND payment_id IS NULL AND id <= (
-                SELECT id FROM basket WHERE terminal = ? AND payment_id IS NULL
-                ORDER BY id DESC LIMIT 1 OFFSET ?)""",
-              terminal,
-              terminal,
-              UNPAID_PER_TILL_MAX);
-        });
+    transactions.run(() -> {
+      transactions.update(
+          """
+          INSERT INTO basket (stall, order_id, terminal, items) VALUES (?, ?, ?, ?)
+          ON CONFLICT (order_id, stall) DO UPDATE SET items = excluded.items
+          WHERE basket.payment_id IS NULL\
+          """,
+          stall,
+          orderId.toString(),
+          terminal,
+          encode(items));
+      StallPayment paid = match(stall, orderId);
+      if (paid != null) {
+        follow(stall, orderId, paid.dated().day().toString(), null);
+      }
+      transactions.update(
+          """
+          DELETE FROM basket WHERE terminal = ? AND payment_id IS NULL AND id <= (
+            SELECT id FROM basket WHERE terminal = ? AND payment_id IS NULL
+            ORDER BY id DESC LIMIT 1 OFFSET ?)\
+          """,
+          terminal,
+          terminal,
+          UNPAID_PER_TILL_MAX);
+    });
   }
 
   /** Returns whether a basket with a tip was reported for a sale, whether paid or not. */
@@ -292,16 +293,16 @@ public record BasketIndex(TransactionRunner transactions) {
             """
             SELECT basket.stall, basket.order_id, business_day FROM basket
             JOIN stall_payment ON stall_payment.payment_id = basket.payment_id AND stall_payment.stall = basket.stall
-            WHERE refunded_units IS NULL""",
+            WHERE refunded_units IS NULL\
+            """,
             row -> new Sale(row.getString(1), UUID.fromString(row.getString(2)), row.getString(3)));
     for (List<Sale> part :
         sales.stream().gather(Gatherers.windowFixed(BASKETS_PER_COMMIT)).toList()) {
-      transactions.run(
-          () -> {
-            for (Sale each : part) {
-              follow(each.stall(), each.orderId(), each.day(), null);
-            }
-          });
+      transactions.run(() -> {
+        for (Sale each : part) {
+          follow(each.stall(), each.orderId(), each.day(), null);
+        }
+      });
     }
   }
 
@@ -310,7 +311,8 @@ public record BasketIndex(TransactionRunner transactions) {
         """
         INSERT INTO stall_item VALUES (?, ?, ?, ?, ?, ?, ?)
         ON CONFLICT (stall, business_day, kind, name, price_units) DO UPDATE
-        SET quantity = stall_item.quantity + excluded.quantity, units = stall_item.units + excluded.units""",
+        SET quantity = stall_item.quantity + excluded.quantity, units = stall_item.units + excluded.units\
+        """,
         stall,
         day,
         item.kind().name(),
@@ -345,15 +347,15 @@ public record BasketIndex(TransactionRunner transactions) {
           FROM stall_hour WHERE %1$s AND kind IN ('SALE', 'REFUND', 'DEPOSIT_RETURN')
         ) AS item
         GROUP BY stall, kind, name, price_units HAVING SUM(quantity) <> 0 OR SUM(units) <> 0
-        ORDER BY stall, kind, name, price_units"""
+        ORDER BY stall, kind, name, price_units\
+        """
             .formatted(selected);
     Object[] parameters = stall == null ? new Object[0] : new Object[] {stall, stall};
     Map<String, List<SaleItem>> sums = new LinkedHashMap<>();
     transactions
         .query(query, row -> Map.entry(row.getString("stall"), item(row)), parameters)
-        .forEach(
-            each ->
-                sums.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(each.getValue()));
+        .forEach(each ->
+            sums.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(each.getValue()));
     return sums;
   }
 
@@ -362,7 +364,8 @@ public record BasketIndex(TransactionRunner transactions) {
     return transactions.query(
         """
         SELECT price_units FROM stall_item WHERE kind IN ('DEPOSIT', 'RETURNED_DEPOSIT') AND price_units > 0
-        GROUP BY price_units HAVING SUM(units) > 0""",
+        GROUP BY price_units HAVING SUM(units) > 0\
+        """,
         row -> row.getLong(1));
   }
 
@@ -383,25 +386,23 @@ public record BasketIndex(TransactionRunner transactions) {
   /** One line for each item, with tabs between its fields. */
   private static String encode(List<SaleItem> items) {
     return items.stream()
-        .map(
-            each ->
-                "%s\t%s\t%s\t%s\t%s"
-                    .formatted(
-                        each.kind(), each.name(), each.priceUnits(), each.quantity(), each.units()))
+        .map(each ->
+            "%s\t%s\t%s\t%s\t%s"
+                .formatted(
+                    each.kind(), each.name(), each.priceUnits(), each.quantity(), each.units()))
         .collect(Collectors.joining("\n"));
   }
 
   private static List<SaleItem> decode(String text) {
     return text.lines()
         .map(line -> line.split("\t", -1))
-        .map(
-            fields ->
-                new SaleItem(
-                    Kind.valueOf(fields[0]),
-                    fields[1],
-                    Long.parseLong(fields[2]),
-                    Long.parseLong(fields[3]),
-                    Long.parseLong(fields[4])))
+        .map(fields ->
+            new SaleItem(
+                Kind.valueOf(fields[0]),
+                fields[1],
+                Long.parseLong(fields[2]),
+                Long.parseLong(fields[3]),
+                Long.parseLong(fields[4])))
         .toList();
   }
 }

@@ -42,26 +42,26 @@ public record RefundQueue(TransactionRunner transactions) {
 
   /** Cancels a sale unless the index has a payment for it. Returns whether it is cancelled. */
   public boolean cancel(String stall, String terminal, UUID sale) throws LedgerException {
-    return transactions.atomically(
-        () -> {
-          String order = sale.toString();
-          if (transactions.exists("SELECT 1" + OF_SALE + " LIMIT 1", order, stall)) {
-            return isCancelled(stall, sale);
-          }
-          transactions.update(
-              "INSERT INTO cancelled_sale (stall, order_id, terminal) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-              stall,
-              order,
-              terminal);
-          transactions.update(
-              """
+    return transactions.atomically(() -> {
+      String order = sale.toString();
+      if (transactions.exists("SELECT 1" + OF_SALE + " LIMIT 1", order, stall)) {
+        return isCancelled(stall, sale);
+      }
+      transactions.update(
+          "INSERT INTO cancelled_sale (stall, order_id, terminal) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+          stall,
+          order,
+          terminal);
+      transactions.update(
+          """
           DELETE FROM cancelled_sale WHERE terminal = ? AND id <= (
-            SELECT id FROM cancelled_sale WHERE terminal = ? ORDER BY id DESC LIMIT 1 OFFSET ?)""",
-              terminal,
-              terminal,
-              CANCELLED_PER_TILL_MAX);
-          return true;
-        });
+            SELECT id FROM cancelled_sale WHERE terminal = ? ORDER BY id DESC LIMIT 1 OFFSET ?)\
+          """,
+          terminal,
+          terminal,
+          CANCELLED_PER_TILL_MAX);
+      return true;
+    });
   }
 
   /** Adds a payment that the index has just recorded, if it may have to be returned. */
@@ -96,7 +96,8 @@ public record RefundQueue(TransactionRunner transactions) {
     return transactions.query(
         """
         SELECT * FROM refund_queue JOIN stall_payment ON id = payment_position
-        WHERE refund_queue.stall = ? ORDER BY payment_position LIMIT ?""",
+        WHERE refund_queue.stall = ? ORDER BY payment_position LIMIT ?\
+        """,
         row ->
             new Entry(
                 row.getLong("id"),

@@ -58,24 +58,23 @@ public final class SalesIndex {
 
   /** Atomically records the payments that are not recorded yet, and returns their number. */
   public int record(List<StallPayment> payments) throws LedgerException {
-    return transactions.atomically(
-        () -> {
-          int added = 0;
-          for (StallPayment payment : payments) {
-            if (insert(payment)) {
-              addToHour(payment);
-              TransferOrder transfer = payment.transfer();
-              if (transfer != null) {
-                new BasketIndex(transactions).onPayment(payment, transfer);
-                if (payment.kind() == StallPayment.Kind.SALE) {
-                  new RefundQueue(transactions).offer(payment, transfer.orderId());
-                }
-              }
-              added++;
+    return transactions.atomically(() -> {
+      int added = 0;
+      for (StallPayment payment : payments) {
+        if (insert(payment)) {
+          addToHour(payment);
+          TransferOrder transfer = payment.transfer();
+          if (transfer != null) {
+            new BasketIndex(transactions).onPayment(payment, transfer);
+            if (payment.kind() == StallPayment.Kind.SALE) {
+              new RefundQueue(transactions).offer(payment, transfer.orderId());
             }
           }
-          return added;
-        });
+          added++;
+        }
+      }
+      return added;
+    });
   }
 
   private boolean insert(StallPayment payment) throws LedgerException {
@@ -84,7 +83,8 @@ public final class SalesIndex {
             """
             INSERT INTO stall_payment (stall, payment_id, kind, units, number, transfer, at_millis,
               business_day, hour_millis, order_id)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""",
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING\
+            """,
             payment.stall(),
             payment.id(),
             payment.kind().name(),
@@ -103,7 +103,8 @@ public final class SalesIndex {
         """
         INSERT INTO stall_hour (stall, business_day, hour_millis, kind, payments, units)
         VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT (stall, business_day, hour_millis, kind)
-        DO UPDATE SET payments = stall_hour.payments + 1, units = stall_hour.units + excluded.units""",
+        DO UPDATE SET payments = stall_hour.payments + 1, units = stall_hour.units + excluded.units\
+        """,
         payment.stall(),
         payment.dated().day().toString(),
         payment.dated().hourMillis(),
@@ -157,12 +158,11 @@ public final class SalesIndex {
    */
   public Breakdown breakdown(@Nullable LocalDate day) throws LedgerException {
     String selected = day == null ? "TRUE" : "business_day = '" + day + "'";
-    return transactions.read(
-        connection ->
-            new Breakdown(
-                sums(connection, "business_day", SalesIndex::day, "TRUE"),
-                sums(connection, "stall", row -> row.getString("stall"), selected),
-                sums(connection, "hour_millis", row -> row.getLong("hour_millis"), selected)));
+    return transactions.read(connection ->
+        new Breakdown(
+            sums(connection, "business_day", SalesIndex::day, "TRUE"),
+            sums(connection, "stall", row -> row.getString("stall"), selected),
+            sums(connection, "hour_millis", row -> row.getLong("hour_millis"), selected)));
   }
 
   private static <K> NavigableMap<K, StallTotals> sums(
@@ -175,7 +175,8 @@ public final class SalesIndex {
     String query =
         """
         SELECT %1$s, kind, SUM(payments) AS payments, SUM(units) AS units
-        FROM stall_hour WHERE %2$s GROUP BY %1$s, kind"""
+        FROM stall_hour WHERE %2$s GROUP BY %1$s, kind\
+        """
             .formatted(column, condition);
     NavigableMap<K, StallTotals> sums = new TreeMap<>();
     Sql.query(connection, query, row -> Map.entry(key.map(row), totals(row)), parameters)
@@ -199,7 +200,8 @@ public final class SalesIndex {
         transactions.number(
             """
             SELECT COALESCE((SELECT complete_millis FROM stall_checkpoint WHERE stall = ?),
-              (SELECT booked_millis FROM credit ORDER BY id LIMIT 1), ?)""",
+              (SELECT booked_millis FROM credit ORDER BY id LIMIT 1), ?)\
+            """,
             stall,
             nowMillis);
     return new Checkpoint(completeMillis, cursors);
@@ -207,23 +209,20 @@ public final class SalesIndex {
 
   /** Replaces a stall's checkpoint. The payments that it covers must be recorded first. */
   public void save(String stall, Checkpoint checkpoint) throws LedgerException {
-    transactions.run(
-        () -> {
-          transactions.update("DELETE FROM stall_cursor WHERE stall = ?", stall);
-          for (Map.Entry<String, Long> cursor : checkpoint.cursors().entrySet()) {
-            transactions.update(
-                "INSERT INTO stall_cursor VALUES (?, ?, ?)",
-                stall,
-                cursor.getKey(),
-                cursor.getValue());
-          }
-          transactions.update(
-              """
-              INSERT INTO stall_checkpoint VALUES (?, ?)
-              ON CONFLICT (stall) DO UPDATE SET complete_millis = excluded.complete_millis""",
-              stall,
-              checkpoint.completeMillis());
-        });
+    transactions.run(() -> {
+      transactions.update("DELETE FROM stall_cursor WHERE stall = ?", stall);
+      for (Map.Entry<String, Long> cursor : checkpoint.cursors().entrySet()) {
+        transactions.update(
+            "INSERT INTO stall_cursor VALUES (?, ?, ?)", stall, cursor.getKey(), cursor.getValue());
+      }
+      transactions.update(
+          """
+          INSERT INTO stall_checkpoint VALUES (?, ?)
+          ON CONFLICT (stall) DO UPDATE SET complete_millis = excluded.complete_millis\
+          """,
+          stall,
+          checkpoint.completeMillis());
+    });
   }
 
   static StallPayment payment(ResultSet row) throws SQLException {

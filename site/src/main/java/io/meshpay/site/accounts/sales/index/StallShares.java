@@ -35,7 +35,8 @@ public record StallShares(
           COALESCE(SUM(CASE kind WHEN 'DEPOSIT_HANDOVER' THEN units WHEN 'DEPOSIT_ADVANCE' THEN -units END), 0) AS settled,
           COUNT(CASE kind WHEN 'DEPOSIT_ADVANCE' THEN 1 END) AS advances
         FROM stall_payment WHERE stall = ? AND kind IN ('DEPOSIT_RETURN', 'DEPOSIT_HANDOVER', 'DEPOSIT_ADVANCE')
-          AND id > (SELECT last_id FROM start)) AS transfers""";
+          AND id > (SELECT last_id FROM start)) AS transfers\
+      """;
 
   public static StallShares read(TransactionRunner ledger, String stall, LocalDate lastDay)
       throws LedgerException {

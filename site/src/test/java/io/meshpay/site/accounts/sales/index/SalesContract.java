@@ -197,7 +197,8 @@ interface SalesContract {
     transactions.update(
         """
         WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < ?)
-        INSERT INTO basket (stall, order_id, terminal, items) SELECT 'bar', i, 'faulty', '' FROM n""",
+        INSERT INTO basket (stall, order_id, terminal, items) SELECT 'bar', i, 'faulty', '' FROM n\
+        """,
         BasketIndex.UNPAID_PER_TILL_MAX);
     baskets.report("bar", "faulty", ids.get(2), tip);
     new SalesIndex(ledger())
