@@ -10,10 +10,8 @@ skip() {
   printf 'skipped\t%s\t%s\n' "$1" "$2" >>"${MESHPAY_OUTCOME_LOG:-/dev/null}"
 }
 
-# Vite 8 requires Node.js 20.19, or 22.12 or newer (its package.json, "engines").
-if ! command -v npm >/dev/null ||
-  ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 22 || (a === 22 && b >= 12) || (a === 20 && b >= 19) ? 0 : 1)' 2>/dev/null; then
-  skip 'browser pages' "Node.js 20.19, or 22.12 or newer, was not found, so the browser pages are neither built nor tested. Everything except \"meshpay web\" works."
+if ! command -v npm >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null; then
+  skip 'browser pages' "Node.js 26 or newer was not found, so the browser pages are neither built nor tested. Everything except \"meshpay web\" works."
   exit 0
 fi
 
