@@ -39,7 +39,7 @@ async function installFromCheckout(project: string): Promise<void> {
   // Only the declared dependencies are installed, from the build's copies.
   const manifest = readFileSync(join(installed, 'package.json'), 'utf8');
   const { dependencies } = JSON.parse(manifest) as { dependencies: Record<string, string> };
-  for (const name of [...Object.keys(dependencies), 'ws']) {
+  for (const name of Object.keys(dependencies)) {
     mkdirSync(join(project, 'node_modules', name, '..'), { recursive: true });
     symlinkSync(join(BROWSER, 'node_modules', name), join(project, 'node_modules', name));
   }
@@ -47,7 +47,7 @@ async function installFromCheckout(project: string): Promise<void> {
 
 async function installFromRelease(project: string, release: string): Promise<void> {
   const archive = join(release, `meshpay-client-${client.version}.tgz`);
-  await run('npm', ['install', '--prefix', project, archive, 'ws']);
+  await run('npm', ['install', '--prefix', project, archive]);
 }
 
 const test = base.extend<{ clients: Environment }>({
