@@ -20,7 +20,9 @@ if [ "$*" = is-current ]; then
   exit
 fi
 
-command -v npm >/dev/null || fail 'npm is not on the PATH. Install Node.js 20.19 or newer, or read the Markdown files in docs/.'
+command -v npm >/dev/null || fail 'npm is not on the PATH. Install Node.js 26 or newer, or read the Markdown files in docs/.'
+node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' ||
+  fail "Node.js $(node --version) is too old. Install Node.js 26 or newer, or read the Markdown files in docs/."
 install_packages .
 PATH=$PWD/node_modules/.bin:$PWD/../browser/node_modules/.bin:$PATH
 
@@ -36,8 +38,7 @@ case $* in
     touch ../target/manual # The launcher compares this time with the sources'.
     ;;
   check)
-    # Node.js 20 cannot run TypeScript.
-    esbuild .vitepress/check.ts --bundle --platform=node --format=esm --packages=external | node --input-type=module
+    node .vitepress/check.ts
     install_packages ../browser
     tsc
     eslint --max-warnings 0 .vitepress

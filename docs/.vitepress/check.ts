@@ -1,6 +1,14 @@
 // Prints every link, image and mention of a page that does not resolve, and fails if there is one.
 import { readdirSync, statSync } from 'node:fs';
-import { isExternal, parse, read, resolveLink, ROOT, setAnchors, tableOfContents } from './sources';
+import {
+  isExternal,
+  parse,
+  read,
+  resolveLink,
+  ROOT,
+  setAnchors,
+  tableOfContents,
+} from './sources.ts';
 
 /** Matches a page's path in a message, a comment or a URL, unless it is part of a longer path. */
 const MENTION = /(?<![\w-]|[\w-]\/)docs\/[\w/-]+\.md(#[\w-]+)?/g;
@@ -45,7 +53,7 @@ for (const file of anchors.keys()) {
     line = map ? map[0] + 1 : line; // A table cell has no position, but its row does.
     for (const token of children ?? []) {
       const href = token.attrGet('href') ?? token.attrGet('src');
-      if (href !== null && !isExternal(href)) check(`${file}:${line}`, file, href);
+      if (typeof href === 'string' && !isExternal(href)) check(`${file}:${line}`, file, href);
     }
   }
 }

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import GithubSlugger from 'github-slugger';
 import { defineConfig, type MarkdownEnv, type MarkdownRenderer, type Plugin } from 'vitepress';
-import { miniSearch } from './search';
+import { miniSearch } from './search.ts';
 import {
   isExternal,
   PUBLISHED,
@@ -11,7 +11,7 @@ import {
   setAnchors,
   tableOfContents,
   urlOf,
-} from './sources';
+} from './sources.ts';
 
 const BASE = '/docs/';
 const PAGES = 'target/pages';

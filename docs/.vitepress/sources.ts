@@ -65,7 +65,7 @@ function pageLinks(from: string, tokens: Token[]): { text: string; file: string 
   return inline.flatMap((token, i) => {
     if (token.type !== 'link_open') return [];
     const end = inline.findIndex(({ type }, j) => j > i && type === 'link_close');
-    const { file } = resolveLink(from, token.attrGet('href') ?? '');
+    const { file } = resolveLink(from, String(token.attrGet('href') ?? ''));
     const text = parser.utils.escapeHtml(plainText(inline.slice(i, end)));
     return file.endsWith('.md') && PUBLISHED.has(file) ? [{ text, file }] : [];
   });

@@ -1,6 +1,7 @@
+/// <reference types="vitepress/client" />
 import type { DefaultTheme, Theme } from 'vitepress';
 import theme from 'vitepress/theme-without-fonts';
-import { miniSearch } from '../search';
+import { miniSearch } from '../search.ts';
 import './style.css';
 
 export default {
