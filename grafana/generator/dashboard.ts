@@ -1,5 +1,5 @@
 // Lays out panels, and adds the variables and links that every dashboard has.
-import { type Json, MANUAL, type Panel } from './panels.js';
+import { type Json, MANUAL, type Panel } from './panels.ts';
 
 const COLUMNS = 24;
 const DATA_SOURCE = { type: 'prometheus', uid: '${datasource}' };
@@ -78,8 +78,11 @@ export function toJson(dashboard: Dashboard): Json {
 class Layout {
   private id = 0;
   private y = 0;
+  private readonly scope: string;
 
-  constructor(private readonly scope: string) {}
+  constructor(scope: string) {
+    this.scope = scope;
+  }
 
   place(lines: readonly Line[], left = 0, width = COLUMNS): Json[] {
     const placed: Json[] = [];

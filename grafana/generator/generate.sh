@@ -6,8 +6,8 @@ cd "$(dirname "$0")"
 PATH=$PWD/../../browser/node_modules/.bin:$PATH
 
 generate_into() {
-  tsc
-  node target/main.js "$1"
+  tsc # Node.js strips the types without checking them.
+  node main.ts "$1"
 }
 
 case $* in

@@ -1,5 +1,5 @@
 // Expressions and graphs that several dashboards use. `{@}` stands for the dashboard's label matchers.
-import { METRICS, type Query } from './panels.js';
+import { METRICS, type Query } from './panels.ts';
 
 export const PAYMENT_REQUESTS =
   'meshpay_request_seconds_bucket{@, request=~"transfer|confirmation"}';

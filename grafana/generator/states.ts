@@ -1,6 +1,6 @@
 // The state of each server in words. A server's tile shows the first state of its list that applies.
-import { type Colour, type Common, GREY, type Panel, tiles } from './panels.js';
-import { fresh } from './promql.js';
+import { type Colour, type Common, GREY, type Panel, tiles } from './panels.ts';
+import { fresh } from './promql.ts';
 
 /** A state applies to the servers for which its expression has a result. */
 type State = readonly [text: string, colour: Colour, expression: string];

@@ -1,5 +1,5 @@
-import { type Dashboard, line } from '../dashboard.js';
-import { METRICS, PER_SECOND, figure, graph, incidents, runbook, table } from '../panels.js';
+import { type Dashboard, line } from '../dashboard.ts';
+import { METRICS, PER_SECOND, figure, graph, incidents, runbook, table } from '../panels.ts';
 import {
   BATCHED_SHARE,
   PAYMENT_REQUESTS,
@@ -9,8 +9,8 @@ import {
   quantile,
   rate,
   utilisation,
-} from '../promql.js';
-import { AUTHORITY, SERVER_STATES, stateTiles } from '../states.js';
+} from '../promql.ts';
+import { AUTHORITY, SERVER_STATES, stateTiles } from '../states.ts';
 
 const DURABLE = 'meshpay_journal_durable_position{@}';
 

@@ -1,7 +1,7 @@
-import { type Dashboard, line } from '../dashboard.js';
-import { GREY, METRICS, PER_SECOND, graph, incidents, runbook, table } from '../panels.js';
-import { rate } from '../promql.js';
-import { stateTiles } from '../states.js';
+import { type Dashboard, line } from '../dashboard.ts';
+import { GREY, METRICS, PER_SECOND, graph, incidents, runbook, table } from '../panels.ts';
+import { rate } from '../promql.ts';
+import { stateTiles } from '../states.ts';
 
 const UP = 'up{@, job="meshpay-authority"}';
 

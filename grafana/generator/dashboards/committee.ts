@@ -1,6 +1,6 @@
 // The home dashboard. Its first screen fits 1366 × 768 pixels, which is a height of 15
 // if the controls take two lines.
-import { type Dashboard, line } from '../dashboard.js';
+import { type Dashboard, line } from '../dashboard.ts';
 import {
   GREY,
   MANUAL,
@@ -13,9 +13,9 @@ import {
   runbook,
   table,
   tiles,
-} from '../panels.js';
-import { PAYMENT_REQUESTS, currentRate, fresh, paymentRate, quantile, rate } from '../promql.js';
-import { ALL_MEMBERS, GATEWAY, SERVER_STATES, WEB_NODE, stateTiles } from '../states.js';
+} from '../panels.ts';
+import { PAYMENT_REQUESTS, currentRate, fresh, paymentRate, quantile, rate } from '../promql.ts';
+import { ALL_MEMBERS, GATEWAY, SERVER_STATES, WEB_NODE, stateTiles } from '../states.ts';
 
 const POWER = 'committee:meshpay_voting_power';
 const CAUSES = 'reference/alerts.html#can-people-pay';

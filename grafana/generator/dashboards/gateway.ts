@@ -1,4 +1,4 @@
-import { type Dashboard, line } from '../dashboard.js';
+import { type Dashboard, line } from '../dashboard.ts';
 import {
   GREY,
   METRICS,
@@ -8,9 +8,9 @@ import {
   graph,
   incidents,
   runbook,
-} from '../panels.js';
-import { p50AndP99, rate } from '../promql.js';
-import { GATEWAY, SERVER_STATES, stateTiles } from '../states.js';
+} from '../panels.ts';
+import { p50AndP99, rate } from '../promql.ts';
+import { GATEWAY, SERVER_STATES, stateTiles } from '../states.ts';
 
 const READS_LEDGER = 'meshpay_gateway_state{@, state=~"serving|no_quorum|ledger_behind"} == 1';
 

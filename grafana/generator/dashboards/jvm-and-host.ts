@@ -1,6 +1,6 @@
-import { type Dashboard, line } from '../dashboard.js';
-import { METRICS, type Query, graph, runbook } from '../panels.js';
-import { rate } from '../promql.js';
+import { type Dashboard, line } from '../dashboard.ts';
+import { METRICS, type Query, graph, runbook } from '../panels.ts';
+import { rate } from '../promql.ts';
 
 /** A line for each authority. A cluster has the highest value of its machines. */
 function highest(expression: string): Query[] {

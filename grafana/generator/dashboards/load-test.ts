@@ -1,5 +1,5 @@
-import { type Dashboard, line } from '../dashboard.js';
-import { METRICS, PER_SECOND, type Query, graph, incidents, runbook } from '../panels.js';
+import { type Dashboard, line } from '../dashboard.ts';
+import { METRICS, PER_SECOND, type Query, graph, incidents, runbook } from '../panels.ts';
 import {
   BATCHED_SHARE,
   PAYMENT_REQUESTS,
@@ -7,7 +7,7 @@ import {
   quantile,
   rate,
   utilisation,
-} from '../promql.js';
+} from '../promql.ts';
 
 const manual = 'load/load-testing.html#watching-a-run';
 const empty = 'No load generator seen';

@@ -1,7 +1,7 @@
-import { type Dashboard, line } from '../dashboard.js';
-import { GREY, PER_SECOND, graph, incidents } from '../panels.js';
-import { rate } from '../promql.js';
-import { stateTiles } from '../states.js';
+import { type Dashboard, line } from '../dashboard.ts';
+import { GREY, PER_SECOND, graph, incidents } from '../panels.ts';
+import { rate } from '../promql.ts';
+import { stateTiles } from '../states.ts';
 
 const INSPECT = 'operate/mesh.html#inspect-the-mesh';
 const RELAY_FAILS = 'operate/mesh.html#when-a-relay-fails';

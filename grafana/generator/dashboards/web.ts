@@ -1,7 +1,7 @@
-import { type Dashboard, line } from '../dashboard.js';
-import { GREY, METRICS, PER_SECOND, graph, incidents, runbook } from '../panels.js';
-import { rate } from '../promql.js';
-import { SERVER_STATES, WEB_NODE, stateTiles } from '../states.js';
+import { type Dashboard, line } from '../dashboard.ts';
+import { GREY, METRICS, PER_SECOND, graph, incidents, runbook } from '../panels.ts';
+import { rate } from '../promql.ts';
+import { SERVER_STATES, WEB_NODE, stateTiles } from '../states.ts';
 
 const DAYS_LEFT = '(meshpay_web_certificate_expiry_timestamp_seconds{@} - time()) / 86400';
 const REACHABLE = 'meshpay_web_node_reachable{@}';
