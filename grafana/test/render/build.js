@@ -9,13 +9,10 @@ const OMITTED = Object.entries(manifest.overrides)
   .filter(([, version]) => version === '$omitted')
   .map(([name]) => name);
 
-/** The panel builders of scenes, which are not used here, import a name that this module lacks. */
-const TABLE_SCHEMA = '@grafana/schema/dist/esm/raw/composable/table';
-
 const stubs = {
   name: 'stubs',
   setup(bundler) {
-    const filter = new RegExp(`^(${[...OMITTED, TABLE_SCHEMA].join('|')})(/|$)`);
+    const filter = new RegExp(`^(${OMITTED.join('|')})(/|$)`);
     bundler.onResolve({ filter }, () => ({ path: 'stub', namespace: 'stub' }));
     // Any name can be imported from a CommonJS module.
     bundler.onLoad({ filter: /^/, namespace: 'stub' }, () => ({
@@ -40,9 +37,7 @@ await Promise.all([
     format: 'esm',
     loader: { '.html': 'copy' },
     define: { 'process.env.NODE_ENV': '"production"', 'process.env': '{}', global: 'window' },
-    // The "module" entry of scenes names a missing file, and its CommonJS build would load second
-    // copies of the other Grafana packages.
-    alias: { '@grafana/scenes': '@grafana/scenes/dist/esm/packages/scenes/src/index.js' },
+    alias: { '@grafana/plugin-compat/datasources': './src/page/runtime/plugin-compat.ts' },
     plugins: [stubs],
     logLevel: 'error',
   }),

@@ -7,6 +7,7 @@ const PERMISSIVE = new Set([
   '(MPL-2.0 OR Apache-2.0)',
   '0BSD',
   'Apache-2.0',
+  'BlueOak-1.0.0',
   'BSD-2-Clause',
   'BSD-3-Clause',
   'CC0-1.0',

@@ -36,7 +36,7 @@ function TablePanel(panel: PanelProps<TableOptions>) {
         height={hasPicker ? height - FRAME_PICKER_HEIGHT : height}
         noHeader={!options.showHeader}
         showTypeIcons={options.showTypeIcons}
-        initialSortBy={options.sortBy}
+        sortBy={options.sortBy}
         cellHeight={options.cellHeight}
         maxRowHeight={options.maxRowHeight}
         frozenColumns={options.frozenColumns?.left}

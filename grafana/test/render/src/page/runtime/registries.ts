@@ -75,7 +75,7 @@ function transformers(): TransformerRegistryItem[] {
   return [...new Set(Object.values(standardTransformers))].map((transformation) => ({
     id: transformation.id,
     name: transformation.name,
-    transformation,
+    transformation: () => Promise.resolve(transformation),
     editor: NoEditor,
     imageDark: '',
     imageLight: '',
