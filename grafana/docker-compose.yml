@@ -18,7 +18,7 @@ services:
       - .:/etc/meshpay:ro
       - prometheus:/prometheus
   grafana:
-    image: grafana/grafana:12.4.10
+    image: grafana/grafana:13.2.3
     restart: unless-stopped
     network_mode: host
     environment:
