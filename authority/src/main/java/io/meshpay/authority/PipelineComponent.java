@@ -24,6 +24,7 @@ import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.QuotaSettings;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -140,7 +141,7 @@ public final class PipelineComponent {
     if (config.journal().toSettings().sync() != JournalSync.INTERVAL) {
       return () -> {};
     }
-    long millis = TimeUnit.NANOSECONDS.toMillis(Journal.INTERVAL_NANOS);
+    long millis = Duration.ofNanos(Journal.INTERVAL_NANOS).toMillis();
     long timer = vertx.setPeriodic(millis, _ -> pipeline.commitJournal());
     return () -> vertx.cancelTimer(timer);
   }

@@ -284,7 +284,7 @@ public final class RaftNode implements AutoCloseable {
     }
     idle.removeAll(followers);
     idle.remove(peerId());
-    return idle;
+    return Set.copyOf(idle);
   }
 
   /** Runs on a thread that never waits for the disk. */

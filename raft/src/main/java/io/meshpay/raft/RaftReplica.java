@@ -2,6 +2,7 @@ package io.meshpay.raft;
 
 import io.meshpay.raft.RaftStatus.PeerStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -329,7 +330,7 @@ public final class RaftReplica implements ReplicatedLog {
     }
     return LeadershipTransfer.isTimeout(failure)
         ? "it was not elected within %d s"
-            .formatted(TimeUnit.MILLISECONDS.toSeconds(LeadershipTransfer.DURATION_MILLIS_MAX))
+            .formatted(Duration.ofMillis(LeadershipTransfer.DURATION_MILLIS_MAX).toSeconds())
         : String.valueOf(failure.getMessage());
   }
 

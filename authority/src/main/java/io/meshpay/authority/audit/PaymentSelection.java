@@ -50,6 +50,6 @@ final class PaymentSelection {
         paid.add(order);
       }
     }
-    return paid;
+    return List.copyOf(paid);
   }
 }

@@ -50,7 +50,7 @@ public record JournalCopy(Path folder, int shard, int shards, boolean isReplica)
         copies.add(at(folder, true));
       }
     }
-    return copies;
+    return List.copyOf(copies);
   }
 
   /** Takes the shard from the first intact segment header, so that no other file is trusted. */

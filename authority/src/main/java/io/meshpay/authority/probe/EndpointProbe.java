@@ -23,6 +23,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -107,7 +108,7 @@ public final class EndpointProbe {
     return new EndpointProbeResult(
         Responder.NOBODY,
         failure instanceof TimeoutException || failure instanceof ConnectTimeoutException
-            ? "no response within " + TimeUnit.MILLISECONDS.toSeconds(TIMEOUT_MILLIS) + " s"
+            ? "no response within " + Duration.ofMillis(TIMEOUT_MILLIS).toSeconds() + " s"
             : FailureText.describe(failure));
   }
 

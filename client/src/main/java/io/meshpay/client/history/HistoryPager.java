@@ -54,13 +54,13 @@ public final class HistoryPager {
       return null;
     }
     question = null;
-    switch (source.history(asked)) {
+    return switch (source.history(asked)) {
       case HistoryOutcome.NoAnswer none -> {
         failure = none;
         isPruned =
             asked.authority() != HistoryQuestion.ANY
                 && none.hasError(ErrorCode.HISTORY_UNAVAILABLE);
-        return none;
+        yield none;
       }
       case HistoryOutcome.Answered page -> {
         long next = page.nextBeforePosition();
@@ -70,9 +70,9 @@ public final class HistoryPager {
               new HistoryQuestion(
                   asked.account(), asked.roles(), page.authority(), next, laterPaymentsMax);
         }
-        return page;
+        yield page;
       }
-    }
+    };
   }
 
   /** Returns whether paging has ended because the one authority asked has pruned the next page. */

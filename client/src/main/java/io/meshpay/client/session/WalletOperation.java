@@ -534,28 +534,28 @@ final class WalletOperation {
 
   /** Completes an order that is pending at the authorities but unknown to this wallet. */
   private PaymentResult resumeUnknown() throws IOException, WalletException {
-    switch (calls.query(wallet.account())) {
+    return switch (calls.query(wallet.account())) {
       case QueryOutcome.NoQuorum _ -> {
         notice =
             "no quorum responded, so it is unknown whether a copy of this wallet has"
                 + " started a payment";
         isUnchecked = true;
-        return new PaymentResult.NothingPending();
+        yield new PaymentResult.NothingPending();
       }
       case QueryOutcome.Answered account -> {
         importExecuted(account);
         PaymentResult frozen = reconciler.frozen(account);
         if (frozen != null) {
-          return frozen;
+          yield frozen;
         }
         Order unfinished = reconciler.unfinished(account);
         if (unfinished == null) {
-          return new PaymentResult.NothingPending();
+          yield new PaymentResult.NothingPending();
         }
         wallet.adopt(calls.committee(), unfinished);
-        return vote(unfinished, true);
+        yield vote(unfinished, true);
       }
-    }
+    };
   }
 
   private PaymentResult resumeUnconfirmed(Certificate last) throws IOException {

@@ -276,27 +276,27 @@ final class WalletReconciler {
    * @return the result, or null if the caller should request votes for the pending order
    */
   @Nullable PaymentResult yieldToConflictingOrder(Order order) throws IOException, WalletException {
-    switch (calls.query(wallet.account())) {
+    return switch (calls.query(wallet.account())) {
       case QueryOutcome.NoQuorum none -> {
-        return new PaymentResult.NoQuorum(
+        yield new PaymentResult.NoQuorum(
             none.answeredPower(), none.quorum(), none.answers(), staysPending());
       }
       case QueryOutcome.Answered account -> {
         PaymentResult frozen = frozen(account);
         if (frozen != null) {
-          return frozen;
+          yield frozen;
         }
         if (account.nextSequenceNumber() > order.sequenceNumber()) {
-          return spent(order, account);
+          yield spent(order, account);
         }
         Order first =
             account.pendingOrders().stream()
                 .filter(each -> each.sequenceNumber() == order.sequenceNumber())
                 .findFirst()
                 .orElse(order);
-        return first.equals(order) ? null : finish(first, order);
+        yield first.equals(order) ? null : finish(first, order);
       }
-    }
+    };
   }
 
   private PaymentResult finish(Order other, Order instead) throws IOException, WalletException {

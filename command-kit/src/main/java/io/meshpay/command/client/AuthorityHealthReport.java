@@ -122,7 +122,7 @@ public record AuthorityHealthReport(
         .forEach(name ->
             problems.add(
                 "keeps old journal segments until " + name.asString("") + " confirms them"));
-    return problems;
+    return List.copyOf(problems);
   }
 
   public String field(String name) {

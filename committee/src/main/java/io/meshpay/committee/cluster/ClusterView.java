@@ -172,7 +172,7 @@ record ClusterView(ClusterFile cluster, List<Reply> replies) {
     if (!status.state().equalsIgnoreCase(VOTING)) {
       problems.add(status.reason().isEmpty() ? "it is not voting" : status.reason());
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   private @Nullable String problem(int machine, int shard) {

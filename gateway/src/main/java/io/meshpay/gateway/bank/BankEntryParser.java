@@ -87,7 +87,7 @@ final class BankEntryParser {
         movements.add(movement(own, entry, details, amount, classification, legacyId));
       }
     }
-    return movements;
+    return List.copyOf(movements);
   }
 
   private static boolean isRelevantBatch(XmlElement entry, List<XmlElement> payments) {

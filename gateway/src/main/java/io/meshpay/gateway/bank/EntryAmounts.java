@@ -77,7 +77,7 @@ final class EntryAmounts {
           "its payments total %s, but %s was booked"
               .formatted(sum.toPlainString(), entry.text("Amt")));
     }
-    return amounts;
+    return List.copyOf(amounts);
   }
 
   /** A single transaction may differ from its entry by charges or a currency conversion. */

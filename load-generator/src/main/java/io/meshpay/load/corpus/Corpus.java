@@ -50,6 +50,7 @@ public final class Corpus implements AutoCloseable {
         throw CommandFailure.failed(
             "%s is truncated: it has %,d of %,d bytes".formatted(name, channel.size(), length));
       }
+      @SuppressWarnings("MustBeClosedChecker") // The corpus owns it, and close() closes it.
       Arena arena = Arena.ofShared();
       return new Corpus(
           header, arena, channel.map(FileChannel.MapMode.READ_ONLY, 0, length, arena));

@@ -64,15 +64,11 @@ final class DecryptingReceiver implements FrameReceiver {
       }
       return;
     }
-    EnvelopeType kind = EnvelopeType.at(buffer, offset, length);
-    if (kind == EnvelopeType.KEY_REQUEST) {
-      onKeyRequest(link, buffer, offset, length);
-    } else if (kind == EnvelopeType.HELLO) {
-      onHello(link, buffer, offset, length);
-    } else if (kind == EnvelopeType.SEALED) {
-      onSealed(link, buffer, offset, length);
-    } else {
-      drop(link, FrameRejection.FORGED);
+    switch (EnvelopeType.at(buffer, offset, length)) {
+      case KEY_REQUEST -> onKeyRequest(link, buffer, offset, length);
+      case HELLO -> onHello(link, buffer, offset, length);
+      case SEALED -> onSealed(link, buffer, offset, length);
+      case null, default -> drop(link, FrameRejection.FORGED);
     }
   }
 

@@ -104,7 +104,7 @@ public final class TomlTable {
               EnvironmentSettings.NONE));
     }
     sections.addAll(tables);
-    return tables;
+    return List.copyOf(tables);
   }
 
   /**

@@ -38,7 +38,7 @@ final class NaiveMerkleTree {
       path.addAll(path(m - k, leaves.subList(k, n)));
       path.add(root(leaves.subList(0, k)));
     }
-    return path;
+    return List.copyOf(path);
   }
 
   static byte[] leafHash(byte[] data) {

@@ -55,7 +55,8 @@ final class ChangeSchedule {
     this.world = world;
     SplittableRandom random = world.seededRandom().streamFor("schedule");
     // Fewer changes are likelier, because a run's cost grows with each.
-    int drawn = 1 + Math.min(random.nextInt(CHANGES_MAX), random.nextInt(CHANGES_MAX));
+    int first = random.nextInt(CHANGES_MAX);
+    int drawn = 1 + Math.min(first, random.nextInt(CHANGES_MAX));
     int wanted = world.scenario().kind() == Scenario.Kind.BATCHES ? 1 : drawn;
     count = world.has(Fault.COMMITTEE_CHANGE) ? wanted : 0;
     allowsThawsFromGenesis = count == 0 ? world.has(Fault.TWO_DEVICES) : random.nextBoolean();

@@ -79,7 +79,7 @@ public abstract class SiteFixture {
       List.of("journal", "credit", "withdrawal", "payout", "held_order", "desk_entry");
 
   protected final FakeMesh mesh = new FakeMesh(this::ledger);
-  protected long nowMillis = TimeUnit.MICROSECONDS.toMillis(TestCommittee.NOW_MICROS);
+  protected long nowMillis = TestCommittee.NOW_MICROS / 1000;
 
   // The plan of the next start.
   protected String organiserIban = "DE89370400440532013000";

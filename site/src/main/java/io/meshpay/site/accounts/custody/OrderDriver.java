@@ -387,7 +387,7 @@ final class OrderDriver {
         }
       }
     }
-    return receipts;
+    return List.copyOf(receipts);
   }
 
   /** Delivers a payment to this account, and keeps it for authorities that lack those funds. */

@@ -115,7 +115,7 @@ final class Fields {
         values.add(parsed);
       }
     }
-    return values;
+    return List.copyOf(values);
   }
 
   /** Like {@link #list}, for a list that may be absent or empty. */
