@@ -277,10 +277,9 @@ final class WalletReconciler {
    */
   @Nullable PaymentResult yieldToConflictingOrder(Order order) throws IOException, WalletException {
     return switch (calls.query(wallet.account())) {
-      case QueryOutcome.NoQuorum none -> {
-        yield new PaymentResult.NoQuorum(
-            none.answeredPower(), none.quorum(), none.answers(), staysPending());
-      }
+      case QueryOutcome.NoQuorum none ->
+          new PaymentResult.NoQuorum(
+              none.answeredPower(), none.quorum(), none.answers(), staysPending());
       case QueryOutcome.Answered account -> {
         PaymentResult frozen = frozen(account);
         if (frozen != null) {
