@@ -35,11 +35,15 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
-    <!-- The Netty modules that Vert.x uses. Vert.x requests an older version, and applications that depend on this module do not
+    <!-- The Netty modules that Vert.x uses. Vert.x may request an older version, and applications that depend on this module do not
          inherit the parent's managed versions, so they would otherwise get a mix of two versions. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-classes-quic</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -48,6 +52,10 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http3</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -68,6 +76,10 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-resolver-dns</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-classes</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

@@ -2,12 +2,10 @@ package io.meshpay.client.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -26,7 +24,7 @@ final class DependenciesTest {
   private static final Pattern NETTY = Pattern.compile("<artifactId>(netty-[^<]*)</artifactId>");
 
   @Test
-  void applicationGetsSingleNettyVersion() throws IOException {
+  void applicationGetsSingleNettyVersion() throws IOException, URISyntaxException {
     Set<String> missing = netty(vertxPom());
     assertFalse(missing.isEmpty());
     Path pom = Path.of(System.getProperty("meshpay.root", ".."), "client", "pom.xml");
@@ -34,12 +32,10 @@ final class DependenciesTest {
     assertEquals(Set.of(), missing, "add them to client/pom.xml");
   }
 
-  private static String vertxPom() throws IOException {
-    try (InputStream in =
-        Vertx.class.getResourceAsStream("/META-INF/maven/io.vertx/vertx-core/pom.xml")) {
-      assertNotNull(in);
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  /** Returns the file that Maven has stored beside Vert.x's jar. */
+  private static String vertxPom() throws IOException, URISyntaxException {
+    Path jar = Path.of(Vertx.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    return Files.readString(Path.of(jar.toString().replaceFirst("\\.jar$", ".pom")));
   }
 
   /** Returns a pom's runtime Netty dependencies. */

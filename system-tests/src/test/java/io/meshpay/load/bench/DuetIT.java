@@ -153,7 +153,7 @@ final class DuetIT {
     } catch (IOException | NumberFormatException startingOrEnding) {
       return Set.of();
     }
-    return lists;
+    return Set.copyOf(lists);
   }
 
   @Test
