@@ -273,8 +273,9 @@ final class ListenerAdapter extends BaseStateMachine {
    * A leader sends a snapshot notification once to every joining peer, and repeatedly to a follower
    * to which it cannot append (LogAppender.shouldInstallSnapshot). That includes a follower that
    * needs exactly the leader's first entry, because the leader lacks the term of the entry before
-   * it. Ratis tells the state machine nothing in that case (SnapshotInstallationHandler answers
-   * ALREADY_INSTALLED), so {@link PeerRequestGuard} reports the notifications.
+   * it. If the follower's checkpoint is that entry, Ratis tells the state machine nothing
+   * (SnapshotInstallationHandler answers ALREADY_INSTALLED), and only a leader with Ratis 3.3.1 or
+   * later then appends. So {@link PeerRequestGuard} reports the notifications.
    */
   void onSnapshotNotification(long leadersTerm, long leadersFirstIndex) {
     RaftServer.Division current = division;

@@ -195,22 +195,39 @@ final class RaftGroupTest {
     assertEquals(List.of(13, 14), third.listener.numbers());
   }
 
-  @Test
-  void aReplicaThatEndsJustBeforeTheLeadersLogContinuesFromACopy() throws Exception {
+  /** Stops the third replica and the leader. The second's log starts right after the third's. */
+  private void leaveTheThirdJustBeforeTheSecondsLog() throws IOException {
     // One follower at a time, because a leader without a majority steps down.
     restartFromACopy(second);
     Await.until(() -> second.replica.leader().isPresent());
     third.replica.stop();
-    third.checkpointIndex = third.lastIndex();
     second.checkpointing = true;
     leader.commit(2, 2, 8);
     Await.until(() -> second.checkpointIndex == leader.lastIndex());
     leader.replica.stop();
+  }
 
+  @Test
+  void aReplicaWhoseCheckpointIsJustBeforeTheLeadersLogNeedsNoCopy() throws Exception {
+    leaveTheThirdJustBeforeTheSecondsLog();
+    third.checkpointIndex = third.lastIndex();
+    third.start();
+
+    awaitLeader(List.of(second, third)).commit(3, 3, 8);
+    third.awaitEntry(3);
+    assertEquals(List.of(2, 3), third.listener.numbers());
+    assertFalse(third.tooFarBehind.isDone());
+  }
+
+  @Test
+  void aReplicaThatEndsJustBeforeTheLeadersLogContinuesFromACopy() throws Exception {
+    leaveTheThirdJustBeforeTheSecondsLog();
+    third.appliedAfterCheckpoint = 1;
     third.start();
     third.tooFarBehind.get(60, SECONDS);
     third.replica.stop();
     third.checkpointIndex = second.checkpointIndex;
+    third.appliedAfterCheckpoint = 0;
     third.isCopied = true;
     third.start();
 
