@@ -1,6 +1,7 @@
 package io.meshpay.client.session;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.iban4j.CountryCode;
@@ -33,6 +34,9 @@ final class IbanCheck {
           "(?<![\\p{L}\\p{N}])((\\p{XDigit}{8}){4,}|\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8})"
               + "(?![\\p{L}\\p{N}])");
 
+  /** Releases up to 1.2.0 knew no IBANs of these countries, and accept "SN 2024-0012-3456". */
+  private static final Set<String> UNCHECKED_COUNTRIES = Set.of("DJ", "LY", "SD", "SN");
+
   private IbanCheck() {}
 
   /** Returns the first invalid IBAN in the text, without separators, or null if there is none. */
@@ -42,7 +46,9 @@ final class IbanCheck {
     for (int from = 0; start.find(from); ) {
       from = start.end(1);
       CountryCode country = CountryCode.getByCode(start.group(1));
-      if (country == null || !IbanUtil.isSupportedCountry(country)) {
+      if (country == null
+          || !IbanUtil.isSupportedCountry(country)
+          || UNCHECKED_COUNTRIES.contains(country.name())) {
         continue;
       }
       int length = IbanUtil.getIbanLength(country);

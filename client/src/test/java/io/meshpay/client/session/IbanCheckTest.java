@@ -26,6 +26,8 @@ final class IbanCheckTest {
         "cash:de02120300000000202015aaaaaaaaaa",
         "order de021203-0000-4000-8020-be1500000000",
         "DE12 cash desk",
+        "Cash desk, SN 2024-0012-3456",
+        "SD-20270108-001",
         "+49 171 2345678",
         "stall no 12 phone 0171 2345678",
         "0x52908400098527886E0F7030069857D2E4169EE7"
