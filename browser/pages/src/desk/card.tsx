@@ -63,9 +63,11 @@ export function CardScreen(props: {
       name: 'confirm',
       draft: { kind: 'CASH_OUT', key: newKey(), address, serial, units, sequenceNumber },
     });
-  const startProven: Start = (operation, isNew) =>
-    start(operation.kind === 'CLOSE_SHIFT' ? operation : { ...operation, holder }, isNew);
-  startProven.check = start.check;
+  const startProven: Start = {
+    ...start,
+    run: (operation, isNew) =>
+      start.run(operation.kind === 'CLOSE_SHIFT' ? operation : { ...operation, holder }, isNew),
+  };
 
   if (!WITHOUT_PROOF.includes(step.name) && !isProven(holder, card))
     return <ProofScreen {...common} holder={holder} card={card} onProven={setHolder} />;
@@ -118,7 +120,7 @@ export function CardScreen(props: {
           {...common}
           {...card}
           kind={step.name}
-          onConfirm={(change) => startProven(change, true)}
+          onConfirm={(change) => startProven.run(change, true)}
         />
       );
   }

@@ -52,7 +52,7 @@ export function ConfirmScreen(props: {
   // The outbox keeps one operation for each key, so a tap on the other button must not replace it.
   const chosen = useRef<Transaction | undefined>(undefined);
   const confirm = (choice: Transaction) => (): Promise<void> =>
-    props.start((chosen.current ??= choice), true);
+    props.start.run((chosen.current ??= choice), true);
   const actions = (
     <>
       {canRefund && (

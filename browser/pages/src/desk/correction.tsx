@@ -59,18 +59,20 @@ export function CorrectionScreen(props: {
   const confirmed = topUp?.confirmed;
   useEffect(() => {
     if (!topUp || !confirmed) return;
-    start(
-      {
-        kind: 'CORRECTION',
-        key,
-        address,
-        topUp: topUp.key,
-        onTerminal: topUp.onTerminal,
-        ...card,
-        ...confirmed,
-      },
-      true,
-    ).catch(console.error);
+    start
+      .run(
+        {
+          kind: 'CORRECTION',
+          key,
+          address,
+          topUp: topUp.key,
+          onTerminal: topUp.onTerminal,
+          ...card,
+          ...confirmed,
+        },
+        true,
+      )
+      .catch(console.error);
   }, [confirmed]);
 
   if (draft) {

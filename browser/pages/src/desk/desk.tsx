@@ -109,15 +109,17 @@ export function Desk({ session }: { session: Session }): VNode {
     setView({ name: 'visitor', code: waiting });
   }, [link, view]);
 
-  const start: Start = async (operation, isNew) => {
-    const earlier = await session.outbox.add(operation);
-    if (earlier.length > 0) return setView({ name: 'notStarted', earlier });
-    setTabOperation(operation.key);
-    setView({ name: 'operation', operation, isNew, isEarlier: false });
-  };
-  start.check = async (operation) => {
-    const earlier = await session.outbox.awaitedBy(operation);
-    if (earlier.length > 0) setView({ name: 'notStarted', earlier });
+  const start: Start = {
+    async run(operation, isNew) {
+      const earlier = await session.outbox.add(operation);
+      if (earlier.length > 0) return setView({ name: 'notStarted', earlier });
+      setTabOperation(operation.key);
+      setView({ name: 'operation', operation, isNew, isEarlier: false });
+    },
+    async check(operation) {
+      const earlier = await session.outbox.awaitedBy(operation);
+      if (earlier.length > 0) setView({ name: 'notStarted', earlier });
+    },
   };
 
   function resume(operation: Operation): void {
@@ -217,11 +219,11 @@ export function Desk({ session }: { session: Session }): VNode {
           draft={view.draft}
           token={session.token}
           // The instruction to refund goes first, so that no reload shows it after its reversal.
-          start={Object.assign(
-            (draft: Operation, isNew: boolean) =>
-              session.outbox.remove(view.refund).then(() => start(draft, isNew)),
-            { check: start.check },
-          )}
+          start={{
+            ...start,
+            run: (draft, isNew) =>
+              session.outbox.remove(view.refund).then(() => start.run(draft, isNew)),
+          }}
           onBack={goHome}
         />
       );

@@ -13,7 +13,7 @@ export interface Session {
 
 export interface Start {
   /** Stores an operation and shows its progress. `isNew` is false if it may have been sent before. */
-  (operation: Operation, isNew: boolean): Promise<void>;
+  run: (operation: Operation, isNew: boolean) => Promise<void>;
   /** Leaves the screen if the operation cannot start yet, so that the cashier takes no money for it. */
   check: (operation: Operation) => Promise<void>;
 }

@@ -139,7 +139,7 @@ export function ShiftScreen({
     const countedUnits = isEmpty ? 0n : typedUnits;
 
     const close = (): Promise<void> =>
-      start(
+      start.run(
         { kind: 'CLOSE_SHIFT', key: closingKey, countedUnits, terminalUnits, terminalRefundUnits },
         true,
       );
