@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.system.harness.Launcher;
+import io.meshpay.system.harness.Poll;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -144,13 +146,18 @@ final class DemoIT {
 
   /** A killed gateway cannot delete its copy of the library, so it must be gone from the start. */
   private static void assertSqliteLibraryIsUnlinked(List<ProcessHandle> servers) throws Exception {
+    // The demo pays without waiting for its gateway to start.
+    Poll.until(
+        () -> sqliteMappings(servers),
+        found -> !found.isEmpty() && found.stream().allMatch(each -> each.endsWith("(deleted)")));
+  }
+
+  private static List<String> sqliteMappings(List<ProcessHandle> servers) throws IOException {
     List<String> mappings = new ArrayList<>();
     for (ProcessHandle server : servers) {
       mappings.addAll(Files.readAllLines(Path.of("/proc/" + server.pid() + "/maps")));
     }
     mappings.removeIf(each -> !each.contains("libsqlitejdbc"));
-    assertTrue(
-        !mappings.isEmpty() && mappings.stream().allMatch(each -> each.endsWith("(deleted)")),
-        mappings.toString());
+    return mappings;
   }
 }
