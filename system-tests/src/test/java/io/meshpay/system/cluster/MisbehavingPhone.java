@@ -176,6 +176,8 @@ final class MisbehavingPhone implements AutoCloseable {
   private void holdConnections(int count, Random random) throws IOException {
     InetSocketAddress node =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), URI.create(origin).getPort());
+    // Mixed input mostly reaches the limit of HTTP connections before that of WebSockets.
+    boolean fillsRelay = random.nextBoolean();
     List<Socket> held = new ArrayList<>();
     try {
       while (held.size() < count) {
@@ -184,8 +186,11 @@ final class MisbehavingPhone implements AutoCloseable {
         socket.setSoLinger(true, 0); // A reset leaves no port in TIME_WAIT.
         socket.bind(new InetSocketAddress(ADDRESS, 0));
         socket.connect(node);
-        String input = RAW_INPUT.get(random.nextInt(RAW_INPUT.size()));
+        String input = fillsRelay ? UPGRADE : RAW_INPUT.get(random.nextInt(RAW_INPUT.size()));
         socket.getOutputStream().write(input.getBytes(ISO_8859_1));
+        if (fillsRelay) {
+          var _ = socket.getInputStream().read();
+        }
       }
       // Keeps them open for as long as the node takes to serve a page.
       awaitPage(node);
