@@ -57,7 +57,7 @@ install_client() {
   ln -s "$browser"/node_modules/{@noble,@scure,ws} $modules
   cp "$browser/client/package.json" $modules/@meshpay/client
   cp "$lab/phone.mjs" /run/phone
-  node "$browser/node_modules/typescript/bin/tsc" -p "$browser/client/tsconfig.build.json" --noCheck --declaration false \
+  "$browser/node_modules/.bin/tsc" -p "$browser/client/tsconfig.build.json" --noCheck --declaration false \
     --outDir $modules/@meshpay/client/dist
 }
 
