@@ -46,6 +46,8 @@
     <!-- The date of the release in CHANGELOG.md. A fixed timestamp makes builds reproducible: see reproducible-builds.org. -->
     <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
     <skipTests>false</skipTests>
+    <!-- Failsafe 3.7 ignores skipTests. -->
+    <skipITs>${skipTests}</skipITs>
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
 
     <!-- The number of test classes that run concurrently in a module's JVM. Integration tests spend a tenth of their time waiting
