@@ -109,7 +109,7 @@ final class ListenerAdapter extends BaseStateMachine {
   /**
    * StateMachineUpdater.stop calls this before ServerState.close closes the log. Only if Ratis's
    * log worker has failed can the closing thread already hold the log's lock
-   * (SegmentedRaftLogWorker.addIOTask).
+   * (SegmentedRaftLogWorker.addIOTask), and it can then still deadlock with the eviction.
    */
   @Override
   public void close() {
