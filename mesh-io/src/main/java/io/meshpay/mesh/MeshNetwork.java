@@ -148,7 +148,7 @@ public final class MeshNetwork {
                 .connect(options)
                 .map(socket ->
                     TcpConnection.takeOver(
-                        socket, receiver, limits, limits::framesUnderWayMax, tcpCounters))
+                        socket, receiver, limits, limits::framesUnderWayMax, _ -> {}, tcpCounters))
                 .onSuccess(link -> remember(link, address.getAddress()))
                 .onComplete(connected));
     return connected.future();

@@ -40,6 +40,7 @@ public final class MeshServer {
   private final FairConnectionLimiter<TcpLink> peers = new FairConnectionLimiter<>();
   private final Predicate<String> isPeer;
   private final PerAddressBackpressure windows;
+  private final BufferBudget buffers;
   private final List<NetServer> servers = new CopyOnWriteArrayList<>();
   private volatile InetSocketAddress address;
 
@@ -54,6 +55,7 @@ public final class MeshServer {
     this.isPeer = isPeer;
     this.limits = limits;
     windows = new PerAddressBackpressure(limits.framesUnderWayMax());
+    buffers = new BufferBudget(limits);
     this.counters = counters;
   }
 
@@ -127,13 +129,19 @@ public final class MeshServer {
       }
     }
     FairConnectionLimiter<TcpLink> group = isReserved ? peers : shares;
-    TcpLink link = TcpConnection.takeOver(socket, receiver, limits, windows.join(holder), counters);
+    TcpLink link =
+        TcpConnection.takeOver(
+            socket, receiver, limits, windows.join(holder), buffers::grew, counters);
     links.add(link);
     group.add(holder, link);
+    if (!isReserved) {
+      buffers.join(holder, link);
+    }
     link.closeFuture()
         .onComplete(gone -> {
           links.remove(link);
           group.remove(holder, link);
+          buffers.leave(link);
           windows.leave(holder);
           connections.decrementAndGet();
         });

@@ -17,6 +17,7 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +56,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
   private final MeshLimits limits;
   private final MeshCounters counters;
   private final FrameReceiver receiver;
+  private final IntConsumer onBuffered;
   private final ConnectionBase connection;
   private final ChannelHandlerContext context;
   private final BackpressureWindow window;
@@ -67,16 +69,19 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
   private @Nullable ScheduledFuture<?> deadline;
   private @Nullable ScheduledFuture<?> idleCheck;
   private long framesAtLastCheck;
+  private volatile int inputBytes;
 
   private TcpConnection(
       NetSocketInternal socket,
       FrameReceiver receiver,
       MeshLimits limits,
       IntSupplier framesMax,
+      IntConsumer onBuffered,
       MeshCounters counters) {
     this.limits = limits;
     this.counters = counters;
     this.receiver = receiver;
+    this.onBuffered = onBuffered;
     this.connection = (ConnectionBase) socket;
     this.context = socket.channelHandlerContext();
     this.window = new BackpressureWindow(framesMax);
@@ -88,15 +93,18 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
    * Takes over a new socket from Vert.x. Call this on its event loop before anything is read.
    *
    * @param framesMax supplies the current limit of frames in flight
+   * @param onBuffered receives the number of bytes by which the buffers have grown
    */
   static TcpLink takeOver(
       NetSocket socket,
       FrameReceiver receiver,
       MeshLimits limits,
       IntSupplier framesMax,
+      IntConsumer onBuffered,
       MeshCounters counters) {
     TcpConnection taken =
-        new TcpConnection((NetSocketInternal) socket, receiver, limits, framesMax, counters);
+        new TcpConnection(
+            (NetSocketInternal) socket, receiver, limits, framesMax, onBuffered, counters);
     socket.shutdownHandler(shutdown -> taken.end());
     taken.start();
     return taken.link;
@@ -163,6 +171,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void handleOutcome(TcpFrameDecoder.Outcome outcome) {
+    measureInput();
     switch (outcome) {
       case DECODED -> {}
       case WINDOW_FULL -> {
@@ -175,6 +184,20 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
         end();
       }
     }
+  }
+
+  private void measureInput() {
+    int bytes = frames.bufferedBytes();
+    int grownBytes = bytes - inputBytes;
+    if (grownBytes != 0) {
+      inputBytes = bytes;
+      onBuffered.accept(Math.max(0, grownBytes));
+    }
+  }
+
+  /** Returns the size of the buffers with undecoded input. Thread-safe. */
+  int inputBytes() {
+    return inputBytes;
   }
 
   /**
@@ -241,9 +264,10 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Reports written bytes to Vert.x's metrics. */
+  /** Reports written bytes to Vert.x's metrics and to the server's budget. */
   void wrote(int bytes) {
     connection.reportBytesWritten(bytes);
+    onBuffered.accept(bytes);
   }
 
   /** Handles frames that the receiver completed on the event loop. */
@@ -264,6 +288,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
     boolean wasStopped = phase == Phase.STOPPED;
     phase = Phase.ENDING;
     frames.end();
+    measureInput();
     deadline =
         context
             .executor()

@@ -66,6 +66,17 @@ final class TcpFrameDecoder {
     return count;
   }
 
+  /** Returns the capacity of the buffers that it holds. */
+  int bufferedBytes() {
+    int bytes = partialFrame == null ? 0 : partialFrame.capacity();
+    if (!undecoded.isEmpty()) {
+      for (ByteBuf in : undecoded) {
+        bytes += in.capacity();
+      }
+    }
+    return bytes;
+  }
+
   /** Takes ownership of {@code in} and decodes as many frames as the window allows. */
   Outcome take(Link link, ByteBuf in) {
     if (ended) {

@@ -1,5 +1,6 @@
 package io.meshpay.mesh;
 
+import io.meshpay.mesh.fair.Limit;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -39,7 +40,7 @@ public final class TcpLink implements CloseableLink {
 
   private final AtomicBoolean wakeQueued = new AtomicBoolean();
   private final Runnable wake = this::onWake;
-  private final AtomicBoolean closedAsSlow = new AtomicBoolean();
+  private final AtomicBoolean isDisconnected = new AtomicBoolean();
   private volatile boolean accepting = true;
 
   TcpLink(
@@ -251,14 +252,15 @@ public final class TcpLink implements CloseableLink {
       return false;
     }
     int bytes = batch.readableBytes();
-    if (pendingBytes() + bytes > limits.outboundBytesMax()) {
+    long backlogBytes = pendingBytes();
+    if (backlogBytes + bytes > limits.outboundBytesMax()) {
       counters.droppedOut(TcpOutbox.drop(batch));
       closeAsSlow();
       return false;
     }
     counters.sent(TcpOutbox.frames(batch), bytes);
+    context.write(TcpOutbox.trimBehind(backlogBytes, batch), unobserved);
     connection.wrote(bytes);
-    context.write(batch, unobserved);
     return true;
   }
 
@@ -267,13 +269,25 @@ public final class TcpLink implements CloseableLink {
     return pending == null ? 0 : pending.totalPendingWriteBytes();
   }
 
-  /**
-   * Disconnects a peer that does not read its responses, and drops further messages for it.
-   * Thread-safe.
-   */
+  /** Returns the unsent and undecoded bytes, or 0 if they are being released. Thread-safe. */
+  long bufferedBytes() {
+    return accepting ? pendingBytes() + connection.inputBytes() : 0;
+  }
+
+  /** Disconnects a peer that does not read its responses. Thread-safe. */
   private void closeAsSlow() {
-    if (closedAsSlow.compareAndSet(false, true)) {
-      counters.slowReaderClosed();
+    disconnect(counters::slowReaderClosed);
+  }
+
+  /** Disconnects a peer whose buffers the server cannot afford. Thread-safe. */
+  void closeForMemory() {
+    disconnect(Limit.TCP_MEMORY::reached);
+  }
+
+  /** Counts the first reason, drops further messages, and closes without sending anything more. */
+  private void disconnect(Runnable count) {
+    if (isDisconnected.compareAndSet(false, true)) {
+      count.run();
       accepting = false;
       execute(context::close);
     }

@@ -135,6 +135,19 @@ final class TcpOutbox {
     return frames;
   }
 
+  /**
+   * Returns a batch, or a copy that replaces it if it is mostly empty and must wait behind a
+   * backlog. The limits count bytes, so a backlog of tiny batches would hold many times as much.
+   */
+  static ByteBuf trimBehind(long backlogBytes, ByteBuf batch) {
+    if (backlogBytes < BATCH_BYTES_INITIAL || batch.readableBytes() >= batch.capacity() / 2) {
+      return batch;
+    }
+    ByteBuf copy = batch.copy();
+    batch.release();
+    return copy;
+  }
+
   /** Counts the frames of a batch by walking their prefixes. */
   static int frames(ByteBuf batch) {
     int frames = 0;

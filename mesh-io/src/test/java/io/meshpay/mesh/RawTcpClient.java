@@ -37,7 +37,7 @@ final class RawTcpClient implements AutoCloseable {
     this(port, receiveBytes, InetAddress.getLoopbackAddress());
   }
 
-  private RawTcpClient(int port, int receiveBytes, InetAddress own) throws IOException {
+  RawTcpClient(int port, int receiveBytes, InetAddress own) throws IOException {
     socket = new Socket();
     socket.bind(new InetSocketAddress(own, 0));
     if (receiveBytes > 0) {

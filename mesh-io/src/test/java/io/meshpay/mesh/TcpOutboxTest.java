@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
@@ -16,6 +17,18 @@ final class TcpOutboxTest {
   private static final int BATCH_BYTES_MAX = 10_000;
 
   private final TcpOutbox outbox = new TcpOutbox(UnpooledByteBufAllocator.DEFAULT, BATCH_BYTES_MAX);
+
+  @Test
+  void mostlyEmptyBatchIsTrimmedOnlyBehindABacklog() {
+    ByteBuf batch = UnpooledByteBufAllocator.DEFAULT.buffer(4_096).writeLong(7);
+    assertSame(batch, TcpOutbox.trimBehind(0, batch));
+
+    ByteBuf trimmed = TcpOutbox.trimBehind(100_000, batch);
+    assertEquals(0, batch.refCnt());
+    assertEquals(Long.BYTES, trimmed.capacity());
+    assertEquals(7, trimmed.getLong(0));
+    assertSame(trimmed, TcpOutbox.trimBehind(100_000, trimmed));
+  }
 
   @Test
   void storesMessagesAsConsecutiveFrames() {

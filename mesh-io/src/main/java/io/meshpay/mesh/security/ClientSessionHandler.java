@@ -239,7 +239,7 @@ final class ClientSessionHandler implements FrameReceiver {
       SessionCipher decrypting = decrypt(current, session, kind, buffer, offset, length);
       if (decrypting != null) {
         receiver.onFrame(
-            current, Buffers.of(decrypting.decrypted()), 0, decrypting.decryptedBytes());
+            current, Buffers.of(decrypting.takeDecrypted()), 0, decrypting.decryptedBytes());
         return;
       }
     } else if (kind != null && isEncrypted && unauthenticated != null) {
@@ -247,7 +247,7 @@ final class ClientSessionHandler implements FrameReceiver {
       if (outcome == SessionCipher.Outcome.ENDED) {
         onSessionLost(current);
       } else if (outcome == SessionCipher.Outcome.OPENED) {
-        DirectBuffer frame = Buffers.of(unauthenticated.decrypted());
+        DirectBuffer frame = Buffers.of(unauthenticated.takeDecrypted());
         int bytes = unauthenticated.decryptedBytes();
         if (isOfTemplate(frame, 0, bytes, LinkResponseDecoder.TEMPLATE_ID)) {
           receiver.onFrame(current, frame, 0, bytes);

@@ -189,11 +189,12 @@ final class DecryptingReceiver implements FrameReceiver {
   }
 
   private void deliver(Session session, SessionCipher keys) {
+    byte[] frame = keys.takeDecrypted();
     int bytes = keys.decryptedBytes();
     if (bytes < MeshLimits.FRAME_BYTES_MIN) {
       session.completed(1); // No message is this short.
     } else {
-      receiver.onFrame(session, Buffers.of(keys.decrypted()), 0, bytes);
+      receiver.onFrame(session, Buffers.of(frame), 0, bytes);
     }
   }
 

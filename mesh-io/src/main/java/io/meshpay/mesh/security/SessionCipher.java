@@ -29,6 +29,9 @@ final class SessionCipher {
   private static final byte[] LABEL = "MeshPay session".getBytes(StandardCharsets.US_ASCII);
   private static final int EXHAUSTED = -1;
 
+  /** A longer buffer is not reused, or idle sessions would hold 128 KiB each. */
+  private static final int REUSED_BYTES_MAX = 2 * 1024;
+
   private final boolean isClient;
   private final FrameCipher sendCipher;
   private final FrameCipher receiveCipher;
@@ -148,13 +151,14 @@ final class SessionCipher {
       head.put(introduction);
     }
     head.putInt(sent);
-    frame = ensureCapacity(frame, length);
-    buffer.getBytes(offset, frame, 0, length);
+    byte[] copy = ensureCapacity(frame, length);
+    frame = copy.length <= REUSED_BYTES_MAX ? copy : frame;
+    buffer.getBytes(offset, copy, 0, length);
     byte[] envelope = new byte[kind.bytes() + length];
     System.arraycopy(associatedData, 0, envelope, 0, associatedData.length);
     int _ =
         sendCipher.encrypt(
-            ownPrefix, sent, associatedData, frame, length, envelope, associatedData.length);
+            ownPrefix, sent, associatedData, copy, length, envelope, associatedData.length);
     sent++;
     return envelope;
   }
@@ -172,9 +176,13 @@ final class SessionCipher {
 
   private int decryptedBytes;
 
-  /** Returns the buffer with the last decrypted frame, which is {@link #decryptedBytes} long. */
-  byte[] decrypted() {
-    return plaintext;
+  /**
+   * Returns, once, the buffer with the last opened frame, which is {@link #decryptedBytes} long.
+   */
+  byte[] takeDecrypted() {
+    byte[] taken = plaintext;
+    plaintext = taken.length <= REUSED_BYTES_MAX ? taken : new byte[0];
+    return taken;
   }
 
   int decryptedBytes() {
@@ -195,10 +203,9 @@ final class SessionCipher {
     int ciphertextBytes = length - associatedData.length;
     byte[] ciphertext = new byte[ciphertextBytes];
     buffer.getBytes(offset + associatedData.length, ciphertext);
-    plaintext = ensureCapacity(plaintext, ciphertextBytes);
+    byte[] opened = ensureCapacity(plaintext, ciphertextBytes);
     int decrypted =
-        receiveCipher.decrypt(
-            prefix, counter, associatedData, ciphertext, ciphertextBytes, plaintext);
+        receiveCipher.decrypt(prefix, counter, associatedData, ciphertext, ciphertextBytes, opened);
     if (decrypted < 0) {
       return Outcome.FORGED;
     }
@@ -211,11 +218,12 @@ final class SessionCipher {
     peerPrefix = prefix;
     hasPeerPrefix = true;
     isConfirmed |= isClient || kind == EnvelopeType.SEALED;
+    plaintext = opened;
     decryptedBytes = decrypted;
     return Outcome.OPENED;
   }
 
   private static byte[] ensureCapacity(byte[] buffer, int bytes) {
-    return buffer.length >= bytes ? buffer : new byte[Math.max(bytes, 2 * buffer.length)];
+    return buffer.length >= bytes ? buffer : new byte[bytes];
   }
 }
