@@ -38,12 +38,10 @@ final class BufferBudget {
    */
   private record Usage(TcpLink link, long bytes, long sourceBytes) {}
 
+  /** Counts a connection until it closes. */
   void join(String source, TcpLink link) {
     sources.put(link, source);
-  }
-
-  void leave(TcpLink link) {
-    sources.remove(link);
+    link.closeFuture().onComplete(_ -> sources.remove(link));
   }
 
   /** Records that a connection's buffers have grown, and closes connections if necessary. */

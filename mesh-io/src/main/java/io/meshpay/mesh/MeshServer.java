@@ -141,7 +141,6 @@ public final class MeshServer {
         .onComplete(gone -> {
           links.remove(link);
           group.remove(holder, link);
-          buffers.leave(link);
           windows.leave(holder);
           connections.decrementAndGet();
         });

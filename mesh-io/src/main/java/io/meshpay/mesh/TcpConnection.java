@@ -264,10 +264,14 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Reports written bytes to Vert.x's metrics and to the server's budget. */
-  void wrote(int bytes) {
+  /**
+   * Reports a write to Vert.x's metrics and to the server's budget.
+   *
+   * @param queuedBytes the growth of the backlog, which includes Netty's overhead for each write
+   */
+  void wrote(int bytes, int queuedBytes) {
     connection.reportBytesWritten(bytes);
-    onBuffered.accept(bytes);
+    onBuffered.accept(Math.max(0, queuedBytes));
   }
 
   /** Handles frames that the receiver completed on the event loop. */

@@ -260,7 +260,7 @@ public final class TcpLink implements CloseableLink {
     }
     counters.sent(TcpOutbox.frames(batch), bytes);
     context.write(TcpOutbox.trimBehind(backlogBytes, batch), unobserved);
-    connection.wrote(bytes);
+    connection.wrote(bytes, (int) (pendingBytes() - backlogBytes));
     return true;
   }
 

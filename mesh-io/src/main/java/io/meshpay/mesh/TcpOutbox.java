@@ -140,7 +140,7 @@ final class TcpOutbox {
    * backlog. The limits count bytes, so a backlog of tiny batches would hold many times as much.
    */
   static ByteBuf trimBehind(long backlogBytes, ByteBuf batch) {
-    if (backlogBytes < BATCH_BYTES_INITIAL || batch.readableBytes() >= batch.capacity() / 2) {
+    if (backlogBytes == 0 || batch.readableBytes() >= batch.capacity() / 2) {
       return batch;
     }
     ByteBuf copy = batch.copy();

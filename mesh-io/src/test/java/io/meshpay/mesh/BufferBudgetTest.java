@@ -10,6 +10,7 @@ import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +85,27 @@ final class BufferBudgetTest {
       Await.until(() -> server.connections() == 40 - closed());
       assertTrue(closed() > 0);
       assertEquals(0, node.network.tcpCounters().slowReadersClosed());
+    }
+  }
+
+  @Test
+  void requestsBehindAFullWindowCount() throws Exception {
+    try (LoopbackNetworkFixture node = LoopbackNetworkFixture.on(MeshTransport.NIO)) {
+      QueueingReceiver holding = new QueueingReceiver();
+      MeshServer server =
+          Futures.result(
+              node.network.listenTcp(
+                  LoopbackNetworkFixture.ANY_PORT, holding, LIMITS.withFramesUnderWayMax(1)));
+      byte[] frame = TestFrames.framed(TestFrames.message(1, 500));
+      connect(server, "127.0.0.3")
+          .out
+          .write(ByteBuffer.allocate(1_008).put(frame).put(frame).array());
+      Await.until(() -> !holding.held.isEmpty());
+      TcpLink link = (TcpLink) holding.held.remove().link();
+
+      Await.until(() -> link.bufferedBytes() >= frame.length);
+      link.completed(1);
+      Await.until(() -> holding.received.get() == 2 && link.bufferedBytes() == 0);
     }
   }
 

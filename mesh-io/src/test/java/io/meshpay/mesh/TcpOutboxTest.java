@@ -23,7 +23,7 @@ final class TcpOutboxTest {
     ByteBuf batch = UnpooledByteBufAllocator.DEFAULT.buffer(4_096).writeLong(7);
     assertSame(batch, TcpOutbox.trimBehind(0, batch));
 
-    ByteBuf trimmed = TcpOutbox.trimBehind(100_000, batch);
+    ByteBuf trimmed = TcpOutbox.trimBehind(1, batch);
     assertEquals(0, batch.refCnt());
     assertEquals(Long.BYTES, trimmed.capacity());
     assertEquals(7, trimmed.getLong(0));

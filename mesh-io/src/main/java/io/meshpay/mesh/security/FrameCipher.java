@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.modes.CCMBlockCipher;
-import org.bouncycastle.crypto.modes.CCMModeCipher;
 import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 
@@ -25,7 +24,10 @@ final class FrameCipher {
   private static final int NONCE_BYTES = 12;
 
   private final KeyParameter key;
-  private final CCMModeCipher ccm = CCMBlockCipher.newInstance(new HardwareAes());
+
+  /** Only processPacket is used, because processBytes keeps a buffer of the longest frame. */
+  private final CCMBlockCipher ccm = (CCMBlockCipher) CCMBlockCipher.newInstance(new HardwareAes());
+
   private final ByteBuffer nonce = ByteBuffer.allocate(NONCE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
   /**
@@ -53,8 +55,7 @@ final class FrameCipher {
       int at) {
     prepare(true, prefix, counter, associatedData);
     try {
-      int written = ccm.processBytes(frame, 0, length, out, at);
-      return written + ccm.doFinal(out, at + written);
+      return ccm.processPacket(frame, 0, length, out, at);
     } catch (InvalidCipherTextException e) {
       throw new IllegalStateException("unexpected authentication failure during encryption", e);
     }
@@ -69,8 +70,7 @@ final class FrameCipher {
       long prefix, int counter, byte[] associatedData, byte[] ciphertext, int length, byte[] out) {
     prepare(false, prefix, counter, associatedData);
     try {
-      int written = ccm.processBytes(ciphertext, 0, length, out, 0);
-      return written + ccm.doFinal(out, written);
+      return ccm.processPacket(ciphertext, 0, length, out, 0);
     } catch (InvalidCipherTextException forged) {
       return -1;
     }

@@ -8,8 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.testing.TestCommittee;
+import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class SessionCipherTest {
@@ -26,7 +31,7 @@ final class SessionCipherTest {
   private final SessionCipher ofClient = requireNonNull(client.newClientSession(key));
 
   @Test
-  void idleSessionKeepsNoBufferOfALongFrame() {
+  void idleSessionKeepsNoBufferOfALongFrame() throws Exception {
     byte[] hello = encrypt(frame(100));
     int keyOffset = EnvelopeType.FIELDS_OFFSET + 2 * Integer.BYTES;
     byte[] own = Arrays.copyOfRange(hello, keyOffset, keyOffset + SessionCipher.X25519_BYTES);
@@ -36,13 +41,35 @@ final class SessionCipherTest {
       assertEquals(SessionCipher.Outcome.OPENED, decrypt(ofNode, encrypt(frame(bytes))));
       assertArrayEquals(
           frame(bytes), Arrays.copyOf(ofNode.takeDecrypted(), ofNode.decryptedBytes()));
-      assertTrue(ofNode.takeDecrypted().length < 1_000);
+      assertTrue(retainedBytes(ofNode) < 2_000);
+      assertTrue(retainedBytes(ofClient) < 2_000);
     }
 
     byte[] forged = encrypt(frame(60_000));
     forged[forged.length - 1] ^= 1;
     assertEquals(SessionCipher.Outcome.FORGED, decrypt(ofNode, forged));
-    assertTrue(ofNode.takeDecrypted().length < 1_000);
+    assertTrue(retainedBytes(ofNode) < 2_000);
+  }
+
+  /** Sums the byte arrays that a session reaches, including those in Bouncy Castle. */
+  private static long retainedBytes(@Nullable Object holder) throws ReflectiveOperationException {
+    if (holder instanceof byte[] bytes) {
+      return bytes.length;
+    }
+    if (holder instanceof ByteArrayOutputStream) {
+      Method buffer = holder.getClass().getDeclaredMethod("getBuffer");
+      buffer.setAccessible(true);
+      return retainedBytes(buffer.invoke(holder));
+    }
+    long bytes = 0;
+    if (holder != null && !holder.getClass().getModule().isNamed()) {
+      for (Field field : holder.getClass().getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+          bytes += retainedBytes(field.get(holder));
+        }
+      }
+    }
+    return bytes;
   }
 
   private static byte[] frame(int bytes) {
