@@ -119,12 +119,17 @@ final class RaftGroupTest {
               }
             }));
       }
+      int handovers = 0;
       try {
         for (int turn = 0; turn < 40; turn++) {
           TestMachine from = awaitLeader(machines);
           TestMachine to = from.equals(leader) ? second : leader;
           // The readers can delay a handover until it fails, which does no harm here.
-          from.replica.transferLeadership(to.peer.id()).exceptionally(_ -> null).get(60, SECONDS);
+          handovers +=
+              from.replica
+                  .transferLeadership(to.peer.id())
+                  .handle((_, failure) -> failure == null ? 1 : 0)
+                  .get(60, SECONDS);
         }
       } finally {
         isDone.set(true);
@@ -132,6 +137,7 @@ final class RaftGroupTest {
       for (Future<?> reader : readers) {
         reader.get();
       }
+      assertTrue(handovers > 0, "no leader stepped down");
     }
   }
 
