@@ -94,7 +94,8 @@ test('a refusal is shown again after a reload, but never sent again', async () =
 test('a revoked login settles only the first attempt', async () => {
   const outbox = await outboxAnswered(401, '{"code":"UNAUTHORIZED"}');
   expect(await outbox.send(topUp, false)).toEqual({ kind: 'unknown', isRevoked: true });
-  expect(await outbox.send(topUp, true)).toEqual({ kind: 'refused', code: 'UNAUTHORIZED' });
+  const unsent = await outboxAnswered(401, '{"code":"UNAUTHORIZED"}');
+  expect(await unsent.send(topUp, true)).toEqual({ kind: 'refused', code: 'UNAUTHORIZED' });
 });
 
 test('a set-aside operation holds up only its own account and the end of the shift', async () => {
@@ -236,6 +237,27 @@ test('a late rejection of the login does not replace the success of another tab'
   expect(await outbox.send(topUp, true)).toMatchObject({ kind: 'done' });
   expect(await outbox.send(topUp, false)).toMatchObject({ kind: 'done' });
 });
+
+test.each([
+  ['is not in the wallet yet', 200, `{"key":"${topUp.key}","arrived":false}`],
+  ['has an unknown outcome', 503, ''],
+])(
+  "a late rejection of the login is no refusal if another tab's top-up %s",
+  async (_, status, body) => {
+    const storage = memoryStorage();
+    const outbox = await outboxAnswered(status, body, storage);
+    const otherTab = new Outbox(storage, new DeskApi('code'), 'site/anna');
+    vi.mocked(fetch).mockImplementationOnce(async () => {
+      await otherTab.send(topUp, false);
+      return new Response('{"code":"UNAUTHORIZED"}', { status: 401 });
+    });
+    expect(await outbox.send(topUp, true)).toEqual({ kind: 'unknown', isRevoked: true });
+    expect((await otherTab.send(topUp, false)).kind).not.toBe('refused');
+
+    await outbox.remove(topUp);
+    expect(await storage.entries('')).toEqual([]);
+  },
+);
 
 test('a late success does not bring back an operation that the cashier has closed', async () => {
   const outbox = await outboxAnswered(503, '');

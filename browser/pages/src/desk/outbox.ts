@@ -50,11 +50,13 @@ export type Result = Readonly<
  * - An operation that is set aside stays stored, and lets the cashier serve other visitors. No other
  *   operation is added for its account, which could repeat it under a new key. The shift stays open,
  *   unless the operation is a card change that waits for its holder.
- * - A rejected login counts as a refusal only on the first attempt. Later, money may have moved.
+ * - A rejected login counts as a refusal only if no tab has repeated the operation. Otherwise, money
+ *   may have moved.
  */
 export class Outbox {
   private readonly prefix: string;
   private readonly asidePrefix: string;
+  private readonly repeatedPrefix: string;
   /** The keys of the set-aside operations that wait for a new login. */
   private readonly revoked = new Set<string>();
 
@@ -66,6 +68,7 @@ export class Outbox {
   ) {
     this.prefix = `desk/outbox/${scope}/`;
     this.asidePrefix = `desk/set-aside/${scope}/`;
+    this.repeatedPrefix = `desk/repeated/${scope}/`;
   }
 
   /** Returns an operation that the cashier must finish or set aside before any other. */
@@ -131,6 +134,8 @@ export class Outbox {
   private async transmit(operation: Operation, isFirstAttempt: boolean): Promise<Result> {
     const known = await this.knownResult(operation);
     if (known) return known;
+    const repeatedMark = this.repeatedPrefix + operation.key;
+    if (!isFirstAttempt) await this.storage.put(repeatedMark, true);
     const reply = await this.api.perform(operation);
     if (reply.kind === 'ok') {
       // Money has moved, so the cashier must learn of it even if the storage fails.
@@ -143,6 +148,9 @@ export class Outbox {
     // Another tab may have completed or closed the operation meanwhile.
     const settled = await this.knownResult(operation);
     if (settled) return settled;
+    if (reply.kind === 'unauthorized' && (await this.storage.get(repeatedMark))) {
+      return { kind: 'unknown', isRevoked: true };
+    }
     // The cashier will return the cash, so a reload must not send this again when it could succeed.
     const refusal = reply.kind === 'refused' ? reply.code : 'UNAUTHORIZED';
     await this.store({ operation, refusal });
@@ -169,6 +177,7 @@ export class Outbox {
   async remove(operation: Operation): Promise<void> {
     await this.storage.delete(this.prefix + operation.key);
     await this.resume(operation);
+    await this.storage.delete(this.repeatedPrefix + operation.key);
   }
 }
 
