@@ -93,7 +93,7 @@ function translatePage(): void {
   }
 }
 
-test('neither a translation nor a paused camera keeps an old picture on the till', async ({
+test('neither a translation nor a paused camera keeps an old picture on the till @https', async ({
   site,
   openCustodialTill,
 }) => {
