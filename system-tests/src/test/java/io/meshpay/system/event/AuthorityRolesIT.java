@@ -211,6 +211,10 @@ final class AuthorityRolesIT {
     var _ = new Installer(host("desk"), false).install(bundle("desk"), true);
     assertEquals(SiteRestore.Outcome.NOTHING_LOST, restore.run(bundle("desk"), null, true));
     awaitHealth(4);
+    // The refused attempt has left nothing in the ledger, such as the old bundle's stall.
+    String actions = Files.readString(directory.resolve("desk/gateway-1/gateway.site-log"));
+    assertEquals(
+        1, actions.lines().filter(each -> each.contains("\"add-stall\"")).count(), actions);
   }
 
   /** The refund host is a machine that still has the directory of its former authority. */

@@ -6,6 +6,7 @@ import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.site.accounts.action.LogCopyFile;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Policy;
@@ -175,6 +176,12 @@ public final class SiteRestore {
     systemctl("stop", services);
     BackupCounter counter = new BackupCounter(host, manifest);
     BackupCounter.Position saved = counter.readIn(work);
+    Path actionCopy = LogCopyFile.beside(gateway.wallet(host.data())).file();
+    boolean hasLog = manifest.authorities().size() >= WitnessGroup.MEMBERS_MIN;
+    if (!isOwnMachine && hasLog && Files.exists(actionCopy)) {
+      // An attempt with an old bundle has recorded its stalls, which would replace the log's.
+      setAside(actionCopy);
+    }
     for (String path : paths) {
       boolean isSetting =
           manifest.files().stream()
@@ -199,7 +206,7 @@ public final class SiteRestore {
       boolean isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
       counter.startTimeline(saved);
       if (!isOwnMachine
-          && manifest.authorities().size() < WitnessGroup.MEMBERS_MIN
+          && !hasLog
           && gateway.readCommittee(host.data()).members().size() >= WitnessGroup.MEMBERS_MIN) {
         throw CommandFailure.refused(
             "OLD_BUNDLE",
@@ -226,17 +233,21 @@ public final class SiteRestore {
       if (prefersExisting || Files.mismatch(saved, target) < 0) {
         return;
       }
-      int copy = 1;
-      while (Files.exists(Path.of(target + ".replaced-" + copy))) {
-        copy++;
-      }
-      Files.move(target, Path.of(target + ".replaced-" + copy));
+      setAside(target);
     }
     try (FileChannel channel = FileChannel.open(saved, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
     DurableFiles.createFolders(target.resolveSibling(".").normalize());
     DurableFiles.move(saved, target);
+  }
+
+  private static void setAside(Path file) throws IOException {
+    int copy = 1;
+    while (Files.exists(Path.of(file + ".replaced-" + copy))) {
+      copy++;
+    }
+    DurableFiles.move(file, Path.of(file + ".replaced-" + copy));
   }
 
   /** Returns whether the ledger has come from the log. */
