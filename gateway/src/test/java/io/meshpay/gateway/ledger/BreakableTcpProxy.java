@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A TCP proxy between two loopback ports that tests can cut to simulate a network outage. */
@@ -12,6 +13,7 @@ final class BreakableTcpProxy implements AutoCloseable {
   private final int to;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private ServerSocket listening;
+  private CompletableFuture<Void> acceptor = CompletableFuture.completedFuture(null);
 
   BreakableTcpProxy(int to) throws IOException {
     this.to = to;
@@ -24,7 +26,7 @@ final class BreakableTcpProxy implements AutoCloseable {
 
   private ServerSocket listen(int port) throws IOException {
     ServerSocket socket = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-    Thread _ = Thread.ofVirtual().start(() -> accept(socket));
+    acceptor = CompletableFuture.runAsync(() -> accept(socket), Thread::startVirtualThread);
     return socket;
   }
 
@@ -54,6 +56,9 @@ final class BreakableTcpProxy implements AutoCloseable {
   /** Closes the listener and all connections, dropping data in flight. */
   void cut() throws IOException {
     listening.close();
+    // NioSocketImpl.accept tries once more after a close, and could admit the client's
+    // reconnection.
+    acceptor.join();
     for (Socket end : sockets) {
       end.close();
     }
