@@ -74,9 +74,6 @@ payment() (
     [ "$SECONDS" -lt "$deadline_seconds" ] || fail "the authority was not ready after $START_SECONDS_MAX s"
     sleep 1
   done
-  # qemu-user has no io_uring, so the authority may fall back to epoll. It must still load every native library.
-  ! grep -E "(cannot|can't) be loaded" authority.log || fail 'a native library is missing'
-  grep -q 'verifier accp' authority.log || fail 'the authority does not verify with ACCP'
 
   payee=$("$from_tarball/meshpay" wallet address --wallet wallets/0002.wallet)
   "$from_tarball/meshpay" wallet pay --wallet wallets/0001.wallet --committee committee.json --to "$payee" --amount 12.50 --timeout 120
@@ -84,6 +81,10 @@ payment() (
   [[ $balance == *112.50* ]] || fail "unexpected payee balance: $balance"
   kill "$authority"
   wait "$authority" || fail "the authority exited with code $?"
+  # The authority is ready before it has logged its start, so its log is read only now.
+  # qemu-user has no io_uring, so the authority may fall back to epoll. It must still load every native library.
+  ! grep -E "(cannot|can't) be loaded" authority.log || fail 'a native library is missing'
+  grep -q 'verifier accp' authority.log || fail 'the authority does not verify with ACCP'
   "$from_deb/meshpay" audit verify --data authority-1/data --committee committee.json
 )
 
