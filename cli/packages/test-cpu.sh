@@ -50,11 +50,12 @@ until curl --silent --fail --noproxy '*' --output ready.json http://127.0.0.1:74
   [ "$SECONDS" -lt "$deadline_seconds" ] || fail "the authority was not ready after $START_SECONDS_MAX s"
   sleep 1
 done
-! grep -E "(cannot|can't) be loaded" authority.log || fail 'a native library is missing'
-grep -q 'verifier accp' authority.log || fail 'the authority does not verify with ACCP'
 
 payee=$(meshpay wallet address --wallet wallets/0002.wallet)
 meshpay wallet pay --wallet wallets/0001.wallet --committee committee.json --to "$payee" --amount 12.50 --timeout 120
 meshpay gateway credit --config gateway-1/gateway.toml --to "$payee" --amount 20 --timeout 120
 balance=$(meshpay wallet balance --wallet wallets/0002.wallet --committee committee.json --timeout 120)
 [[ $balance == *132.50* ]] || fail "unexpected payee balance: $balance"
+# The authority is ready before it has logged its start, so its log is read only now.
+! grep -E "(cannot|can't) be loaded" authority.log || fail 'a native library is missing'
+grep -q 'verifier accp' authority.log || fail 'the authority does not verify with ACCP'
