@@ -49,7 +49,7 @@ final class BufferBudgetTest {
       for (int i = 0; i < 400; i++) {
         sendPart(server, "127.0.0.3", 20_000);
       }
-      Await.until(() -> node.network.tcpCounters().bytesIn() == FRAME_BYTES + 400 * 20_000);
+      Await.until(() -> node.network.tcpCounters().bytesIn() == FRAME_BYTES + 400 * 20_000L);
 
       Await.until(() -> server.connections() == 401 - closed());
       assertTrue(server.connections() * 20_000L <= BUDGET_BYTES * 9 / 8, closed() + " closed");
@@ -124,7 +124,7 @@ final class BufferBudgetTest {
       for (int i = 1; i <= 250; i++) {
         sendPart(server, "127.0.1." + i, 25_000);
       }
-      Await.until(() -> node.network.tcpCounters().bytesIn() == FRAME_BYTES + 250 * 25_000);
+      Await.until(() -> node.network.tcpCounters().bytesIn() == FRAME_BYTES + 250 * 25_000L);
 
       Await.until(() -> closed() > 0);
       assertCompletes(fromPeer);
