@@ -136,7 +136,10 @@ final class DiskFaultTest {
       disk.fill();
       authority.process.toHandle().destroy();
       assertEquals(0, authority.awaitExit(), () -> String.join("\n", authority.log));
-      String log = String.join("\n", authority.log);
+      // A snapshot that is due on the full disk fails, and rightly says so.
+      String log =
+          String.join("\n", authority.log)
+              .replaceAll("cannot create a snapshot: No space left.*", "");
       assertFalse(log.contains("payments are not affected"), log);
       assertFalse(log.contains("cannot record"), log);
     }

@@ -1,5 +1,6 @@
 package io.meshpay.authority;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -81,6 +82,10 @@ final class LoopDisk {
   /** Runs fsck and remounts. The file system must not be in use. */
   void repair() throws IOException, InterruptedException {
     assertEquals(0, run("umount", folder.toString()));
+    // A mount namespace that another test has created keeps the failed file system alive, and
+    // mounting the same file would reuse its loop device (mount(8), "Loop-device support").
+    Path copy = Files.copy(image, image.resolveSibling("repaired.ext4"));
+    Files.move(copy, image, REPLACE_EXISTING);
     run("e2fsck", "-y", image.toString());
     assertEquals(0, run(mounting()));
   }
