@@ -53,7 +53,7 @@ final class BufferBudgetTest {
 
       Await.until(() -> server.connections() == 401 - closed());
       assertTrue(server.connections() * 20_000L <= BUDGET_BYTES * 9 / 8, closed() + " closed");
-      assertTrue(server.connections() * 64 * 1024L >= BUDGET_BYTES, closed() + " closed");
+      assertTrue(server.connections() * 64L * 1024 >= BUDGET_BYTES, closed() + " closed");
       assertCompletes(neighbour);
     }
   }
