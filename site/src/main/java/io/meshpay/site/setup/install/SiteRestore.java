@@ -176,12 +176,6 @@ public final class SiteRestore {
     systemctl("stop", services);
     BackupCounter counter = new BackupCounter(host, manifest);
     BackupCounter.Position saved = counter.readIn(work);
-    Path actionCopy = LogCopyFile.beside(gateway.wallet(host.data())).file();
-    boolean hasLog = manifest.authorities().size() >= WitnessGroup.MEMBERS_MIN;
-    if (!isOwnMachine && hasLog && Files.exists(actionCopy)) {
-      // An attempt with an old bundle has recorded its stalls, which would replace the log's.
-      setAside(actionCopy);
-    }
     for (String path : paths) {
       boolean isSetting =
           manifest.files().stream()
@@ -203,14 +197,16 @@ public final class SiteRestore {
       host.run("systemctl", "start", settings.link());
     }
     try {
-      boolean isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
-      counter.startTimeline(saved);
-      if (!isOwnMachine
-          && !hasLog
-          && gateway.readCommittee(host.data()).members().size() >= WitnessGroup.MEMBERS_MIN) {
-        throw CommandFailure.refused(
-            "OLD_BUNDLE",
-            "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
+      Path actions = LogCopyFile.beside(gateway.wallet(host.data())).file();
+      long actionBytes = Files.exists(actions) ? Files.size(actions) : 0;
+      boolean isFromLog;
+      try {
+        isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
+        counter.startTimeline(saved);
+      } finally {
+        if (!isOwnMachine && manifest.authorities().size() < WitnessGroup.MEMBERS_MIN) {
+          refuseIfGrown(gateway, actions, actionBytes);
+        }
       }
       admission.admit();
       installer.restrictData();
@@ -227,27 +223,42 @@ public final class SiteRestore {
     }
   }
 
+  /**
+   * Only the rebuild learns that the site has grown. Its actions are removed from the copy of the
+   * action log, or the old bundle's stalls would replace the current ones after the next restore.
+   */
+  private void refuseIfGrown(Service gateway, Path actions, long bytesBeforeRebuild)
+      throws IOException, CommandFailure {
+    if (gateway.readCommittee(host.data()).members().size() < WitnessGroup.MEMBERS_MIN) {
+      return;
+    }
+    if (Files.exists(actions)) {
+      try (FileChannel file = FileChannel.open(actions, StandardOpenOption.WRITE)) {
+        file.truncate(bytesBeforeRebuild).force(true);
+      }
+    }
+    throw CommandFailure.refused(
+        "OLD_BUNDLE",
+        "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
+  }
+
   /** Moves a file into place. One that it replaces is kept beside it. */
   private static void putBack(Path saved, Path target, boolean prefersExisting) throws IOException {
     if (Files.exists(target)) {
       if (prefersExisting || Files.mismatch(saved, target) < 0) {
         return;
       }
-      setAside(target);
+      int copy = 1;
+      while (Files.exists(Path.of(target + ".replaced-" + copy))) {
+        copy++;
+      }
+      Files.move(target, Path.of(target + ".replaced-" + copy));
     }
     try (FileChannel channel = FileChannel.open(saved, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
     DurableFiles.createFolders(target.resolveSibling(".").normalize());
     DurableFiles.move(saved, target);
-  }
-
-  private static void setAside(Path file) throws IOException {
-    int copy = 1;
-    while (Files.exists(Path.of(file + ".replaced-" + copy))) {
-      copy++;
-    }
-    DurableFiles.move(file, Path.of(file + ".replaced-" + copy));
   }
 
   /** Returns whether the ledger has come from the log. */
