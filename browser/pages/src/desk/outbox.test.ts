@@ -80,6 +80,7 @@ test('a success is shown although it cannot be stored', async () => {
   const outbox = await outboxAnswered(200, `{"key":"${topUp.key}"}`, storage);
   storage.put = () => Promise.reject(new Error('The disk is full.'));
   expect(await outbox.send(topUp, true)).toMatchObject({ kind: 'done' });
+  expect(await outbox.send(topUp, false)).toMatchObject({ kind: 'done' });
 });
 
 test('a refusal is shown again after a reload, but never sent again', async () => {

@@ -135,7 +135,8 @@ export class Outbox {
     const known = await this.knownResult(operation);
     if (known) return known;
     const repeatedMark = this.repeatedPrefix + operation.key;
-    if (!isFirstAttempt) await this.storage.put(repeatedMark, true);
+    // While the storage fails, no other tab can store a refusal either.
+    if (!isFirstAttempt) await this.storage.put(repeatedMark, true).catch(console.error);
     const reply = await this.api.perform(operation);
     if (reply.kind === 'ok') {
       // Money has moved, so the cashier must learn of it even if the storage fails.
