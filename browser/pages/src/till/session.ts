@@ -229,10 +229,11 @@ export class TillSession {
     const namesItems = Boolean(intent.lines?.length);
     await (namesItems ? this.outbox.keepRefund(refund) : this.outbox.forgetRefund(refund));
     const reply = await requestRefund(this.login.code, { ...refund, pin });
+    // A rejected login settles nothing: another tab may have repeated the refund before the revocation.
     const isSettled =
       reply.kind === 'ok' ||
-      (reply.kind === 'refused' && FINAL_REFUSALS.includes(reply.code)) ||
-      (reply.kind !== 'unknown' && earlier?.number !== intent.number);
+      (reply.kind === 'refused' &&
+        (FINAL_REFUSALS.includes(reply.code) || earlier?.number !== intent.number));
     if (isSettled && reply.kind !== 'ok') await this.outbox.forgetRefund(refund);
     if (isSettled) await keyValues.delete(record);
     if (reply.kind === 'ok') {
