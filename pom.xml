@@ -126,7 +126,7 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <pitest.version>1.31.0</pitest.version>
+    <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
