@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that recovery keeps every durable vote, and refuses a journal that has lost one. */
 final class StateLoaderTest {
+  private static final Path MARKS = DATA.resolve("unreplicated/0");
+
   private final LifecycleFixture machine = new LifecycleFixture();
 
   private long verify() throws IOException {
@@ -161,5 +163,43 @@ final class StateLoaderTest {
     assertTrue(String.valueOf(failure.getMessage()).contains("journal.syncMark requires"));
     machine.disk.kill();
     assertEquals(1, machine.runTo(Phase.RUNNING).state().ledger().journalPosition());
+  }
+
+  @Test
+  void singleMachineStartsWithoutItsMarkOnAFullDisk() throws IOException {
+    machine.runTo(Phase.RUNNING).vote();
+    machine.disk.kill();
+    machine.disk.disk(DATA).delete(DurableMark.FILE);
+    machine.disk.disk(DATA).fill();
+
+    assertEquals(1, machine.runTo(Phase.RECOVERED).state().ledger().journalPosition());
+    assertEquals(0, DurableMark.read(machine.disk.disk(DATA)));
+  }
+
+  @Test
+  void shardWithoutReplicasCreatesTheDirectoryOfItsMark() throws IOException {
+    shardWithoutReplicas().recover();
+
+    assertTrue(machine.disk.exists(MARKS));
+    assertTrue(machine.disk.exists(MARKS.resolve(DurableMark.FILE)));
+  }
+
+  @Test
+  void shardWithoutReplicasDoesNotStartWithoutItsMark() throws IOException {
+    Run run = shardWithoutReplicas();
+    machine.disk.disk(MARKS).fill();
+
+    IOException failure = assertThrows(IOException.class, run::recover);
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("a shard without replicas requires"));
+  }
+
+  private Run shardWithoutReplicas() throws IOException {
+    Run run = machine.new Run(Mode.CLUSTER, Start.NORMAL);
+    var _ = run.lifecycle.open(run.host::lock);
+    run.lifecycle.checkForRollback(false, DATA);
+    run.lifecycle.attach(run);
+    run.host.keepMarkIn(MARKS);
+    return run;
   }
 }

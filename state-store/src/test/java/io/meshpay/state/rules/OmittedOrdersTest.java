@@ -94,4 +94,20 @@ final class OmittedOrdersTest {
     assertThrows(IllegalStateException.class, () -> received.replay(follower.ledger));
     assertEquals(before, follower.state());
   }
+
+  @Test
+  void aPayerWithoutAnAccountDoesNotGetThePreviousPayersOrder() {
+    LedgerFixture follower = funded();
+    follower.vote(FIRST);
+    UnsafeBuffer order = new UnsafeBuffer(new byte[FIRST.toBytes().length]);
+    follower.ledger.readPendingTransfer(new UnsafeBuffer(PAYER.toBytes()), order, 0);
+    assertArrayEquals(FIRST.toBytes(), order.byteArray());
+
+    UnsafeBuffer stranger = new UnsafeBuffer(TestOrder.account(9).toBytes());
+    IllegalStateException failure =
+        assertThrows(
+            IllegalStateException.class,
+            () -> follower.ledger.readPendingTransfer(stranger, order, 0));
+    assertEquals("the payer of a pending transfer has no account", failure.getMessage());
+  }
 }
