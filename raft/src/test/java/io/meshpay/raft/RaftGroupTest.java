@@ -322,6 +322,11 @@ final class RaftGroupTest {
     replacement.awaitEntry(2);
     assertFalse(replacement.tooFarBehind.isDone());
 
+    // The others can commit the new members before it has stored them. It would then restart as a
+    // joining replica, which does not vote (RaftServerImpl.start).
+    long joinedIndex = leader.replica.status().commitIndex();
+    Await.until(() -> replacement.replica.status().commitIndex() >= joinedIndex);
+
     // It remembers its membership, and a majority now depends on it.
     replacement.replica.stop();
     replacement.start();
