@@ -57,6 +57,9 @@ final class ChangeBenchCommand extends BaseCommand {
 
   private static final Duration ROUND_PER_ACCOUNT = Duration.ofNanos(60_000);
 
+  /** On a slow machine, the load runs up to this many times until the change is complete. */
+  private static final int PHASES_MAX = 4;
+
   @Option(
       names = "--accounts",
       paramLabel = "N",
@@ -145,8 +148,10 @@ final class ChangeBenchCommand extends BaseCommand {
       throws IOException, CommandFailure, InterruptedException {
     LocalChange change = LocalChange.prepareReplacement(CommandFactory.of(spec), committee, victim);
     Duration duration = ROUND_MIN.plus(ROUND_PER_ACCOUNT.multipliedBy(accounts));
-    payers.setPaymentTimeout(duration);
-    payers.prepare(rate * duration.toSeconds());
+    Duration durationMax = duration.multipliedBy(PHASES_MAX);
+    payers.setPaymentTimeout(durationMax);
+    // Signing between two phases would count as a pause.
+    payers.prepare(rate * durationMax.toSeconds());
     FutureTask<LocalCommittee> applying =
         new FutureTask<>(() -> {
           Thread.sleep(BEFORE_CHANGE);
@@ -154,8 +159,10 @@ final class ChangeBenchCommand extends BaseCommand {
         });
     Thread.ofPlatform().daemon().name("coordinator").start(applying);
     LongestPause pause = new LongestPause();
-    LoadPhaseResult load = payers.run(model(), duration.toNanos(), WINDOW.toNanos(), pause);
-    totals.addRound(load, pause.nanos);
+    for (int phase = 0; phase == 0 || (phase < PHASES_MAX && !applying.isDone()); phase++) {
+      LoadPhaseResult load = payers.run(model(), duration.toNanos(), WINDOW.toNanos(), pause);
+      totals.addRound(load, pause.nanos);
+    }
     try {
       LocalCommittee next = applying.get(0, TimeUnit.SECONDS);
       out.printf("replacing %s paused payments for %.1f s%n", victim, pause.nanos / 1e9);
@@ -163,7 +170,8 @@ final class ChangeBenchCommand extends BaseCommand {
       return next;
     } catch (TimeoutException e) {
       throw CommandFailure.failed(
-          "the change was not complete after " + duration.toSeconds() + " s");
+          "the change was not complete after %d s; lower --rate"
+              .formatted(durationMax.toSeconds()));
     } catch (ExecutionException e) {
       throw CommandFailure.failed(FailureText.describe(e));
     }
@@ -180,10 +188,11 @@ final class ChangeBenchCommand extends BaseCommand {
       long nowNanos = System.nanoTime();
       nanos = Math.max(nanos, nowNanos - lastPaymentNanos);
       long done = reading.done();
-      if (done > completed) {
-        completed = done;
+      // Each phase counts from 0.
+      if (done != completed && done > 0) {
         lastPaymentNanos = nowNanos;
       }
+      completed = done;
     }
 
     /** A pause may outlast the load. */
