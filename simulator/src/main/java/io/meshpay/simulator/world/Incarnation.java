@@ -93,8 +93,7 @@ final class Incarnation {
     isTurnPlanned[group] = false;
     boolean _ = driver.step(group);
     planTurn(group);
-    if (group + 1 < driver.groups()) {
-      planTurn(group + 1);
-    }
+    // The callbacks of the last group can submit requests to the first.
+    planTurn((group + 1) % driver.groups());
   }
 }
