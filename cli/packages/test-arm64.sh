@@ -32,9 +32,14 @@ unpack() {
   tar --extract --gzip --file "$packages"/*-linux-aarch64.tar.gz --directory "$work"
   diff --recursive "$from_deb" "$from_tarball" || fail 'the Debian package and the tarball differ'
   # The launcher runs runtime/bin/java, which the kernel cannot execute here.
+  # The launcher also sees the host's /proc/cpuinfo, and may choose an option that only x86-64 has.
   for java in {"$from_deb","$from_tarball"}/runtime/bin/java; do
     mv "$java" "$java.arm64"
-    printf '%s\n' '#!/bin/sh' "exec qemu-aarch64 '$java.arm64' \"\$@\"" >"$java"
+    cat >"$java" <<EOF
+#!/bin/sh
+for option; do shift; [ "\$option" = -XX:UseAVX=3 ] || set -- "\$@" "\$option"; done
+exec qemu-aarch64 '$java.arm64' "\$@"
+EOF
     chmod +x "$java"
   done
 }
