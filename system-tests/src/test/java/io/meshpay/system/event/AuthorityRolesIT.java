@@ -208,6 +208,7 @@ final class AuthorityRolesIT {
     assertEquals(
         "OLD_BUNDLE",
         assertThrows(CommandFailure.class, () -> restore.run(smallDesk, null, true)).code());
+    assertTrue(Files.notExists(directory.resolve("desk/gateway-1/gateway.books")));
     var _ = new Installer(host("desk"), false).install(bundle("desk"), true);
     assertEquals(SiteRestore.Outcome.NOTHING_LOST, restore.run(bundle("desk"), null, true));
     awaitHealth(4);

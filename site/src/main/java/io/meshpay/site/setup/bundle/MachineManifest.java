@@ -205,6 +205,13 @@ public record MachineManifest(
         throw new IllegalArgumentException("the mesh settings do not match the link " + link);
       }
     }
+
+    /** Returns the options that a command needs to reach the authorities. */
+    public List<String> commandOptions() {
+      return link == Link.MESH
+          ? List.of("--interface", Objects.requireNonNull(networkInterface))
+          : List.of();
+    }
   }
 
   /** The arguments of {@code meshpay mesh join}. */

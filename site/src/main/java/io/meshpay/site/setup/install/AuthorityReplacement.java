@@ -17,7 +17,6 @@ import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
-import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -253,10 +251,7 @@ public record AuthorityReplacement(LinuxHost host, Consumer<String> progress) {
   private LinuxHost.Exit change(MachineManifest manifest, Object... words) throws IOException {
     List<Object> command = new ArrayList<>(List.of("committee", "change"));
     command.addAll(List.of(words));
-    if (manifest.network().link() == Link.MESH) {
-      command.addAll(
-          List.of("--interface", Objects.requireNonNull(manifest.network().networkInterface())));
-    }
+    command.addAll(manifest.network().commandOptions());
     return host.retry(ATTEMPTS_MAX, each -> each.code() == ExitCode.NO_QUORUM, command);
   }
 

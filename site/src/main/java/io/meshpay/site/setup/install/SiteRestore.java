@@ -6,7 +6,6 @@ import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
-import io.meshpay.site.accounts.action.LogCopyFile;
 import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Policy;
@@ -197,17 +196,12 @@ public final class SiteRestore {
       host.run("systemctl", "start", settings.link());
     }
     try {
-      Path actions = LogCopyFile.beside(gateway.wallet(host.data())).file();
-      long actionBytes = Files.exists(actions) ? Files.size(actions) : 0;
-      boolean isFromLog;
-      try {
-        isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
-        counter.startTimeline(saved);
-      } finally {
-        if (!isOwnMachine && manifest.authorities().size() < WitnessGroup.MEMBERS_MIN) {
-          refuseIfGrown(gateway, actions, actionBytes);
-        }
+      progress.accept("Fetching what the other machines know.");
+      if (!isOwnMachine && manifest.authorities().size() < WitnessGroup.MEMBERS_MIN) {
+        refuseIfGrown(manifest, gateway);
       }
+      boolean isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
+      counter.startTimeline(saved);
       admission.admit();
       installer.restrictData();
       systemctl("start", List.of(gateway));
@@ -224,22 +218,22 @@ public final class SiteRestore {
   }
 
   /**
-   * Only the rebuild learns that the site has grown. Its actions are removed from the copy of the
-   * action log, or the old bundle's stalls would replace the current ones after the next restore.
+   * This must precede the rebuild, which records the bundle's stalls in the copy of the action log.
+   * They would replace the current ones after the next restore.
    */
-  private void refuseIfGrown(Service gateway, Path actions, long bytesBeforeRebuild)
+  private void refuseIfGrown(MachineManifest manifest, Service gateway)
       throws IOException, CommandFailure {
-    if (gateway.readCommittee(host.data()).members().size() < WitnessGroup.MEMBERS_MIN) {
-      return;
+    List<Object> query =
+        new ArrayList<>(List.of("wallet", "balance", "--wallet", gateway.wallet(host.data())));
+    query.addAll(List.of("--committee", gateway.committeeFile(host.data())));
+    query.addAll(manifest.network().commandOptions());
+    // Only the current committee can answer a query, so the command stores that committee.
+    var _ = runWithQuorum(query);
+    if (gateway.readCommittee(host.data()).members().size() >= WitnessGroup.MEMBERS_MIN) {
+      throw CommandFailure.refused(
+          "OLD_BUNDLE",
+          "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
     }
-    if (Files.exists(actions)) {
-      try (FileChannel file = FileChannel.open(actions, StandardOpenOption.WRITE)) {
-        file.truncate(bytesBeforeRebuild).force(true);
-      }
-    }
-    throw CommandFailure.refused(
-        "OLD_BUNDLE",
-        "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
   }
 
   /** Moves a file into place. One that it replaces is kept beside it. */
@@ -263,13 +257,19 @@ public final class SiteRestore {
 
   /** Returns whether the ledger has come from the log. */
   private boolean rebuildLedger(Service gateway, Path ledger) throws IOException, CommandFailure {
-    progress.accept("Fetching what the other machines know.");
     List<Object> command =
         new ArrayList<>(
             List.of("gateway", "restore", "--config", host.data().resolve(gateway.settingsFile())));
     if (Files.exists(ledger)) {
       command.addAll(List.of("--from", ledger));
     }
+    String output = runWithQuorum(command);
+    progress.accept(output);
+    return output.contains(LogWriter.TAKEN_OVER);
+  }
+
+  /** Returns the output of a command that must succeed once the authorities are reachable. */
+  private String runWithQuorum(List<Object> command) throws IOException, CommandFailure {
     LinuxHost.Exit exit =
         host.retry(ATTEMPTS_MAX, each -> each.code() == ExitCode.NO_QUORUM, command);
     if (exit.code() != ExitCode.DONE) {
@@ -278,8 +278,7 @@ public final class SiteRestore {
                   + "\nThe restore is not finished. Correct this, and run it again.")
           .withExitCode(exit.code());
     }
-    progress.accept(exit.output());
-    return exit.output().contains(LogWriter.TAKEN_OVER);
+    return exit.output();
   }
 
   private boolean replayDesk(MachineManifest.Machine desk) throws IOException {

@@ -165,6 +165,28 @@ final class SiteBackupTest {
   }
 
   @Test
+  void aBackupFromBeforeTheLogIsRefusedBeforeALedgerIsRebuilt() throws Exception {
+    removeTheLog();
+    var _ = backUp(0);
+    ModelHost spare = new ModelHost(folder.resolve("spare"));
+    List<String> commands = new ArrayList<>();
+    spare.meshCommands =
+        command -> {
+          commands.add(command.get(1));
+          String grown = CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee());
+          assertDoesNotThrow(
+              () -> Files.writeString(spare.data("gateway-1/committee.json"), grown));
+          return new Exit(0, "");
+        };
+
+    assertEquals(
+        "OLD_BUNDLE", assertThrows(CommandFailure.class, () -> restore(spare, true)).code());
+
+    assertEquals(List.of("balance"), commands);
+    assertEquals(State.REPLACEMENT, new Admission(spare.data("gateway-1")).state());
+  }
+
+  @Test
   void aDamagedBackupIsRefusedOrYieldsIntactFiles() throws Exception {
     var _ = backUp(0);
     Path archive = LinuxHost.list(backups).getFirst();
