@@ -1,6 +1,10 @@
+import 'fake-indexeddb/auto';
+import { randomUUID } from 'node:crypto';
 import { afterEach, expect, test, vi } from 'vitest';
+import { Database } from '../common/storage/database.js';
+import { KeyValues } from '../common/storage/key-values.js';
 import { DeskApi, newKey, reversalOf, type Transaction } from './api.js';
-import { Outbox, type Storage } from './outbox.js';
+import { Outbox, type Result, type Storage } from './outbox.js';
 
 const topUp: Transaction = {
   kind: 'TOP_UP',
@@ -10,21 +14,13 @@ const topUp: Transaction = {
   sequenceNumber: 0n,
 };
 
-function memoryStorage(): Storage {
-  const values = new Map<string, unknown>();
-  return {
-    get: (key) => Promise.resolve(values.get(key)),
-    put: (key, value) => Promise.resolve(void values.set(key, value)),
-    delete: (key) => Promise.resolve(void values.delete(key)),
-    entries: (prefix) => Promise.resolve([...values].filter(([key]) => key.startsWith(prefix))),
-  };
-}
+const emptyStorage = (): Storage => new KeyValues(new Database(randomUUID()));
 
 /** An outbox that holds the top-up, and whose node always gives this response. */
 async function outboxAnswered(
   status: number,
   body: string,
-  storage = memoryStorage(),
+  storage = emptyStorage(),
 ): Promise<Outbox> {
   vi.stubGlobal(
     'fetch',
@@ -62,7 +58,7 @@ test('a completed operation stays stored until the cashier has seen it', async (
 });
 
 test('a success is shown as a repeat after a reload, but never sent again', async () => {
-  const storage = memoryStorage();
+  const storage = emptyStorage();
   const answer = `{"key":"${topUp.key}","atMillis":"7","repeat":false}`;
   await (await outboxAnswered(200, answer, storage)).send(topUp, true);
   const reloaded = new Outbox(storage, new DeskApi('code'), 'site/anna');
@@ -76,9 +72,9 @@ test('a success is shown as a repeat after a reload, but never sent again', asyn
 });
 
 test('a success is shown although it cannot be stored', async () => {
-  const storage = memoryStorage();
+  const storage = emptyStorage();
   const outbox = await outboxAnswered(200, `{"key":"${topUp.key}"}`, storage);
-  storage.put = () => Promise.reject(new Error('The disk is full.'));
+  storage.update = () => Promise.reject(new Error('The disk is full.'));
   expect(await outbox.send(topUp, true)).toMatchObject({ kind: 'done' });
   expect(await outbox.send(topUp, false)).toMatchObject({ kind: 'done' });
 });
@@ -151,7 +147,7 @@ test('a set-aside top-up is sent until it is in the wallet, but a cash-out is no
 
   const paths = vi.mocked(fetch).mock.calls.map(([path]) => path);
   expect(paths).toEqual(['/api/desk/top-up', '/api/desk/top-up', '/api/desk/top-up']);
-  expect(await outbox.setAsideOperations()).toEqual([topUp, cashOut]);
+  expect(new Set(await outbox.setAsideOperations())).toEqual(new Set([topUp, cashOut]));
 });
 
 test('a revoked login ends the retries of set-aside operations', async () => {
@@ -190,7 +186,7 @@ test('only a block changes a card whose holder may have left', async () => {
 });
 
 test('a tab stops sending a cash-out that another tab has set aside', async () => {
-  const storage = memoryStorage();
+  const storage = emptyStorage();
   const outbox = await outboxAnswered(503, '', storage);
   const cashOut = { ...topUp, kind: 'CASH_OUT', key: newKey(), address: 'mp2' } as const;
   await outbox.add(cashOut);
@@ -245,7 +241,7 @@ test.each([
 ])(
   "a late rejection of the login is no refusal if another tab's top-up %s",
   async (_, status, body) => {
-    const storage = memoryStorage();
+    const storage = emptyStorage();
     const outbox = await outboxAnswered(status, body, storage);
     const otherTab = new Outbox(storage, new DeskApi('code'), 'site/anna');
     vi.mocked(fetch).mockImplementationOnce(async () => {
@@ -257,6 +253,26 @@ test.each([
 
     await outbox.remove(topUp);
     expect(await storage.entries('')).toEqual([]);
+  },
+);
+
+test.each([0, 1, 2, 3, 4])(
+  'a first attempt with a revoked login is refused only if no repeat is sent, %i reads later',
+  async (reads) => {
+    const storage = emptyStorage();
+    const outbox = await outboxAnswered(503, '', storage);
+    let repeat: Promise<Result> | undefined;
+    const perform = async () => {
+      repeat = outbox.send(topUp, false);
+      for (let i = 0; i < reads; i++) await outbox.has(topUp);
+      return { kind: 'unauthorized' } as const;
+    };
+
+    const first = await new Outbox(storage, { perform }, 'site/anna').send(topUp, true);
+    const kinds = [first.kind, (await repeat)?.kind];
+
+    const expected = vi.mocked(fetch).mock.calls.length > 0 ? 'unknown' : 'refused';
+    expect(kinds).toEqual([expected, expected]);
   },
 );
 
@@ -283,7 +299,7 @@ test('a set-aside block holds up a top-up, but not the reversal of a declined re
 });
 
 test('another cashier on the same phone does not inherit an operation', async () => {
-  const storage = memoryStorage();
+  const storage = emptyStorage();
   await outboxAnswered(503, '', storage);
   expect(await new Outbox(storage, new DeskApi('code'), 'site/ann').unfinished()).toBeUndefined();
 });

@@ -13,12 +13,14 @@ import {
 export interface Storage {
   get(key: string): Promise<unknown>;
   put(key: string, value: unknown): Promise<void>;
+  update<T>(key: string, change: (value: T) => T): Promise<T | undefined>;
   delete(key: string): Promise<void>;
   entries(prefix: string): Promise<[string, unknown][]>;
 }
 
 interface Stored {
   readonly operation: Operation;
+  readonly isRepeated?: true;
   readonly refusal?: Refusal | 'UNAUTHORIZED';
   readonly completed?: Completed;
 }
@@ -52,11 +54,11 @@ export type Result = Readonly<
  *   unless the operation is a card change that waits for its holder.
  * - A rejected login counts as a refusal only if no tab has repeated the operation. Otherwise, money
  *   may have moved.
+ * - Tabs change a stored operation only atomically, so none overwrites what it has not seen.
  */
 export class Outbox {
   private readonly prefix: string;
   private readonly asidePrefix: string;
-  private readonly repeatedPrefix: string;
   /** The keys of the set-aside operations that wait for a new login. */
   private readonly revoked = new Set<string>();
 
@@ -68,7 +70,6 @@ export class Outbox {
   ) {
     this.prefix = `desk/outbox/${scope}/`;
     this.asidePrefix = `desk/set-aside/${scope}/`;
-    this.repeatedPrefix = `desk/repeated/${scope}/`;
   }
 
   /** Returns an operation that the cashier must finish or set aside before any other. */
@@ -110,7 +111,7 @@ export class Outbox {
 
   /** False once any tab has finished with the operation. */
   async has(operation: Operation): Promise<boolean> {
-    return (await this.storage.get(this.prefix + operation.key)) !== undefined;
+    return (await this.read(operation)) !== undefined;
   }
 
   /** Returns the set-aside operations that must be finished before this one. */
@@ -121,7 +122,7 @@ export class Outbox {
   /** Stores an operation, unless set-aside ones must be finished first. Returns those. */
   async add(operation: Operation): Promise<VisitorOperation[]> {
     const earlier = await this.awaitedBy(operation);
-    if (earlier.length === 0) await this.store({ operation });
+    if (earlier.length === 0) await this.storage.put(this.prefix + operation.key, { operation });
     return earlier;
   }
 
@@ -132,54 +133,59 @@ export class Outbox {
   }
 
   private async transmit(operation: Operation, isFirstAttempt: boolean): Promise<Result> {
-    const known = await this.knownResult(operation);
-    if (known) return known;
-    const repeatedMark = this.repeatedPrefix + operation.key;
     // While the storage fails, no other tab can store a refusal either.
-    if (!isFirstAttempt) await this.storage.put(repeatedMark, true).catch(console.error);
+    const known = resultOf(
+      await (isFirstAttempt
+        ? this.read(operation)
+        : this.update(operation, (stored) => ({ ...stored, isRepeated: true })).catch(() =>
+            this.read(operation),
+          )),
+    );
+    if (known) return known;
     const reply = await this.api.perform(operation);
     if (reply.kind === 'ok') {
+      const completed = reply.value;
       // Money has moved, so the cashier must learn of it even if the storage fails.
-      await this.storeCompletion(operation, reply.value).catch(console.error);
-      return { kind: 'done', completed: reply.value };
+      if (completed.arrived !== false)
+        await this.update(operation, () => ({ operation, completed })).catch(console.error);
+      return { kind: 'done', completed };
     }
     if (reply.kind === 'unknown' || (reply.kind === 'unauthorized' && !isFirstAttempt)) {
       return { kind: 'unknown', isRevoked: reply.kind === 'unauthorized' };
     }
-    // Another tab may have completed or closed the operation meanwhile.
-    const settled = await this.knownResult(operation);
-    if (settled) return settled;
-    if (reply.kind === 'unauthorized' && (await this.storage.get(repeatedMark))) {
-      return { kind: 'unknown', isRevoked: true };
-    }
     // The cashier will return the cash, so a reload must not send this again when it could succeed.
+    // Another tab may have repeated, completed or closed the operation meanwhile.
     const refusal = reply.kind === 'refused' ? reply.code : 'UNAUTHORIZED';
-    await this.store({ operation, refusal });
-    return { kind: 'refused', code: refusal };
+    const latest = await this.update(operation, (stored) =>
+      resultOf(stored) || (reply.kind === 'unauthorized' && stored.isRepeated)
+        ? stored
+        : { operation, refusal },
+    );
+    return resultOf(latest) ?? { kind: 'unknown', isRevoked: true };
   }
 
-  /** Returns nothing if the operation is stored without an outcome. */
-  private async knownResult(operation: Operation): Promise<Result | undefined> {
-    const stored = (await this.storage.get(this.prefix + operation.key)) as Stored | undefined;
-    if (!stored) return { kind: 'gone' };
-    if (stored.refusal) return { kind: 'refused', code: stored.refusal };
-    return stored.completed && { kind: 'done', completed: { ...stored.completed, repeat: true } };
+  private async read(operation: Operation): Promise<Stored | undefined> {
+    return (await this.storage.get(this.prefix + operation.key)) as Stored | undefined;
   }
 
-  private async storeCompletion(operation: Operation, completed: Completed): Promise<void> {
-    if (completed.arrived !== false && (await this.has(operation)))
-      await this.store({ operation, completed });
-  }
-
-  private store(stored: Stored): Promise<void> {
-    return this.storage.put(this.prefix + stored.operation.key, stored);
+  private update(
+    operation: Operation,
+    change: (stored: Stored) => Stored,
+  ): Promise<Stored | undefined> {
+    return this.storage.update(this.prefix + operation.key, change);
   }
 
   async remove(operation: Operation): Promise<void> {
     await this.storage.delete(this.prefix + operation.key);
     await this.resume(operation);
-    await this.storage.delete(this.repeatedPrefix + operation.key);
   }
+}
+
+/** Returns nothing if the operation is stored without an outcome. */
+function resultOf(stored: Stored | undefined): Result | undefined {
+  if (!stored) return { kind: 'gone' };
+  if (stored.refusal) return { kind: 'refused', code: stored.refusal };
+  return stored.completed && { kind: 'done', completed: { ...stored.completed, repeat: true } };
 }
 
 const needsVisitor = ({ kind }: VisitorOperation): boolean =>

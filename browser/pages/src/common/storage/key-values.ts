@@ -12,6 +12,20 @@ export class KeyValues {
     return this.database.write('values', (store) => store.put(value, key));
   }
 
+  /** Changes a record atomically across tabs, and returns it. A missing record stays missing. */
+  async update<T>(key: string, change: (value: T) => T): Promise<T | undefined> {
+    let value: T | undefined;
+    await this.database.write('values', (store) => {
+      const request = store.get(key);
+      request.onsuccess = () => {
+        if (request.result === undefined) return;
+        value = change(request.result as T);
+        store.put(value, key);
+      };
+    });
+    return value;
+  }
+
   delete(key: string): Promise<void> {
     return this.database.write('values', (store) => store.delete(key));
   }

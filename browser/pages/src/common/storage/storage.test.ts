@@ -110,3 +110,16 @@ it('lists a page’s values by prefix', async () => {
     ['till/b', 1n],
   ]);
 });
+
+it('loses no update between two tabs, and brings back no deleted value', async () => {
+  const name = randomUUID();
+  const [first, second] = [new KeyValues(new Database(name)), new KeyValues(new Database(name))];
+  const increment = (tab: KeyValues) => tab.update<number>('count', (count) => count + 1);
+  await first.put('count', 0);
+  await Promise.all([first, second, first, second].map(increment));
+  expect(await increment(first)).toBe(5);
+
+  await second.delete('count');
+  expect(await increment(first)).toBeUndefined();
+  expect(await first.entries('')).toEqual([]);
+});
