@@ -69,6 +69,7 @@ final class TcpFrameDecoder {
   /** Returns the capacity of the buffers that it holds. */
   int bufferedBytes() {
     int bytes = partialFrame == null ? 0 : partialFrame.capacity();
+    // The usual case must not allocate an iterator.
     if (!undecoded.isEmpty()) {
       for (ByteBuf in : undecoded) {
         bytes += in.capacity();
