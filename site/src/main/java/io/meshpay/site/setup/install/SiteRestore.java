@@ -1,6 +1,8 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogWriter;
@@ -223,17 +225,24 @@ public final class SiteRestore {
    */
   private void refuseIfGrown(MachineManifest manifest, Service gateway)
       throws IOException, CommandFailure {
+    Path wallet = gateway.wallet(host.data());
+    Path committee = gateway.committeeFile(host.data());
     List<Object> query =
-        new ArrayList<>(List.of("wallet", "balance", "--wallet", gateway.wallet(host.data())));
-    query.addAll(List.of("--committee", gateway.committeeFile(host.data())));
+        new ArrayList<>(List.of("wallet", "balance", "--wallet", wallet, "--committee", committee));
     query.addAll(manifest.network().commandOptions());
-    // Only the current committee can answer a query, so the command stores that committee.
+    // Only the current committee can answer a query. The command stores it in two files, and
+    // succeeds even if it cannot write one.
     var _ = runWithQuorum(query);
-    if (gateway.readCommittee(host.data()).members().size() >= WitnessGroup.MEMBERS_MIN) {
+    if (hasLog(committee) || hasLog(CommitteeStore.beside(wallet))) {
       throw CommandFailure.refused(
           "OLD_BUNDLE",
           "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
     }
+  }
+
+  private static boolean hasLog(Path committee) throws IOException {
+    return Files.exists(committee)
+        && CommitteeFile.read(committee).members().size() >= WitnessGroup.MEMBERS_MIN;
   }
 
   /** Moves a file into place. One that it replaces is kept beside it. */

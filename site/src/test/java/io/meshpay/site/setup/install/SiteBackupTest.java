@@ -164,8 +164,9 @@ final class SiteBackupTest {
     assertEquals(desk.enabled, spare.enabled);
   }
 
-  @Test
-  void aBackupFromBeforeTheLogIsRefusedBeforeALedgerIsRebuilt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"committee.json", "gateway.wallet.committee"})
+  void aBackupFromBeforeTheLogIsRefusedBeforeALedgerIsRebuilt(String storedIn) throws Exception {
     removeTheLog();
     var _ = backUp(0);
     ModelHost spare = new ModelHost(folder.resolve("spare"));
@@ -174,8 +175,7 @@ final class SiteBackupTest {
         command -> {
           commands.add(command.get(1));
           String grown = CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee());
-          assertDoesNotThrow(
-              () -> Files.writeString(spare.data("gateway-1/committee.json"), grown));
+          assertDoesNotThrow(() -> Files.writeString(spare.data("gateway-1/" + storedIn), grown));
           return new Exit(0, "");
         };
 
