@@ -79,6 +79,24 @@ test('a success is shown although it cannot be stored', async () => {
   expect(await outbox.send(topUp, false)).toMatchObject({ kind: 'done' });
 });
 
+test('another tab repeats nothing that it cannot mark as repeated', async () => {
+  const storage = emptyStorage();
+  await outboxAnswered(200, `{"key":"${topUp.key}"}`, storage);
+  const otherTab = new Outbox(storage, new DeskApi('code'), 'site/anna');
+  vi.spyOn(storage, 'update').mockRejectedValueOnce(new Error('The disk is full.'));
+  await expect(otherTab.send(topUp, false)).rejects.toThrow('The disk is full.');
+  expect(fetch).not.toHaveBeenCalled();
+  expect(await otherTab.send(topUp, false)).toMatchObject({ kind: 'done' });
+});
+
+test('adding an operation again keeps its outcome', async () => {
+  const outbox = await outboxAnswered(200, `{"key":"${topUp.key}"}`);
+  await outbox.send(topUp, false);
+  await outbox.add(topUp);
+  expect(await outbox.send(topUp, true)).toMatchObject({ kind: 'done' });
+  expect(fetch).toHaveBeenCalledTimes(1);
+});
+
 test('a refusal is shown again after a reload, but never sent again', async () => {
   const outbox = await outboxAnswered(409, '{"code":"LIMIT_EXCEEDED"}');
   expect(await outbox.send(topUp, true)).toEqual({ kind: 'refused', code: 'LIMIT_EXCEEDED' });

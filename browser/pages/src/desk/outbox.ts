@@ -13,6 +13,7 @@ import {
 export interface Storage {
   get(key: string): Promise<unknown>;
   put(key: string, value: unknown): Promise<void>;
+  add(key: string, value: unknown): Promise<void>;
   update<T>(key: string, change: (value: T) => T): Promise<T | undefined>;
   delete(key: string): Promise<void>;
   entries(prefix: string): Promise<[string, unknown][]>;
@@ -61,6 +62,8 @@ export class Outbox {
   private readonly asidePrefix: string;
   /** The keys of the set-aside operations that wait for a new login. */
   private readonly revoked = new Set<string>();
+  /** The key of the last operation whose first attempt has ended in this tab. */
+  private attemptedKey?: string;
 
   /** `scope` names the committee and the cashier: nobody else may repeat these operations. */
   constructor(
@@ -122,7 +125,7 @@ export class Outbox {
   /** Stores an operation, unless set-aside ones must be finished first. Returns those. */
   async add(operation: Operation): Promise<VisitorOperation[]> {
     const earlier = await this.awaitedBy(operation);
-    if (earlier.length === 0) await this.storage.put(this.prefix + operation.key, { operation });
+    if (earlier.length === 0) await this.storage.add(this.prefix + operation.key, { operation });
     return earlier;
   }
 
@@ -133,16 +136,12 @@ export class Outbox {
   }
 
   private async transmit(operation: Operation, isFirstAttempt: boolean): Promise<Result> {
-    // While the storage fails, no other tab can store a refusal either.
     const known = resultOf(
-      await (isFirstAttempt
-        ? this.read(operation)
-        : this.update(operation, (stored) => ({ ...stored, isRepeated: true })).catch(() =>
-            this.read(operation),
-          )),
+      await (isFirstAttempt ? this.read(operation) : this.markRepeated(operation)),
     );
     if (known) return known;
     const reply = await this.api.perform(operation);
+    if (isFirstAttempt) this.attemptedKey = operation.key;
     if (reply.kind === 'ok') {
       const completed = reply.value;
       // Money has moved, so the cashier must learn of it even if the storage fails.
@@ -162,6 +161,18 @@ export class Outbox {
         : { operation, refusal },
     );
     return resultOf(latest) ?? { kind: 'unknown', isRevoked: true };
+  }
+
+  /** Without the mark, a repeat is safe only if no other tab can be waiting for the first reply. */
+  private async markRepeated(operation: Operation): Promise<Stored | undefined> {
+    const stored = await this.read(operation);
+    if (resultOf(stored) || stored?.isRepeated) return stored;
+    return this.update(operation, (each) => ({ ...each, isRepeated: true })).catch(
+      (error: unknown) => {
+        if (operation.key !== this.attemptedKey) throw error;
+        return stored;
+      },
+    );
   }
 
   private async read(operation: Operation): Promise<Stored | undefined> {

@@ -12,6 +12,11 @@ export class KeyValues {
     return this.database.write('values', (store) => store.put(value, key));
   }
 
+  /** Inserts atomically across tabs, and leaves an existing record as it is. */
+  async add(key: string, value: unknown): Promise<void> {
+    await this.database.add('values', key, value);
+  }
+
   /** Changes a record atomically across tabs, and returns it. A missing record stays missing. */
   async update<T>(key: string, change: (value: T) => T): Promise<T | undefined> {
     let value: T | undefined;
