@@ -197,7 +197,9 @@ step_deploy() {
 step_upgrade() {
   local claim
   claim=$(field alice pvc/meshpay-authority .metadata.uid)
-  printf '%s\n' 'image: {tag: previous}' 'authority: {members: [alice]}' {gateway,web}': {enabled: true, resources: {requests: {cpu: 100m}}}' >alice/values.yaml
+  # The smaller request leaves room for Carol's fourth machine. The gateway keeps the default, because commands run in its pod.
+  printf '%s\n' 'image: {tag: previous}' 'authority: {members: [alice]}' 'gateway: {enabled: true}' \
+    'web: {enabled: true, resources: {requests: {cpu: 100m}}}' >alice/values.yaml
   as alice block kubernetes take-ownership
   sed -i 1d alice/values.yaml
   for action in upgrade rollback upgrade; do
