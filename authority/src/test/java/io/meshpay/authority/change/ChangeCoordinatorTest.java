@@ -37,6 +37,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.ChangeResponse;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Settlement;
@@ -254,7 +255,10 @@ class ChangeCoordinatorTest {
         preflight.problems().get(0), "no approval was obtained from authority-3 (no answer)");
     assertContains(preflight.problems().get(1), "authority-2: it lacks history");
     assertContains(preflight.problems().get(2), "authority-4: no answer");
-    assertFails(plan, ChangeFailedException.Reason.NOT_READY);
+    ChangeFailedException refusal =
+        assertThrows(ChangeFailedException.class, () -> apply(network, plan));
+    assertEquals(ChangeFailedException.Reason.NOT_READY, refusal.reason());
+    preflight.problems().forEach(each -> assertContains(FailureText.describe(refusal), each));
     assertTrue(network.nodes.stream().noneMatch(node -> node.isLedgerStopped));
   }
 

@@ -148,7 +148,7 @@ public final class ChangeCoordinator {
     if (!hasLink()) {
       if (!preflight.isReady()) {
         throw new ChangeFailedException(
-            ChangeFailedException.Reason.NOT_READY, String.join(".\n", preflight.problems()));
+            ChangeFailedException.Reason.NOT_READY, String.join(". Also, ", preflight.problems()));
       }
       preflight
           .warnings()

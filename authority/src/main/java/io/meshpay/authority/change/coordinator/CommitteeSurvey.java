@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks every authority for its status and its approval, and follows the links that they have. */
 final class CommitteeSurvey {
-  /** How long a silent authority is waited for. */
-  private static final long TIMEOUT_MICROS = 5_000_000;
+  /** How long a silent authority is waited for. A new JVM's first handshakes can take seconds. */
+  private static final long TIMEOUT_MICROS = 10_000_000;
 
   /** How long to wait for the remaining authorities once enough have answered. */
   private static final long GRACE_MICROS = 700_000;
