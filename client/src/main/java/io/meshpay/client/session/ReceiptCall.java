@@ -8,9 +8,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Lets a thread block until a query about a withdrawal's receipt has an outcome. */
 final class ReceiptCall<T> implements ReceiptListener<T> {
-  /** The flow ends at its deadline by itself, unless the client's event loop has died. */
-  private static final long GRACE_MILLIS = TimeUnit.SECONDS.toMillis(5);
-
   private final CompletableFuture<T> outcome = new CompletableFuture<>();
 
   @Override
@@ -25,8 +22,8 @@ final class ReceiptCall<T> implements ReceiptListener<T> {
 
   T await(Waiting waiting, FlowSettings settings) throws IOException {
     try {
-      waiting.await(
-          outcome, TimeUnit.MICROSECONDS.toMillis(settings.deadlineMicros()) + GRACE_MILLIS);
+      long stuckMicros = settings.deadlineMicros() + SharedDeadlineCalls.STUCK_MICROS;
+      waiting.await(outcome, TimeUnit.MICROSECONDS.toMillis(stuckMicros));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while querying the committee about a receipt", e);

@@ -77,7 +77,12 @@ final class SharedDeadlineCalls {
   }
 
   private static final long PROGRESS_INTERVAL_MILLIS = 100;
-  private static final long STUCK_MICROS = TimeUnit.SECONDS.toMicros(5);
+
+  /**
+   * A flow ends at its deadline by itself, unless the client's event loop has died. On a busy
+   * machine, a new JVM's event loop can be many seconds late, because it loads its classes.
+   */
+  static final long STUCK_MICROS = TimeUnit.SECONDS.toMicros(30);
 
   private final CommitteeFlows flows;
   private final FlowSettings settings;
@@ -203,7 +208,6 @@ final class SharedDeadlineCalls {
     awaitProgressInterval(call);
     while (!call.outcome.isDone()) {
       display.show(call.progress);
-      // The flow ends at its deadline by itself, unless the client's event loop has died.
       if (microClock.getAsLong() > stuckMicros) {
         throw new IOException("the client's event loop does not respond; restart the program");
       }
