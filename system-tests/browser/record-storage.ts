@@ -50,6 +50,8 @@ test('record an open sale, its pending payment and an unfinished top-up', async 
   await button(desk, 'Continue').click();
   await button(desk, 'Confirm top-up').click();
   await expectScreen(desk, 'Outcome unknown');
+  // The desk marks an operation before it repeats it.
+  await desk.waitForRequest('**/api/desk/top-up');
 
   const directory = new URL(`released/${version}/`, import.meta.url);
   mkdirSync(directory, { recursive: true });
