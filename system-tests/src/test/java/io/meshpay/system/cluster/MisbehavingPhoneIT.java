@@ -19,6 +19,7 @@ import io.meshpay.web.config.WebConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
@@ -32,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Visitors top up, pay and cash out while a {@link MisbehavingPhone} is busy at the same web node.
  * That lasts three seconds, or a minute with {@code -Dmeshpay.long=true}. On a slow machine, it
- * lasts until the phone has reached its quota and some visitors have been served after that.
+ * lasts until the phone has reached every limit and some visitors have been served after that.
  */
 final class MisbehavingPhoneIT {
   private static final Duration DURATION = Duration.ofSeconds(LongRun.pick(3, 60));
@@ -42,7 +43,17 @@ final class MisbehavingPhoneIT {
   /** A credit's 64 units and the shared queue's 0.5% of the map ("Account quotas" in limits.md). */
   private static final int ENTRIES_PER_CREDIT_MAX = 64 + ACCOUNTS_MAX / 200 + 1;
 
-  private static final int VISITS_AFTER_QUOTA = 2;
+  /** The counters of the web node's limits, without the prefix {@code meshpay_web_}. */
+  private static final List<String> LIMIT_METRICS =
+      List.of(
+          "relay_refused_total{reason=\"not_owner\"}",
+          "relay_refused_total{reason=\"rate\"}",
+          "relay_closed_total{reason=\"flood\"}",
+          "relay_connections_refused_total",
+          "http_connections_refused_total");
+
+  private static final Duration OVERRUN_MAX = Duration.ofMinutes(3);
+  private static final int VISITS_AFTER_LIMITS = 2;
   private static final long TOP_UP = 1_000;
   private static final long PRICE = 350;
 
@@ -71,27 +82,18 @@ final class MisbehavingPhoneIT {
     site.start();
     visit(); // Every server is now connected.
 
-    int visits = 1 + visitsDuringMisbehaviour();
+    int visits = 1 + visitsDuringMisbehaviour(web);
     try (RelayPhone till = site.phone()) {
       till.awaitBalance(stall, visits * PRICE);
     }
 
-    for (String limit :
-        List.of(
-            "relay_refused_total{reason=\"not_owner\"}",
-            "relay_refused_total{reason=\"rate\"}",
-            "relay_closed_total{reason=\"flood\"}",
-            "relay_connections_refused_total",
-            "http_connections_refused_total")) {
-      assertTrue(web.metric("meshpay_web_" + limit) > 0, "the phone never reached " + limit);
-    }
     assertEquals(0, web.metric("meshpay_web_relay_link_resets_total"));
     String log = Files.readString(web.log());
     assertFalse(log.contains("ERROR") || log.contains("OutOfMemory"), log);
     assertTrue(log.lines().count() < 100, "a phone must not fill the log");
   }
 
-  private int visitsDuringMisbehaviour() throws Exception {
+  private int visitsDuringMisbehaviour(Server web) throws Exception {
     List<SigningKey> cents = List.of(SigningKey.generate(), SigningKey.generate());
     for (SigningKey cent : cents) {
       topUp(cent, 1);
@@ -100,9 +102,14 @@ final class MisbehavingPhoneIT {
     try (MisbehavingPhone phone = new MisbehavingPhone(origin, site.committee(), Seed.printed())) {
       phone.start(cents.getFirst(), cents.getLast(), 4 * CONNECTIONS_MAX);
       long endNanos = System.nanoTime() + DURATION.toNanos();
-      int afterQuota = 0;
-      while (System.nanoTime() - endNanos < 0 || afterQuota < VISITS_AFTER_QUOTA) {
-        afterQuota += phone.hasUsedUpItsQuota() ? 1 : 0;
+      List<String> unreached = new ArrayList<>(LIMIT_METRICS);
+      int afterLimits = 0;
+      while (System.nanoTime() - endNanos < 0 || afterLimits < VISITS_AFTER_LIMITS) {
+        unreached.removeIf(limit -> web.metric("meshpay_web_" + limit) > 0);
+        assertTrue(
+            unreached.isEmpty() || System.nanoTime() - endNanos < OVERRUN_MAX.toNanos(),
+            "the phone never reached " + unreached);
+        afterLimits += unreached.isEmpty() && phone.hasUsedUpItsQuota() ? 1 : 0;
         visit();
         visits++;
         assertTrue(phone.accountsCreated.get() <= ENTRIES_PER_CREDIT_MAX);
