@@ -48,11 +48,12 @@ fail() {
   exit 1
 }
 
+# The pauses grow, because each attempt takes processor time from the servers that it waits for.
 wait_for() {
-  local deadline_seconds=$((SECONDS + WAIT_SECONDS_MAX))
+  local deadline_seconds=$((SECONDS + WAIT_SECONDS_MAX)) attempts=0
   until "${@:2}" >/dev/null 2>&1; do
     [ "$SECONDS" -lt "$deadline_seconds" ] || fail "timeout: $1"
-    sleep 1
+    sleep $((++attempts < 5 ? attempts : 5))
   done
 }
 

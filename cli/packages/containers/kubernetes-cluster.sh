@@ -62,6 +62,19 @@ provide_addresses() {
     done | ip -batch -
 }
 
+# Runs the two stand-ins after each change of their objects, and every 30 seconds in case one has failed. Polling each second would take
+# a fifth of a processor from the pods. A watch prints a line for each change ("Efficient detection of changes" in Kubernetes API Concepts).
+run_providers() {
+  local path
+  for path in /api/v1/{persistentvolumeclaims,services} /apis/discovery.k8s.io/v1/endpointslices; do
+    while sleep 1; do api "$path?watch=1" --no-buffer || true; done &
+  done | while :; do
+    read -r -t 30 || true
+    while read -r -t 0.1; do :; done
+    { provide_volumes; provide_addresses; } || true
+  done
+}
+
 start_control_plane() {
   openssl req -x509 -newkey rsa:2048 -nodes -subj /O=system:masters/CN=test -addext subjectAltName=IP:10.70.0.1 -keyout key.pem -out cert.pem 2>/dev/null
   export KUBECONFIG=$PWD/kubeconfig
@@ -97,7 +110,7 @@ start_cluster() {
   touch names homes
   dnsmasq --keep-in-foreground --conf-file=/dev/null --no-resolv --no-hosts --addn-hosts="$PWD/names" --local=/#/ --local-ttl=5 --user=root \
     --listen-address=10.70.0.1 --bind-interfaces --pid-file --log-facility=- >dns.log 2>&1 &
-  while sleep 1; do { provide_volumes; provide_addresses; } || true; done >provider.log 2>&1 &
+  run_providers >provider.log 2>&1 &
   for node in $(seq "$1"); do
     "$here/confine.sh" "node-$node" "$here/kubernetes-node.sh" "$PWD" "$node" "$debian" >"node-$node.log" 2>&1 &
     wait_for "node $node has a network namespace" test -s "node-$node/pid"
