@@ -44,7 +44,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The date of the release in CHANGELOG.md. A fixed timestamp makes builds reproducible: see reproducible-builds.org. -->
-    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
     <skipTests>false</skipTests>
     <!-- Failsafe 3.7 ignores skipTests. -->
     <skipITs>${skipTests}</skipITs>
