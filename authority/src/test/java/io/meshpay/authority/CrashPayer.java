@@ -41,7 +41,7 @@ final class CrashPayer {
   private final TreeMap<Long, TransferCertificate> certificates = new TreeMap<>();
 
   /** All lower sequence numbers were acknowledged as executed. */
-  private long executed;
+  private volatile long executed;
 
   /** All lower sequence numbers were submitted for execution. */
   private long presented;

@@ -13,6 +13,7 @@ import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -88,6 +89,8 @@ final class DiskFaultTest {
     try (AuthorityProcess authority = start().awaitServing()) {
       check.check(authority);
       List<Future<Integer>> load = load(authority, true);
+      // On a busy machine, the disk could otherwise be full before the first payment.
+      Await.until(() -> payers.stream().anyMatch(payer -> payer.executed() > 0));
       disk.fill();
       assertTrue(acknowledged(load) > 0);
       authority.awaitLine(FULL);
