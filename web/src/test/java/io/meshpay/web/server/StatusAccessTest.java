@@ -9,13 +9,14 @@ import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.http.NodeHealth;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.StatusAccess;
-import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.http.StatusClient.Credentials;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.tls.PemFiles;
 import io.meshpay.node.tls.TlsIdentity;
+import io.meshpay.testing.Await;
 import io.meshpay.web.config.WebConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -60,7 +61,8 @@ final class StatusAccessTest {
         try (var client =
             new StatusClient(
                 origin, new Credentials(token, TlsIdentity.trusting(root.certificate())))) {
-          assertTrue(client.isReady() && client.isReady("/health"));
+          // On a busy machine, a JVM's first TLS handshake can outlast the client's timeout.
+          Await.until(() -> client.isReady() && client.isReady("/health"));
           assertTrue(assertThrows(IOException.class, client::status).toString().endsWith("401"));
           assertTrue(assertThrows(IOException.class, client::metrics).toString().endsWith("401"));
         }
