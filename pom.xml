@@ -600,7 +600,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Checks binary and source compatibility with each release's classes, which .mvn/PublicApi.java records. ReleasedApiTest
+          <!-- Checks binary and source compatibility with the last release's classes, which .mvn/PublicApi.java records. ReleasedApiTest
                checks what japicmp does not know: record patterns and exhaustive switches. -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
@@ -624,85 +624,7 @@
           <!-- The plugin reports what is incompatible; the execution id, which Maven prints, says how to fix it. -->
           <executions>
             <execution>
-              <id>programs for 0.0.1 would break, so keep the old name, deprecated</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/test/resources/released/0.0.1/public-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>programs for 0.0.2 would break, so keep the old name, deprecated</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/test/resources/released/0.0.2/public-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>programs for 0.0.3 would break, so keep the old name, deprecated</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/test/resources/released/0.0.3/public-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>programs for 1.0.0 would break, so keep the old name, deprecated</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/test/resources/released/1.0.0/public-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>programs for 1.1.0 would break, so keep the old name, deprecated</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/test/resources/released/1.1.0/public-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>programs for 1.2.0 would break, so keep the old name, deprecated</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/test/resources/released/1.2.0/public-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>programs for 1.3.0 would break, so keep the old name, deprecated</id>
+              <id>programs for 1.3.0 would break, so restore the name or exclude it with an upgrade step</id>
               <goals>
                 <goal>cmp</goal>
               </goals>

@@ -147,21 +147,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>programs for 0.0.1 would break, so keep the old name, deprecated</id>
-            <configuration>
-              <parameter>
-                <!-- These throw WalletException only in 0.0.1. Declaring it again would break programs for the later releases,
-                     against which they are still checked. -->
-                <excludes>
-                  <exclude>io.meshpay.client.wallet.History$Reader#next()</exclude>
-                  <exclude>io.meshpay.client.wallet.Wallet#acknowledged(io.meshpay.protocol.value.Digest)</exclude>
-                </excludes>
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -13,7 +13,7 @@ if [ -z "${MESHPAY_RELEASED_HOME:-}" ]; then
   # Outside the checkout, where Maven and the linters would find its files.
   MESHPAY_RELEASED_HOME=$(mktemp -d)
   trap 'rm -rf "$MESHPAY_RELEASED_HOME"' EXIT
-  git archive 4f5546c4 | tar --extract --directory "$MESHPAY_RELEASED_HOME"
+  git archive 896dc53d | tar --extract --directory "$MESHPAY_RELEASED_HOME"
 fi
 MESHPAY_RELEASED_HOME=$(realpath "$MESHPAY_RELEASED_HOME")
 export MESHPAY_RELEASED_HOME

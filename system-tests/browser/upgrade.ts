@@ -24,7 +24,7 @@ import { FrameLog, equivocations, expectAccount } from './wallet-probes.js';
 const PAYMENT_MILLIS = 120_000;
 
 /** The level of the previous release, which both releases write until the upgrade is finalized. */
-const RELEASED_FORMAT_LEVEL = 2;
+const RELEASED_FORMAT_LEVEL = 3;
 
 /** The services of each machine, in the order of the upgrade. A package restarts them together. */
 const LAYOUTS: Record<string, (site: Site) => Server[][]> = {

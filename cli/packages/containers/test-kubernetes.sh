@@ -16,7 +16,7 @@ collect_images() {
   if [ -z "${MESHPAY_RELEASED_HOME:-}" ]; then
     export MESHPAY_RELEASED_HOME=$work/released
     mkdir "$MESHPAY_RELEASED_HOME"
-    git -C "$root" archive 4f5546c4 | tar --extract --directory "$MESHPAY_RELEASED_HOME"
+    git -C "$root" archive 896dc53d | tar --extract --directory "$MESHPAY_RELEASED_HOME"
     (cd "$MESHPAY_RELEASED_HOME" && MESHPAY_COMPRESSION=fast mvn -B -Ppackages package -DskipTests)
   fi
   mkdir -p "$work/images/previous"

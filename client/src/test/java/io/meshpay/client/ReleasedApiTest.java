@@ -34,25 +34,20 @@ final class ReleasedApiTest {
   private static final Path ROOT = Path.of(System.getProperty("meshpay.root", ".."));
   private static final List<String> MODULES = List.of("protocol", "client");
 
-  /** Shapes changed between the earlier releases, and the changelog says how to adapt. */
-  private static final Set<String> BEFORE_VERSION_1 = Set.of("0.0.1", "0.0.2", "0.0.3");
+  private static final String RECORD = "src/test/resources/released/1.3.0/public-api.jar";
 
   @Test
   void recordsSealedTypesAndEnumsKeepTheirReleasedShapes() throws IOException {
     List<Executable> checks = new ArrayList<>();
     for (String module : MODULES) {
-      for (Path release : list(ROOT.resolve(module + "/src/test/resources/released"))) {
-        if (!BEFORE_VERSION_1.contains(release.getFileName().toString())) {
-          try (ZipFile jar = new ZipFile(release.resolve("public-api.jar").toFile())) {
-            for (ZipEntry entry : jar.stream().toList()) {
-              Shape released = Shape.of(jar.getInputStream(entry));
-              checks.add(() ->
-                  assertEquals(
-                      released,
-                      Shape.of(ClassLoader.getSystemResourceAsStream(entry.getName())),
-                      entry.getName()));
-            }
-          }
+      try (ZipFile jar = new ZipFile(ROOT.resolve(module).resolve(RECORD).toFile())) {
+        for (ZipEntry entry : jar.stream().toList()) {
+          Shape released = Shape.of(jar.getInputStream(entry));
+          checks.add(() ->
+              assertEquals(
+                  released,
+                  Shape.of(ClassLoader.getSystemResourceAsStream(entry.getName())),
+                  entry.getName()));
         }
       }
     }
@@ -105,11 +100,5 @@ final class ReleasedApiTest {
             .results()
             .map(each -> each.group(1))
             .collect(Collectors.toCollection(TreeSet::new)));
-  }
-
-  private static List<Path> list(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.toList();
-    }
   }
 }

@@ -20,7 +20,8 @@ public final class LedgerSchema {
     return switch (level) {
       case V1_1 -> 20;
       case V1_2 -> 22;
-      case V1_3 -> Integer.MAX_VALUE;
+      case V1_3 -> 24;
+      case V1_4 -> Integer.MAX_VALUE;
     };
   }
 

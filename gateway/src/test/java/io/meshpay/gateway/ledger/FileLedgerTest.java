@@ -54,7 +54,7 @@ final class FileLedgerTest extends PrimaryLedgerContract {
   }
 
   @ParameterizedTest
-  @CsvSource({"12, 20", "21, 22", "22, 22"})
+  @CsvSource({"12, 20", "21, 22", "22, 22", "23, 24", "24, 24"})
   void anOlderLedgerAndItsBackupStayReadableByTheirRelease(int written, int kept) throws Exception {
     assertEquals(FormatLevel.LATEST, LedgerSchema.levelOf(ledger()));
     Path old = folder.resolve("old.books");

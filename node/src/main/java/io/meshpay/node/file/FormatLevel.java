@@ -19,12 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
 public enum FormatLevel {
   V1_1(1),
   V1_2(2),
-  V1_3(3);
+  V1_3(3),
+  V1_4(4);
 
   /** The level of data that names none. Older data is migrated to it when it is opened. */
   public static final FormatLevel OLDEST = V1_1;
 
-  public static final FormatLevel LATEST = V1_3;
+  public static final FormatLevel LATEST = V1_4;
 
   private static final String FIELD = "formatLevel";
   private static final String MAX_FIELD = "formatLevelMax";

@@ -75,7 +75,7 @@ final class ReleasedEventIT extends ReleasedEventFixture {
     switch (recordedLevel()) {
       case V1_1 -> ReleasedList.EVENT.checkBefore("1.2.0", outputs);
       case V1_2 -> ReleasedList.EVENT.checkBefore("1.3.0", outputs);
-      case V1_3 -> ReleasedList.EVENT.check("", outputs);
+      case V1_3, V1_4 -> ReleasedList.EVENT.check("", outputs);
     }
   }
 

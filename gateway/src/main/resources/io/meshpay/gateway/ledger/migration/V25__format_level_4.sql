@@ -1,0 +1,2 @@
+-- The first version of format level 4; see LedgerSchema. Its row in the schema history records that the upgrade is
+-- finalized, and makes release 1.3.0 refuse the ledger.
