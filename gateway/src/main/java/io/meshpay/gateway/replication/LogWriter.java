@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A ledger that has the log's tail is current, and its further changes are sent. Any other is
  *       replaced from the log, and nobody has been told of what it had beyond that.
  *   <li>Silence does not show that there is no log. A ledger that has never been replicated works
- *       alone, and a backup is restored, only if the {@link LogPresence} allows it.
+ *       alone, and a backup is restored, only if the log is {@link LogPresence#ABSENT}.
  * </ul>
  */
 public record LogWriter(LedgerDisk disk, LogAccess access) {
@@ -51,7 +50,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
     try (PrimaryLedger ledger = disk.openIfIntact()) {
       ChangeTable changes = ledger == null ? null : new ChangeTable(ledger.transactions());
       boolean isReplicated = changes != null && changes.generation() != 0;
-      LogState state = readIfNeeded(changes, LogPresence::allowsWorkingAlone);
+      LogState state = readIfNeeded(changes);
       if (state == null) {
         return false;
       }
@@ -81,7 +80,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
     LogState opened;
     try (PrimaryLedger ledger = disk.openIfIntact()) {
       ChangeTable changes = ledger == null ? null : new ChangeTable(ledger.transactions());
-      LogState state = readIfNeeded(changes, LogPresence::allowsBackup);
+      LogState state = readIfNeeded(changes);
       if (state == null) {
         return false;
       }
@@ -156,7 +155,7 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
   private @Nullable LogState requireCurrent(ChangeTable changes)
       throws IOException, LedgerException {
     long oldest = changes.oldest();
-    LogState state = readIfNeeded(changes, LogPresence::allowsWorkingAlone);
+    LogState state = readIfNeeded(changes);
     if (state == null) {
       return null;
     }
@@ -183,11 +182,10 @@ public record LogWriter(LedgerDisk disk, LogAccess access) {
   }
 
   /** Returns null if nothing shows a log, and the machines' answers allow doing without one. */
-  private @Nullable LogState readIfNeeded(
-      @Nullable ChangeTable changes, Predicate<LogPresence> allowsNoLog)
+  private @Nullable LogState readIfNeeded(@Nullable ChangeTable changes)
       throws IOException, LedgerException {
     boolean isKnown = (changes != null && changes.generation() != 0) || seesLog();
-    return isKnown || !allowsNoLog.test(access.presence().get()) ? read() : null;
+    return isKnown || access.presence().get() != LogPresence.ABSENT ? read() : null;
   }
 
   /**

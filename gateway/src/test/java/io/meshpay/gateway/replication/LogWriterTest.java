@@ -230,10 +230,6 @@ final class LogWriterTest {
     assertFalse(Files.exists(disk("bundle").file()));
     assertEquals(before, rows("backup"));
 
-    presence = LogPresence.UNSEEN_AT_TRIAL;
-    assertFalse(writer("backup").start());
-    assertThrows(LogUnavailableException.class, () -> writer("backup").takeOver());
-
     presence = LogPresence.ABSENT;
     assertFalse(writer("bundle").start());
     assertFalse(writer("backup").takeOver());

@@ -25,18 +25,15 @@ public final class LogSurvey {
             .map(MachineManifest.Service::statusUrl)
             .toList();
     List<Page> pages = StatusClient.pollAll(origins, StatusClient.Credentials.NONE, TIMEOUT).join();
-    return judge(pages.stream().map(Page::json).toList(), site.network().link());
+    return judge(pages.stream().map(Page::json).toList());
   }
 
-  static LogPresence judge(List<JsonNode> pages, MachineManifest.Link link) {
+  static LogPresence judge(List<JsonNode> pages) {
     if (pages.stream().anyMatch(each -> each.path(FIELD).asBoolean(false))) {
       return LogPresence.POSSIBLE;
     }
-    if (2 * pages.stream().filter(LogSurvey::hasNoCopy).count() > pages.size()) {
-      return LogPresence.ABSENT;
-    }
-    return link == MachineManifest.Link.LOOPBACK
-        ? LogPresence.UNSEEN_AT_TRIAL
+    return 2 * pages.stream().filter(LogSurvey::hasNoCopy).count() > pages.size()
+        ? LogPresence.ABSENT
         : LogPresence.POSSIBLE;
   }
 
