@@ -1,5 +1,7 @@
 package io.meshpay.mesh.security;
 
+import static java.util.Objects.requireNonNull;
+
 import io.meshpay.mesh.CloseableLink;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.delivery.Backoff;
@@ -235,22 +237,23 @@ final class ClientSessionHandler implements FrameReceiver {
         return;
       }
       onSessionLost(current);
-    } else if (kind != null && isEncrypted && session != null) {
-      SessionCipher decrypting = decrypt(current, session, kind, buffer, offset, length);
-      if (decrypting != null) {
-        receiver.onFrame(
-            current, Buffers.of(decrypting.takeDecrypted()), 0, decrypting.decryptedBytes());
-        return;
-      }
-    } else if (kind != null && isEncrypted && unauthenticated != null) {
-      SessionCipher.Outcome outcome = unauthenticated.decrypt(kind, buffer, offset, length);
-      if (outcome == SessionCipher.Outcome.ENDED) {
-        onSessionLost(current);
-      } else if (outcome == SessionCipher.Outcome.OPENED) {
-        DirectBuffer frame = Buffers.of(unauthenticated.takeDecrypted());
-        int bytes = unauthenticated.decryptedBytes();
-        if (isOfTemplate(frame, 0, bytes, LinkResponseDecoder.TEMPLATE_ID)) {
-          receiver.onFrame(current, frame, 0, bytes);
+    } else if (kind != null && isEncrypted && (session != null || unauthenticated != null)) {
+      try (EnvelopeBuffer frame = EnvelopeBuffer.borrow()) {
+        boolean isAccepted =
+            session != null
+                ? decrypt(current, session, kind, buffer, offset, length, frame)
+                : decrypt(
+                        current,
+                        requireNonNull(unauthenticated),
+                        kind,
+                        buffer,
+                        offset,
+                        length,
+                        frame)
+                    && isOfTemplate(
+                        frame.contents(), 0, frame.length(), LinkResponseDecoder.TEMPLATE_ID);
+        if (isAccepted) {
+          receiver.onFrame(current, frame.contents(), 0, frame.length());
           return;
         }
       }
@@ -261,27 +264,26 @@ final class ClientSessionHandler implements FrameReceiver {
     link.completed(1);
   }
 
-  /** Returns the session that decrypted the frame, or null if neither did. */
-  private @Nullable SessionCipher decrypt(
+  /** Returns whether this session or the previous one has decrypted the frame. */
+  private boolean decrypt(
       ClientLink link,
       SessionCipher session,
       EnvelopeType kind,
       DirectBuffer buffer,
       int offset,
-      int length) {
-    SessionCipher.Outcome outcome = session.decrypt(kind, buffer, offset, length);
+      int length,
+      EnvelopeBuffer frame) {
+    SessionCipher.Outcome outcome = session.decrypt(kind, buffer, offset, length, frame);
     if (outcome == SessionCipher.Outcome.OPENED) {
-      return session;
+      return true;
     }
     if (outcome == SessionCipher.Outcome.ENDED) {
       onSessionLost(link);
-      return null;
+      return false;
     }
     SessionCipher before = previous;
     return before != null
-            && before.decrypt(kind, buffer, offset, length) == SessionCipher.Outcome.OPENED
-        ? before
-        : null;
+        && before.decrypt(kind, buffer, offset, length, frame) == SessionCipher.Outcome.OPENED;
   }
 
   private void onSessionLost(ClientLink link) {

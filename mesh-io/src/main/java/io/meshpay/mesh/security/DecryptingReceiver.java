@@ -64,11 +64,13 @@ final class DecryptingReceiver implements FrameReceiver {
       }
       return;
     }
-    switch (EnvelopeType.at(buffer, offset, length)) {
-      case KEY_REQUEST -> onKeyRequest(link, buffer, offset, length);
-      case HELLO -> onHello(link, buffer, offset, length);
-      case SEALED -> onSealed(link, buffer, offset, length);
-      case null, default -> drop(link, FrameRejection.FORGED);
+    try (EnvelopeBuffer frame = EnvelopeBuffer.borrow()) {
+      switch (EnvelopeType.at(buffer, offset, length)) {
+        case KEY_REQUEST -> onKeyRequest(link, buffer, offset, length);
+        case HELLO -> onHello(link, buffer, offset, length, frame);
+        case SEALED -> onSealed(link, buffer, offset, length, frame);
+        case null, default -> drop(link, FrameRejection.FORGED);
+      }
     }
   }
 
@@ -102,11 +104,12 @@ final class DecryptingReceiver implements FrameReceiver {
     return sessions;
   }
 
-  private void onSealed(Link link, DirectBuffer buffer, int offset, int length) {
+  private void onSealed(
+      Link link, DirectBuffer buffer, int offset, int length, EnvelopeBuffer frame) {
     LinkSessions sessions = sessionsOf(link);
     if (sessions != null) {
       for (Session session : sessions.all()) {
-        if (tryDecrypt(sessions, session, EnvelopeType.SEALED, buffer, offset, length)) {
+        if (tryDecrypt(sessions, session, EnvelopeType.SEALED, buffer, offset, length, frame)) {
           return;
         }
       }
@@ -118,7 +121,8 @@ final class DecryptingReceiver implements FrameReceiver {
     }
   }
 
-  private void onHello(Link link, DirectBuffer buffer, int offset, int length) {
+  private void onHello(
+      Link link, DirectBuffer buffer, int offset, int length, EnvelopeBuffer frame) {
     int at = offset + EnvelopeType.FIELDS_OFFSET;
     int keyId = buffer.getInt(at, ByteOrder.LITTLE_ENDIAN);
     int meshId = buffer.getInt(at + Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
@@ -127,7 +131,7 @@ final class DecryptingReceiver implements FrameReceiver {
     LinkSessions sessions = sessionsOf(link);
     Session known = sessions == null ? null : sessions.find(client);
     if (sessions != null && known != null) {
-      if (!tryDecrypt(sessions, known, EnvelopeType.HELLO, buffer, offset, length)) {
+      if (!tryDecrypt(sessions, known, EnvelopeType.HELLO, buffer, offset, length, frame)) {
         drop(link, FrameRejection.FORGED);
       }
       return;
@@ -148,7 +152,8 @@ final class DecryptingReceiver implements FrameReceiver {
       refuse(link, FrameRejection.ENDED);
       return;
     }
-    if (begun.decrypt(EnvelopeType.HELLO, buffer, offset, length) != SessionCipher.Outcome.OPENED) {
+    if (begun.decrypt(EnvelopeType.HELLO, buffer, offset, length, frame)
+        != SessionCipher.Outcome.OPENED) {
       drop(link, FrameRejection.FORGED);
       return;
     }
@@ -159,7 +164,7 @@ final class DecryptingReceiver implements FrameReceiver {
     }
     Session session = new Session(link, client, begun, nanoClock.getAsLong());
     sessionsByLink.computeIfAbsent(link, _ -> new LinkSessions()).add(session);
-    deliver(session, begun);
+    deliver(session, frame);
   }
 
   /** Handles a frame if it belongs to this session, and returns whether it does. */
@@ -169,15 +174,16 @@ final class DecryptingReceiver implements FrameReceiver {
       EnvelopeType kind,
       DirectBuffer buffer,
       int offset,
-      int length) {
+      int length,
+      EnvelopeBuffer frame) {
     SessionCipher keys = session.session();
     if (keys == null) {
       return false;
     }
-    return switch (keys.decrypt(kind, buffer, offset, length)) {
+    return switch (keys.decrypt(kind, buffer, offset, length, frame)) {
       case OPENED -> {
         sessions.used(session, kind);
-        deliver(session, keys);
+        deliver(session, frame);
         yield true;
       }
       case REPLAYED -> {
@@ -188,13 +194,11 @@ final class DecryptingReceiver implements FrameReceiver {
     };
   }
 
-  private void deliver(Session session, SessionCipher keys) {
-    byte[] frame = keys.takeDecrypted();
-    int bytes = keys.decryptedBytes();
-    if (bytes < MeshLimits.FRAME_BYTES_MIN) {
+  private void deliver(Session session, EnvelopeBuffer frame) {
+    if (frame.length() < MeshLimits.FRAME_BYTES_MIN) {
       session.completed(1); // No message is this short.
     } else {
-      receiver.onFrame(session, Buffers.of(frame), 0, bytes);
+      receiver.onFrame(session, frame.contents(), 0, frame.length());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.meshpay.mesh.security;
 
-import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.transport.Link;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +60,10 @@ class EncryptedLink implements Link {
   @Override
   public void send(DirectBuffer buffer, int offset, int length) {
     SessionCipher current = session;
-    byte[] envelope = current == null ? null : current.encrypt(buffer, offset, length);
-    if (envelope != null) {
-      link.send(Buffers.of(envelope), 0, envelope.length);
+    try (EnvelopeBuffer envelope = EnvelopeBuffer.borrow()) {
+      if (current != null && current.encrypt(buffer, offset, length, envelope)) {
+        link.send(envelope.contents(), 0, envelope.length());
+      }
     }
   }
 

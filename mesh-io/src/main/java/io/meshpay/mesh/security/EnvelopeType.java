@@ -1,8 +1,10 @@
 package io.meshpay.mesh.security;
 
+import io.meshpay.protocol.buffer.Buffers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,14 +64,15 @@ enum EnvelopeType {
   }
 
   /** Writes the marker and the type byte. */
-  void writeHeader(ByteBuffer out) {
-    out.putShort(MARK).put((byte) (ordinal() + 1));
+  void writeHeader(MutableDirectBuffer out) {
+    out.putShort(0, MARK);
+    out.putByte(KIND, (byte) (ordinal() + 1));
   }
 
   /** Returns a new envelope, to be filled from {@link #FIELDS_OFFSET} on. */
   ByteBuffer newBuffer() {
-    ByteBuffer made = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    writeHeader(made);
-    return made;
+    byte[] envelope = new byte[bytes];
+    writeHeader(Buffers.of(envelope));
+    return ByteBuffer.wrap(envelope).order(ByteOrder.LITTLE_ENDIAN).position(FIELDS_OFFSET);
   }
 }

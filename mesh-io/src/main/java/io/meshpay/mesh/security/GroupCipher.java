@@ -3,6 +3,7 @@ package io.meshpay.mesh.security;
 import io.meshpay.mesh.fair.BoundedMap;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
@@ -19,6 +20,8 @@ public final class GroupCipher {
    * replayed once.
    */
   private static final int SENDERS_MAX = 4_096;
+
+  private static final int HEADER_BYTES = EnvelopeType.TO_ALL.bytes() - FrameCipher.TAG_BYTES;
 
   private final MeshKeys keys;
   private final FrameRejectionCounts refusals;
@@ -44,15 +47,11 @@ public final class GroupCipher {
   /** Encrypts a frame. */
   public byte[] encrypt(byte[] frame) {
     MeshKeys.Key key = keys.primary();
-    byte[] envelope = new byte[EnvelopeType.TO_ALL.bytes() + frame.length];
-    ByteBuffer head = ByteBuffer.wrap(envelope).order(ByteOrder.LITTLE_ENDIAN);
-    EnvelopeType.TO_ALL.writeHeader(head);
-    head.putInt(key.id()).putLong(prefix).putInt(sent);
-    byte[] associatedData = head(envelope);
-    int _ =
-        cipher(key)
-            .encrypt(
-                prefix, sent, associatedData, frame, frame.length, envelope, associatedData.length);
+    byte[] header =
+        EnvelopeType.TO_ALL.newBuffer().putInt(key.id()).putLong(prefix).putInt(sent).array();
+    byte[] envelope = Arrays.copyOf(header, header.length + frame.length);
+    System.arraycopy(frame, 0, envelope, HEADER_BYTES, frame.length);
+    cipher(key).encrypt(prefix, sent, envelope, HEADER_BYTES, frame.length);
     sent++; // The counter would wrap after 2^32 frames, which takes centuries.
     return envelope;
   }
@@ -78,13 +77,8 @@ public final class GroupCipher {
     }
     long sender = head.getLong();
     int counter = head.getInt();
-    byte[] associatedData = head(envelope);
-    int ciphertextBytes = length - associatedData.length;
-    byte[] ciphertext = new byte[ciphertextBytes];
-    System.arraycopy(envelope, associatedData.length, ciphertext, 0, ciphertextBytes);
-    byte[] frame = new byte[ciphertextBytes - FrameCipher.TAG_BYTES];
-    if (cipher(key).decrypt(sender, counter, associatedData, ciphertext, ciphertextBytes, frame)
-        < 0) {
+    int frameBytes = length - EnvelopeType.TO_ALL.bytes();
+    if (!cipher(key).decrypt(sender, counter, envelope, HEADER_BYTES, frameBytes)) {
       refusals.add(FrameRejection.FORGED);
       return null;
     }
@@ -93,13 +87,7 @@ public final class GroupCipher {
       refusals.add(FrameRejection.REPLAYED);
       return null;
     }
-    return frame;
-  }
-
-  private static byte[] head(byte[] envelope) {
-    byte[] associatedData = new byte[EnvelopeType.TO_ALL.bytes() - FrameCipher.TAG_BYTES];
-    System.arraycopy(envelope, 0, associatedData, 0, associatedData.length);
-    return associatedData;
+    return Arrays.copyOfRange(envelope, HEADER_BYTES, HEADER_BYTES + frameBytes);
   }
 
   private FrameCipher cipher(MeshKeys.Key key) {

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.jspecify.annotations.Nullable;
 
@@ -29,17 +30,12 @@ final class SessionCipher {
   private static final byte[] LABEL = "MeshPay session".getBytes(StandardCharsets.US_ASCII);
   private static final int EXHAUSTED = -1;
 
-  /** A longer buffer is not reused, or idle sessions would hold 128 KiB each. */
-  private static final int REUSED_BYTES_MAX = 2 * 1024;
-
   private final boolean isClient;
   private final FrameCipher sendCipher;
   private final FrameCipher receiveCipher;
   private final byte[] introduction;
   private final long ownPrefix;
   private final ReplayWindow window = new ReplayWindow();
-  private byte[] frame = new byte[0];
-  private byte[] plaintext = new byte[0];
   private int sent;
   private long peerPrefix;
   private boolean hasPeerPrefix;
@@ -130,37 +126,27 @@ final class SessionCipher {
     }
   }
 
-  /**
-   * Encrypts a frame.
-   *
-   * @return the complete envelope, or null if the session's counter is exhausted
-   */
-  synchronized byte @Nullable [] encrypt(DirectBuffer buffer, int offset, int length) {
+  /** Writes a frame's envelope; returns false if the session's counter is exhausted. */
+  synchronized boolean encrypt(DirectBuffer frame, int offset, int length, EnvelopeBuffer out) {
     if (sent == EXHAUSTED) {
-      return null;
+      return false;
     }
     boolean isIntroducing = !isConfirmed;
     EnvelopeType kind =
         isIntroducing
             ? (isClient ? EnvelopeType.HELLO : EnvelopeType.WELCOME)
             : EnvelopeType.SEALED;
-    byte[] associatedData = new byte[kind.bytes() - FrameCipher.TAG_BYTES];
-    ByteBuffer head = ByteBuffer.wrap(associatedData).order(ByteOrder.LITTLE_ENDIAN);
-    kind.writeHeader(head);
+    int headerBytes = kind.bytes() - FrameCipher.TAG_BYTES;
+    byte[] bytes = out.reserve(kind.bytes() + length);
+    MutableDirectBuffer envelope = out.select(0, kind.bytes() + length);
+    kind.writeHeader(envelope);
     if (isIntroducing) {
-      head.put(introduction);
+      envelope.putBytes(EnvelopeType.FIELDS_OFFSET, introduction);
     }
-    head.putInt(sent);
-    byte[] copy = ensureCapacity(frame, length);
-    frame = copy.length <= REUSED_BYTES_MAX ? copy : frame;
-    buffer.getBytes(offset, copy, 0, length);
-    byte[] envelope = new byte[kind.bytes() + length];
-    System.arraycopy(associatedData, 0, envelope, 0, associatedData.length);
-    int _ =
-        sendCipher.encrypt(
-            ownPrefix, sent, associatedData, copy, length, envelope, associatedData.length);
-    sent++;
-    return envelope;
+    envelope.putInt(headerBytes - Integer.BYTES, sent, ByteOrder.LITTLE_ENDIAN);
+    frame.getBytes(offset, bytes, headerBytes, length);
+    sendCipher.encrypt(ownPrefix, sent++, bytes, headerBytes, length);
+    return true;
   }
 
   /** The result of decrypting an envelope. */
@@ -174,39 +160,22 @@ final class SessionCipher {
     ENDED
   }
 
-  private int decryptedBytes;
-
-  /**
-   * Returns, once, the buffer with the last opened frame, which is {@link #decryptedBytes} long.
-   */
-  byte[] takeDecrypted() {
-    byte[] taken = plaintext;
-    plaintext = taken.length <= REUSED_BYTES_MAX ? taken : new byte[0];
-    return taken;
-  }
-
-  int decryptedBytes() {
-    return decryptedBytes;
-  }
-
-  /** Authenticates and decrypts an envelope that carries a frame. */
-  Outcome decrypt(EnvelopeType kind, DirectBuffer buffer, int offset, int length) {
-    byte[] associatedData = new byte[kind.bytes() - FrameCipher.TAG_BYTES];
-    buffer.getBytes(offset, associatedData);
-    ByteBuffer head = ByteBuffer.wrap(associatedData).order(ByteOrder.LITTLE_ENDIAN);
-    long prefix =
-        kind == EnvelopeType.WELCOME ? head.getLong(EnvelopeType.FIELDS_OFFSET) : peerPrefix;
+  /** Authenticates an envelope. If it is opened, {@code out} contains its frame. */
+  Outcome decrypt(
+      EnvelopeType kind, DirectBuffer buffer, int offset, int length, EnvelopeBuffer out) {
     if (kind != EnvelopeType.WELCOME && !hasPeerPrefix) {
       return Outcome.FORGED; // The frame belongs to an earlier session.
     }
-    int counter = head.getInt(associatedData.length - Integer.BYTES);
-    int ciphertextBytes = length - associatedData.length;
-    byte[] ciphertext = new byte[ciphertextBytes];
-    buffer.getBytes(offset + associatedData.length, ciphertext);
-    byte[] opened = ensureCapacity(plaintext, ciphertextBytes);
-    int decrypted =
-        receiveCipher.decrypt(prefix, counter, associatedData, ciphertext, ciphertextBytes, opened);
-    if (decrypted < 0) {
+    byte[] bytes = out.reserve(length);
+    buffer.getBytes(offset, bytes, 0, length);
+    int headerBytes = kind.bytes() - FrameCipher.TAG_BYTES;
+    int frameBytes = length - kind.bytes();
+    long prefix =
+        kind == EnvelopeType.WELCOME
+            ? buffer.getLong(offset + EnvelopeType.FIELDS_OFFSET, ByteOrder.LITTLE_ENDIAN)
+            : peerPrefix;
+    int counter = buffer.getInt(offset + headerBytes - Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
+    if (!receiveCipher.decrypt(prefix, counter, bytes, headerBytes, frameBytes)) {
       return Outcome.FORGED;
     }
     if (hasPeerPrefix && prefix != peerPrefix) {
@@ -218,12 +187,7 @@ final class SessionCipher {
     peerPrefix = prefix;
     hasPeerPrefix = true;
     isConfirmed |= isClient || kind == EnvelopeType.SEALED;
-    plaintext = opened;
-    decryptedBytes = decrypted;
+    var _ = out.select(headerBytes, frameBytes);
     return Outcome.OPENED;
-  }
-
-  private static byte[] ensureCapacity(byte[] buffer, int bytes) {
-    return buffer.length >= bytes ? buffer : new byte[bytes];
   }
 }

@@ -73,24 +73,28 @@ final class SignedPrekey {
 
   /** Returns the signed KEY envelope that publishes this key. */
   byte[] signed(Committee committee, int node, Signer signer, byte[] challenge) {
-    byte[] envelope = new byte[EnvelopeType.KEY.bytes()];
-    ByteBuffer fields = ByteBuffer.wrap(envelope).order(ByteOrder.LITTLE_ENDIAN);
-    EnvelopeType.KEY.writeHeader(fields);
-    fields.putLong(committee.epoch()).putShort((short) node).putInt(id).put(key);
+    byte[] envelope = unsigned(committee.epoch(), node);
     byte[] body = Arrays.copyOfRange(envelope, SIGNED_OFFSET, SIGNED_OFFSET + SIGNED_BYTES);
     byte[] message =
         committee.signingContext().message(Domain.SESSION_KEY, Arrays.concatenate(body, challenge));
-    fields.put(signer.sign(message).toBytes());
+    byte[] signature = signer.sign(message).toBytes();
+    System.arraycopy(signature, 0, envelope, envelope.length - signature.length, signature.length);
     return envelope;
   }
 
   /** Returns a KEY envelope that belongs to no epoch and has a signature of zeros. */
   byte[] anonymous() {
-    byte[] envelope = new byte[EnvelopeType.KEY.bytes()];
-    ByteBuffer fields = ByteBuffer.wrap(envelope).order(ByteOrder.LITTLE_ENDIAN);
-    EnvelopeType.KEY.writeHeader(fields);
-    fields.putLong(ANONYMOUS).putShort((short) ANONYMOUS).putInt(id).put(key);
-    return envelope;
+    return unsigned(ANONYMOUS, ANONYMOUS);
+  }
+
+  private byte[] unsigned(long epoch, int node) {
+    return EnvelopeType.KEY
+        .newBuffer()
+        .putLong(epoch)
+        .putShort((short) node)
+        .putInt(id)
+        .put(key)
+        .array();
   }
 
   /** Returns the epoch that a KEY envelope claims. */

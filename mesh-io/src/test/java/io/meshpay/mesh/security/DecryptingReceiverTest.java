@@ -1,5 +1,6 @@
 package io.meshpay.mesh.security;
 
+import static io.meshpay.mesh.security.Envelopes.seal;
 import static io.meshpay.mesh.security.SignedPrekey.NO_CHALLENGE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,6 +34,7 @@ final class DecryptingReceiverTest {
   private static final byte[] ORDER = "pay the baker 3.50".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] VOTE = "you may, says one".getBytes(StandardCharsets.US_ASCII);
 
+  private final EnvelopeBuffer opened = new EnvelopeBuffer();
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final List<byte[]> arrived = new ArrayList<>();
   private final CapturingLink wire = new CapturingLink();
@@ -91,16 +93,10 @@ final class DecryptingReceiverTest {
     return session;
   }
 
-  private static byte[] seal(SessionCipher session, byte[] frame) {
-    byte[] sealed = session.encrypt(Buffers.of(frame), 0, frame.length);
-    assertNotNull(sealed);
-    return sealed;
-  }
-
   private SessionCipher.Outcome open(SessionCipher session, byte[] frame) {
     EnvelopeType kind = EnvelopeType.at(Buffers.of(frame), 0, frame.length);
     assertNotNull(kind);
-    return session.decrypt(kind, Buffers.of(frame), 0, frame.length);
+    return session.decrypt(kind, Buffers.of(frame), 0, frame.length, opened);
   }
 
   private static boolean contains(byte[] frame, byte[] secret) {
@@ -121,7 +117,7 @@ final class DecryptingReceiverTest {
       byte[] answer = wire.sent.removeLast();
       assertFalse(contains(answer, VOTE));
       assertEquals(SessionCipher.Outcome.OPENED, open(client, answer));
-      assertEquals(VOTE.length, client.decryptedBytes());
+      assertEquals(VOTE.length, opened.length());
       // Only the first frame in each direction carries handshake data.
       assertEquals(
           i == 0 ? EnvelopeType.HELLO.bytes() : EnvelopeType.SEALED.bytes(),

@@ -225,7 +225,7 @@ final class MeshSecurityTest {
               SessionCipher session =
                   requireNonNull(SessionCipher.ofNode(secret, own, client, null, ++prefix));
               byte[] text = "welcome!".getBytes(StandardCharsets.US_ASCII);
-              answer = requireNonNull(session.encrypt(Buffers.of(text), 0, text.length));
+              answer = Envelopes.seal(session, text);
             }
             link.send(Buffers.of(answer), 0, answer.length);
             link.flush();

@@ -46,7 +46,7 @@ public class SessionBenchmark {
   }
 
   private byte[] seal() {
-    return Objects.requireNonNull(ofClient.encrypt(Buffers.of(frame), 0, frame.length));
+    return Envelopes.seal(ofClient, frame);
   }
 
   private SessionCipher answer(byte[] hello) {
@@ -58,8 +58,11 @@ public class SessionBenchmark {
   /** Encrypts a 300-byte frame on one side and decrypts it on the other. */
   @Benchmark
   public Object frame() {
-    byte[] sealed = seal();
-    return ofNode.decrypt(EnvelopeType.HELLO, Buffers.of(sealed), 0, sealed.length);
+    try (EnvelopeBuffer sealed = EnvelopeBuffer.borrow();
+        EnvelopeBuffer opened = EnvelopeBuffer.borrow()) {
+      var _ = ofClient.encrypt(Buffers.of(frame), 0, frame.length, sealed);
+      return ofNode.decrypt(EnvelopeType.HELLO, sealed.contents(), 0, sealed.length(), opened);
+    }
   }
 
   /** Sets up both sides of a new session. */

@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.testing.TestCommittee;
-import java.io.ByteArrayOutputStream;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -29,18 +30,47 @@ final class SessionCipherTest {
   private final SignedPrekey key =
       requireNonNull(client.readKey(0, Buffers.of(node.signed()), 0, SignedPrekey.NO_CHALLENGE));
   private final SessionCipher ofClient = requireNonNull(client.newClientSession(key));
+  private final SessionCipher ofNode = answer(encrypt(frame(100)));
+  private final EnvelopeBuffer opened = new EnvelopeBuffer();
+
+  private SessionCipher answer(byte[] hello) {
+    int keyOffset = EnvelopeType.FIELDS_OFFSET + 2 * Integer.BYTES;
+    byte[] own = Arrays.copyOfRange(hello, keyOffset, keyOffset + SessionCipher.X25519_BYTES);
+    return requireNonNull(requireNonNull(node.find(key.id())).agree(own, null));
+  }
+
+  @Test
+  void framesAllocateNothing() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    DirectBuffer frame = Buffers.of(frame(9_000));
+    int frames = 500;
+    exchange(frame);
+
+    long before = threads.getCurrentThreadAllocatedBytes();
+    for (int i = 0; i < frames; i++) {
+      exchange(frame);
+    }
+
+    // The allowance is for the JIT compiler, which can load a class on this thread.
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    assertTrue(allocated < 16L * frames, allocated + " bytes");
+  }
+
+  private void exchange(DirectBuffer frame) {
+    try (EnvelopeBuffer sealed = EnvelopeBuffer.borrow();
+        EnvelopeBuffer received = EnvelopeBuffer.borrow()) {
+      assertTrue(ofClient.encrypt(frame, 0, frame.capacity(), sealed));
+      assertEquals(
+          SessionCipher.Outcome.OPENED,
+          ofNode.decrypt(EnvelopeType.HELLO, sealed.contents(), 0, sealed.length(), received));
+    }
+  }
 
   @Test
   void idleSessionKeepsNoBufferOfALongFrame() throws Exception {
-    byte[] hello = encrypt(frame(100));
-    int keyOffset = EnvelopeType.FIELDS_OFFSET + 2 * Integer.BYTES;
-    byte[] own = Arrays.copyOfRange(hello, keyOffset, keyOffset + SessionCipher.X25519_BYTES);
-    SessionCipher ofNode = requireNonNull(requireNonNull(node.find(key.id())).agree(own, null));
-
     for (int bytes : new int[] {100, 60_000, 50, 60_000}) {
       assertEquals(SessionCipher.Outcome.OPENED, decrypt(ofNode, encrypt(frame(bytes))));
-      assertArrayEquals(
-          frame(bytes), Arrays.copyOf(ofNode.takeDecrypted(), ofNode.decryptedBytes()));
+      assertArrayEquals(frame(bytes), Envelopes.copy(opened));
       assertTrue(retainedBytes(ofNode) < 2_000);
       assertTrue(retainedBytes(ofClient) < 2_000);
     }
@@ -51,15 +81,10 @@ final class SessionCipherTest {
     assertTrue(retainedBytes(ofNode) < 2_000);
   }
 
-  /** Sums the byte arrays that a session reaches, including those in Bouncy Castle. */
+  /** Sums the byte arrays that a session reaches. */
   private static long retainedBytes(@Nullable Object holder) throws ReflectiveOperationException {
     if (holder instanceof byte[] bytes) {
       return bytes.length;
-    }
-    if (holder instanceof ByteArrayOutputStream) {
-      Method buffer = holder.getClass().getDeclaredMethod("getBuffer");
-      buffer.setAccessible(true);
-      return retainedBytes(buffer.invoke(holder));
     }
     long bytes = 0;
     if (holder != null && !holder.getClass().getModule().isNamed()) {
@@ -79,10 +104,10 @@ final class SessionCipherTest {
   }
 
   private byte[] encrypt(byte[] frame) {
-    return requireNonNull(ofClient.encrypt(Buffers.of(frame), 0, frame.length));
+    return Envelopes.seal(ofClient, frame);
   }
 
-  private static SessionCipher.Outcome decrypt(SessionCipher session, byte[] envelope) {
-    return session.decrypt(EnvelopeType.HELLO, Buffers.of(envelope), 0, envelope.length);
+  private SessionCipher.Outcome decrypt(SessionCipher session, byte[] envelope) {
+    return session.decrypt(EnvelopeType.HELLO, Buffers.of(envelope), 0, envelope.length, opened);
   }
 }
