@@ -1,5 +1,7 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
@@ -8,21 +10,17 @@ import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
-import io.meshpay.protocol.message.Frames;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.value.PublicKey;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries accounts at a single authority over a dedicated connection. Returns that authority's
@@ -30,21 +28,22 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class AccountReader implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 10_000;
-  private static final int RESPONSE_BYTES_MAX = 1 << 16;
 
   private final int authority;
   private final CertificateCheck check;
   private final Socket socket;
-  private final DataInputStream in;
-  private final OutputStream out;
+  private final @Nullable MeshSecurity security;
+  private @Nullable FrameChannel channel;
   private long nextRequestId = 1;
 
   /**
    * Connects to an authority, or to the first machine of a cluster that accepts.
    *
+   * @param meshKeys null if the committee has none
    * @param authority its index in the committee
    */
-  public AccountReader(Committee committee, int authority) throws IOException {
+  public AccountReader(Committee committee, @Nullable MeshKeys meshKeys, int authority)
+      throws IOException {
     this.authority = authority;
     check = new CertificateCheck(committee, SignatureVerifiers.best());
     Set<Endpoint> endpoints = new LinkedHashSet<>();
@@ -53,8 +52,7 @@ public final class AccountReader implements AutoCloseable {
     socket = connectToAny(endpoints.iterator());
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
-    in = new DataInputStream(socket.getInputStream());
-    out = socket.getOutputStream();
+    security = meshKeys == null ? null : MeshSecurity.of(committee, meshKeys);
   }
 
   private static Socket connectToAny(Iterator<Endpoint> endpoints) throws IOException {
@@ -79,9 +77,12 @@ public final class AccountReader implements AutoCloseable {
    * @throws IOException also if the response lacks the authority's valid signature
    */
   public AccountInfo read(PublicKey account) throws IOException {
+    if (channel == null) {
+      channel = FrameChannel.open(socket, security);
+    }
     long requestId = nextRequestId++;
-    send(MessageCodec.encode(new AccountInfoRequest(requestId, account)));
-    if (receive() instanceof AccountInfoResponse response
+    channel.send(MessageCodec.encode(new AccountInfoRequest(requestId, account)));
+    if (decode(channel.receive()) instanceof AccountInfoResponse response
         && response.requestId() == requestId
         && response.info().account().equals(account)
         && response.seal().authority() == authority
@@ -92,27 +93,7 @@ public final class AccountReader implements AutoCloseable {
         "authority " + authority + " sent no validly signed response for account " + account);
   }
 
-  private void send(byte[] message) throws IOException {
-    out.write(
-        ByteBuffer.allocate(Frames.LENGTH_BYTES + message.length)
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .putInt(message.length)
-            .put(message)
-            .array());
-    out.flush();
-  }
-
-  private Message receive() throws IOException {
-    int length = Integer.reverseBytes(in.readInt());
-    if (length < Frames.MESSAGE_BYTES_MIN || length > RESPONSE_BYTES_MAX) {
-      throw new IOException(
-          "authority "
-              + authority
-              + " sent a frame with an invalid length of "
-              + length
-              + " bytes");
-    }
-    byte[] message = in.readNBytes(length);
+  private Message decode(byte[] message) throws IOException {
     try {
       return MessageCodec.decode(new UnsafeBuffer(message), 0, message.length);
     } catch (MalformedMessageException e) {

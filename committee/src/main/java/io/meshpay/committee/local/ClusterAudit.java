@@ -1,5 +1,6 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -104,6 +106,7 @@ public record ClusterAudit(
    */
   static ClusterAudit of(
       Committee committee,
+      @Nullable MeshKeys meshKeys,
       Genesis genesis,
       Collection<PublicKey> others,
       int token,
@@ -137,7 +140,7 @@ public record ClusterAudit(
       int i = members.size() - 1;
       AuthorityMember member = committee.members().get(i);
       JsonNode status = process.http().status(StatusClient.UNDER_LOAD_TIMEOUT);
-      Holdings holdings = read(committee, i, accounts, token, progress);
+      Holdings holdings = read(committee, meshKeys, i, accounts, token, progress);
       findings.add(
           new AuthorityTotals(
               member.name(),
@@ -155,12 +158,17 @@ public record ClusterAudit(
   }
 
   private static Holdings read(
-      Committee committee, int authority, List<PublicKey> accounts, int token, Progress progress)
+      Committee committee,
+      @Nullable MeshKeys meshKeys,
+      int authority,
+      List<PublicKey> accounts,
+      int token,
+      Progress progress)
       throws IOException {
     Holdings holdings = new Holdings();
     int done = 0;
     progress.start();
-    try (AccountReader reader = new AccountReader(committee, authority)) {
+    try (AccountReader reader = new AccountReader(committee, meshKeys, authority)) {
       for (PublicKey account : accounts) {
         boolean isGateway = committee.issuers().contains(account);
         for (Balance balance : reader.read(account).balances()) {

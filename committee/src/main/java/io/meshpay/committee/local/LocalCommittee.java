@@ -8,6 +8,8 @@ import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.committee.setup.CommitteePlan;
 import io.meshpay.committee.setup.WebPorts;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
@@ -232,6 +234,11 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
     return web;
   }
 
+  /** Reads the mesh key that the authorities require; null if they have none. */
+  public @Nullable MeshKeys meshKeys() throws IOException {
+    return MeshKeyFile.readBeside(files.committee());
+  }
+
   private static Path logs(CommitteeLayout files) {
     return files.root().resolve("logs");
   }
@@ -249,7 +256,8 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
   public ClusterAudit audit(Collection<PublicKey> others, Progress progress)
       throws IOException, InterruptedException {
     Genesis genesis = CommitteeReader.readGenesis(files.genesis(), committee.chain().genesis());
-    return ClusterAudit.of(committee, genesis, others, TOKEN.id(), cluster.authorities(), progress);
+    return ClusterAudit.of(
+        committee, meshKeys(), genesis, others, TOKEN.id(), cluster.authorities(), progress);
   }
 
   @Override

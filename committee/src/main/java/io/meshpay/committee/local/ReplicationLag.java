@@ -1,5 +1,6 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.console.Progress;
@@ -24,12 +25,15 @@ public record ReplicationLag(int accountsRead, boolean isByQuorum, List<String> 
 
   /** Compares the next sequence numbers of the accounts, up to {@code ACCOUNTS_MAX} of them. */
   public static ReplicationLag compare(
-      Committee committee, List<PublicKey> accounts, Progress progress) {
+      Committee committee,
+      @Nullable MeshKeys meshKeys,
+      List<PublicKey> accounts,
+      Progress progress) {
     List<PublicKey> sampled = accounts.subList(0, Math.min(accounts.size(), ACCOUNTS_MAX));
     List<long @Nullable []> numbers = new ArrayList<>();
     for (int i = 0; i < committee.members().size(); i++) {
       try {
-        numbers.add(numbers(committee, i, sampled, progress));
+        numbers.add(numbers(committee, meshKeys, i, sampled, progress));
       } catch (IOException e) {
         numbers.add(null);
       }
@@ -74,11 +78,15 @@ public record ReplicationLag(int accountsRead, boolean isByQuorum, List<String> 
   }
 
   private static long[] numbers(
-      Committee committee, int authority, List<PublicKey> accounts, Progress progress)
+      Committee committee,
+      @Nullable MeshKeys meshKeys,
+      int authority,
+      List<PublicKey> accounts,
+      Progress progress)
       throws IOException {
     long[] next = new long[accounts.size()];
     progress.start();
-    try (AccountReader reader = new AccountReader(committee, authority)) {
+    try (AccountReader reader = new AccountReader(committee, meshKeys, authority)) {
       for (int i = 0; i < next.length; i++) {
         next[i] = reader.read(accounts.get(i)).nextSequenceNumber();
         progress.update("comparing accounts", i + 1, next.length);

@@ -147,6 +147,7 @@ final class AuthorityBench {
             LoadThreads.open(
                 LoadTransport.best(),
                 target.committee(),
+                target.throwaway().security(),
                 0,
                 plan.threads(),
                 plan.connections(),

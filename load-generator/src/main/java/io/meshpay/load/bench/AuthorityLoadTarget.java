@@ -19,6 +19,7 @@ import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.target.AccountProgress;
 import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.SideTraffic;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.value.PublicKey;
@@ -227,6 +228,11 @@ final class AuthorityLoadTarget implements LoadTarget, AutoCloseable {
   @Override
   public List<InetSocketAddress> addresses() {
     return List.of(target.address());
+  }
+
+  @Override
+  public MeshSecurity security() {
+    return target.throwaway().security();
   }
 
   @Override

@@ -21,6 +21,8 @@ import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.Threshold;
 import io.meshpay.load.target.LoadOutcomeCodes;
+import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -93,13 +95,7 @@ public final class CommitteeBench {
             null,
             List.of());
     return new CommitteeBench(
-        new CommitteeBenchPlan(
-            load,
-            1,
-            ClientOptions.ofThisMachine(),
-            COLD_COMMITTEE_TIMEOUT,
-            null,
-            new LinkedHashMap<>()),
+        CommitteeBenchPlan.ofOneClient(load, COLD_COMMITTEE_TIMEOUT),
         /* measuresOpenSsl= */ false,
         statistics,
         new Interruption(),
@@ -167,6 +163,10 @@ public final class CommitteeBench {
     if (relay != null) {
       TargetProcess.findWebNode(relay).ifPresent(processes::add);
     }
+    ClientOptions network =
+        local == null ? plan.network() : plan.network().withMeshKeys(local.meshKeys());
+    MeshKeys meshKeys = network.meshKeys();
+    MeshSecurity security = meshKeys == null ? null : MeshSecurity.of(committee, meshKeys);
     VerificationSpeed verification = VerificationSpeed.measure();
     WalletRing ring = WalletRing.read(wallets, progress);
     GeneratorGroup.Member member = plan.member();
@@ -184,7 +184,7 @@ public final class CommitteeBench {
                 ring,
                 plan.clients(),
                 plan.threads(),
-                plan.network().withMetrics(clients),
+                network.withMetrics(clients),
                 relay,
                 plan.paymentTimeout(),
                 progress,
@@ -194,7 +194,7 @@ public final class CommitteeBench {
       LoadPhaseRunner.Measurement measured =
           new LoadPhaseRunner(
                   plan.load(),
-                  new CommitteeLoadTarget(committee, payers, processes, verification),
+                  new CommitteeLoadTarget(committee, security, payers, processes, verification),
                   group,
                   statistics,
                   interruption,
@@ -318,23 +318,14 @@ public final class CommitteeBench {
       progress.note("Some certificates have not reached every authority.");
     }
     long confirmed = payers.confirmed();
-    if (plan.network().meshKeys() != null) {
-      // The per-authority check uses unencrypted requests, which authorities with a mesh key
-      // reject.
-      return new LoadResult.StateCheck(
-          LoadResult.StateCheck.UNKNOWN,
-          confirmed,
-          0,
-          LoadResult.StateCheck.UNKNOWN,
-          isDelivered,
-          findings);
-    }
     if (local == null) {
       // An idle client has only stopped retrying, so compare the authorities directly.
-      ReplicationLag executed = ReplicationLag.compare(committee, payers.accountKeys(), progress);
+      MeshKeys meshKeys = plan.network().meshKeys();
+      ReplicationLag executed =
+          ReplicationLag.compare(committee, meshKeys, payers.accountKeys(), progress);
       if (plan.network().isThrifty() && !executed.gaps().isEmpty()) {
         TimeUnit.SECONDS.sleep(HEARTBEAT_WAIT_SECONDS);
-        executed = ReplicationLag.compare(committee, payers.accountKeys(), progress);
+        executed = ReplicationLag.compare(committee, meshKeys, payers.accountKeys(), progress);
       }
       executed.gaps().forEach(progress::note);
       List<String> differences = new ArrayList<>(findings);

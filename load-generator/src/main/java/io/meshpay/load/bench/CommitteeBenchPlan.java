@@ -2,6 +2,7 @@ package io.meshpay.load.bench;
 
 import io.meshpay.client.net.ClientOptions;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,11 @@ record CommitteeBenchPlan(
     if (member != null && load.load() instanceof LoadSpec.Ramping) {
       throw new IllegalArgumentException("--generator cannot run a ramp; add --rate to --slo");
     }
+  }
+
+  static CommitteeBenchPlan ofOneClient(LoadPlan load, Duration paymentTimeout) {
+    return new CommitteeBenchPlan(
+        load, 1, ClientOptions.ofThisMachine(), paymentTimeout, null, new LinkedHashMap<>());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.meshpay.load.flow.EarlyStopReason;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.VerificationSpeed;
 import io.meshpay.load.report.AttackTotals;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A committee as a load target, driven through the complete payment flow.
@@ -26,6 +28,7 @@ import java.util.SequencedMap;
  */
 record CommitteeLoadTarget(
     Committee committee,
+    @Nullable MeshSecurity security,
     PaymentFlowLoad payers,
     List<TargetProcess> processes,
     VerificationSpeed verification)

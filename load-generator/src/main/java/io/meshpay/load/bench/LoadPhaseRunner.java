@@ -332,6 +332,7 @@ final class LoadPhaseRunner {
         HostileConnectionRunner.start(
             plan.intrusions(),
             target.addresses(),
+            target.security(),
             target.account(),
             connections,
             System::nanoTime)) {

@@ -5,11 +5,13 @@ import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.report.AttackTotals;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The system under load test, either a single authority or a committee, driven one phase at a time.
@@ -66,6 +68,9 @@ interface LoadTarget {
 
   /** Returns the addresses of the authorities. */
   List<InetSocketAddress> addresses();
+
+  /** Returns what a client needs for encrypted sessions; null if the target has no mesh key. */
+  @Nullable MeshSecurity security();
 
   /** Returns the target's processes, where known. */
   List<TargetProcess> processes();

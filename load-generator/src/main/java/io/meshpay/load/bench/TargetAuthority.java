@@ -93,7 +93,7 @@ public final class TargetAuthority implements AutoCloseable {
   static TargetAuthority connect(ThrowawayCommittee throwaway, Endpoint address)
       throws CommandFailure, IOException, InterruptedException {
     Committee committee = throwaway.committee(address);
-    try (AccountReader reader = new AccountReader(committee, 0)) {
+    try (AccountReader reader = new AccountReader(committee, throwaway.meshKeys(), 0)) {
       try {
         var _ = reader.read(throwaway.accounts().account(0));
       } catch (IOException e) {

@@ -45,6 +45,7 @@ final class TargetAuthorityFiles {
     try (Writer out = Files.newBufferedWriter(files.genesis())) {
       GenesisJson.write(throwaway.genesis(), committee.tokens(), out);
     }
+    OwnerOnlyFiles.writeDurably(files.meshKey(), throwaway.meshKeys().toText());
     OwnerOnlyFiles.createDirectory(files.authority(TARGET_NUMBER));
     OwnerOnlyFiles.createDirectory(files.authorityData(TARGET_NUMBER));
     OwnerOnlyFiles.writeDurably(

@@ -1,5 +1,6 @@
 package io.meshpay.load.bench;
 
+import io.meshpay.committee.local.FrameChannel;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusCursor;
 import io.meshpay.load.target.AccountProgress;
@@ -12,15 +13,10 @@ import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.Balance;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -151,13 +147,15 @@ public record TargetStateCheck(
       socket.connect(address, TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.setTcpNoDelay(true);
-      OutputStream out = socket.getOutputStream();
-      DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+      FrameChannel channel = FrameChannel.open(socket, throwaway.security());
       for (int from = 0; from < accounts; from += WINDOW) {
         int to = Math.min(accounts, from + WINDOW);
-        out.write(encodeRequests(throwaway, from, to));
         for (int i = from; i < to; i++) {
-          AccountInfo info = readInfo(in);
+          channel.send(
+              MessageCodec.encode(new AccountInfoRequest(i, throwaway.accounts().account(i))));
+        }
+        for (int i = from; i < to; i++) {
+          AccountInfo info = decodeInfo(channel.receive());
           int account = (int) info.requestId();
           balances[account] = balance(info);
           if (info.nextSequenceNumber() != accountProgress.acknowledged(account)
@@ -173,21 +171,7 @@ public record TargetStateCheck(
     return balances;
   }
 
-  private static byte[] encodeRequests(ThrowawayCommittee throwaway, int from, int to) {
-    ByteBuffer frames = ByteBuffer.allocate((to - from) * 64).order(ByteOrder.LITTLE_ENDIAN);
-    for (int i = from; i < to; i++) {
-      byte[] request =
-          MessageCodec.encode(new AccountInfoRequest(i, throwaway.accounts().account(i)));
-      frames.putInt(request.length).put(request);
-    }
-    byte[] bytes = new byte[frames.flip().remaining()];
-    frames.get(bytes);
-    return bytes;
-  }
-
-  private static AccountInfo readInfo(DataInputStream in) throws IOException {
-    byte[] responseBytes = new byte[Integer.reverseBytes(in.readInt())];
-    in.readFully(responseBytes);
+  private static AccountInfo decodeInfo(byte[] responseBytes) throws IOException {
     try {
       Message message =
           MessageCodec.decode(new UnsafeBuffer(responseBytes), 0, responseBytes.length);

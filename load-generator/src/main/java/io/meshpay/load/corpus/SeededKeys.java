@@ -1,5 +1,6 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.Digest;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.security.MessageDigest;
 public final class SeededKeys {
   private static final String ACCOUNT = "MeshPay bench account";
   private static final String AUTHORITY = "MeshPay bench authority";
+  private static final String MESH = "MeshPay bench mesh";
 
   private final long seed;
 
@@ -29,6 +31,11 @@ public final class SeededKeys {
   /** The key of an authority, by its index. */
   public SigningKey authority(int index) {
     return SigningKey.fromSeed(secret(AUTHORITY, index));
+  }
+
+  /** The committee's mesh key. */
+  public MeshKeys mesh() {
+    return MeshKeys.fromSecret(secret(MESH, 0));
   }
 
   private byte[] secret(String name, int number) {

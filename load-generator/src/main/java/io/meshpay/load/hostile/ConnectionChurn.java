@@ -1,9 +1,11 @@
 package io.meshpay.load.hostile;
 
+import io.meshpay.protocol.message.Frames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,7 +15,7 @@ import java.util.SplittableRandom;
 /**
  * Opens connections at a fixed rate during a load test and drops them immediately. A connection is
  * either closed at once, reset, closed after sending half a frame, or closed after sending a
- * complete request. The authority under test passes if it accepts the connections.
+ * complete request in plaintext. The authority under test passes if it accepts the connections.
  */
 final class ConnectionChurn implements ConnectionScenario {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -53,7 +55,11 @@ final class ConnectionChurn implements ConnectionScenario {
     this.perSecond = perSecond;
     this.random = random;
     this.targets = List.copyOf(targets);
-    this.request = ByteBuffer.allocateDirect(request.length).put(request);
+    this.request =
+        ByteBuffer.allocateDirect(Frames.LENGTH_BYTES + request.length)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .putInt(request.length)
+            .put(request);
     this.counts = counts;
     beginNanos = nowNanos;
   }
@@ -67,7 +73,7 @@ final class ConnectionChurn implements ConnectionScenario {
         i++) {
       InetSocketAddress target = targets.get((int) (started % targets.size()));
       started++;
-      connecting.add(new PendingConnection(target, 0, nowNanos));
+      connecting.add(new PendingConnection(target, /* security= */ null, 0, nowNanos));
     }
     started =
         Math.max(started, due - perSecond); // Connections that are over a second late are skipped.

@@ -1,13 +1,13 @@
 package io.meshpay.load.hostile;
 
+import io.meshpay.mesh.security.ClientSession;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.Frames;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -42,12 +42,14 @@ public final class HostileConnectionRunner implements AutoCloseable {
    * Starts the connections.
    *
    * @param targets used round-robin
+   * @param security null if the targets have no mesh key
    * @param account the account to query; an existing one gives the longest responses
    * @return null if the plan is empty
    */
   public static @Nullable HostileConnectionRunner start(
       HostileConnectionPlan plan,
       List<InetSocketAddress> targets,
+      @Nullable MeshSecurity security,
       PublicKey account,
       HostileConnectionCounters counts,
       LongSupplier nanoClock) {
@@ -55,14 +57,18 @@ public final class HostileConnectionRunner implements AutoCloseable {
       return null;
     }
     List<ConnectionScenario> scenarios = new ArrayList<>();
-    byte[] request = framed(new AccountInfoRequest(REQUEST_ID, account));
+    byte[] request = MessageCodec.encode(new AccountInfoRequest(REQUEST_ID, account));
     long now = nanoClock.getAsLong();
     if (plan.slowReaders() > 0) {
       scenarios.add(
           new SlowReaders(
               plan.slowReaders(),
-              SlowReaders.acceptedBytesMax(request.length),
+              SlowReaders.acceptedBytesMax(
+                  Frames.LENGTH_BYTES
+                      + request.length
+                      + (security == null ? 0 : ClientSession.OVERHEAD_BYTES_MAX)),
               targets,
+              security,
               request,
               counts,
               now));
@@ -77,19 +83,10 @@ public final class HostileConnectionRunner implements AutoCloseable {
               counts,
               now));
     }
-    scenarios.add(new NewClientProbe(targets, request, counts, now));
+    scenarios.add(new NewClientProbe(targets, security, request, counts, now));
     HostileConnectionRunner started = new HostileConnectionRunner(scenarios, nanoClock);
     started.thread.start();
     return started;
-  }
-
-  private static byte[] framed(AccountInfoRequest query) {
-    byte[] message = MessageCodec.encode(query);
-    return ByteBuffer.allocate(Frames.LENGTH_BYTES + message.length)
-        .order(ByteOrder.LITTLE_ENDIAN)
-        .putInt(message.length)
-        .put(message)
-        .array();
   }
 
   private void run() {

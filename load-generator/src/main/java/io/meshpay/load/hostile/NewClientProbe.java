@@ -1,7 +1,7 @@
 package io.meshpay.load.hostile;
 
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.layout.Layout;
-import io.meshpay.protocol.message.Frames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that an authority under attack still serves new clients: opens one honest connection per
@@ -23,16 +24,11 @@ final class NewClientProbe implements ConnectionScenario {
   /** By the time this many have started, the first has succeeded or timed out. */
   static final int WAITING_MAX = (int) (TIMEOUT_NANOS / INTERVAL_NANOS) + 1;
 
-  private static final int PREFIX_BYTES = Frames.LENGTH_BYTES;
-
-  /** The start of a response: its length, header and request id. */
-  private static final int HEAD_BYTES = PREFIX_BYTES + Layout.HEADER_BYTES + Long.BYTES;
-
-  private static final int REQUEST_ID_OFFSET = PREFIX_BYTES + Layout.HEADER_BYTES;
+  private static final int REQUEST_ID_OFFSET = Layout.HEADER_BYTES;
 
   private final List<InetSocketAddress> targets;
   private final byte[] request;
-  private final long requestId;
+  private final @Nullable MeshSecurity security;
   private final HostileConnectionCounters counts;
   private final Deque<Newcomer> waiting = new ArrayDeque<>();
   private long nextNanos;
@@ -41,26 +37,23 @@ final class NewClientProbe implements ConnectionScenario {
   /** One probe connection. */
   private static final class Newcomer {
     private final PendingConnection connection;
-    private final ByteBuffer request;
-    private final ByteBuffer response =
-        ByteBuffer.allocate(HEAD_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private boolean isConnected;
 
-    Newcomer(PendingConnection connection, byte[] request) {
+    Newcomer(PendingConnection connection) {
       this.connection = connection;
-      this.request = ByteBuffer.wrap(request);
     }
   }
 
   NewClientProbe(
       List<InetSocketAddress> targets,
+      @Nullable MeshSecurity security,
       byte[] request,
       HostileConnectionCounters counts,
       long nowNanos) {
     this.targets = List.copyOf(targets);
     this.request = request.clone();
     this.counts = counts;
-    requestId = ByteBuffer.wrap(request).order(ByteOrder.LITTLE_ENDIAN).getLong(REQUEST_ID_OFFSET);
+    this.security = security;
     nextNanos = nowNanos + INTERVAL_NANOS / 2; // Starts once the attack is running.
   }
 
@@ -70,7 +63,7 @@ final class NewClientProbe implements ConnectionScenario {
     if (nowNanos >= nextNanos) {
       nextNanos += INTERVAL_NANOS;
       InetSocketAddress target = targets.get(started++ % targets.size());
-      waiting.add(new Newcomer(new PendingConnection(target, 0, nowNanos), request));
+      waiting.add(new Newcomer(new PendingConnection(target, security, 0, nowNanos)));
     }
   }
 
@@ -101,22 +94,22 @@ final class NewClientProbe implements ConnectionScenario {
         case CONNECTED -> {
           newcomer.isConnected = true;
           counts.countOpened(HostileConnectionKind.NEWCOMER);
+          newcomer.connection.frames().send(request);
         }
       }
     }
-    if (newcomer.request.hasRemaining()) {
-      var _ = newcomer.connection.channel().write(newcomer.request);
-    }
-    if (newcomer.connection.channel().read(newcomer.response) < 0) {
-      throw new IOException("closed");
-    }
-    if (newcomer.response.hasRemaining()) {
+    byte[] response = newcomer.connection.frames().poll();
+    if (response == null) {
       return false;
     }
-    if (newcomer.response.getLong(REQUEST_ID_OFFSET) != requestId) {
+    if (response.length < REQUEST_ID_OFFSET + Long.BYTES || idOf(response) != idOf(request)) {
       throw new IOException("received a response to a different request");
     }
     return true;
+  }
+
+  private static long idOf(byte[] message) {
+    return ByteBuffer.wrap(message).order(ByteOrder.LITTLE_ENDIAN).getLong(REQUEST_ID_OFFSET);
   }
 
   /** Probes whose timeout has not expired are not counted as failures. */

@@ -1,17 +1,21 @@
 package io.meshpay.load.hostile;
 
+import io.meshpay.committee.local.FrameChannel;
+import io.meshpay.mesh.security.MeshSecurity;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
+import org.jspecify.annotations.Nullable;
 
-/** A non-blocking TCP connection attempt with a timeout. */
+/** A non-blocking TCP connection attempt with a timeout, including any handshake. */
 final class PendingConnection {
   /** Longer than any healthy authority needs to accept a connection. */
   static final long TIMEOUT_NANOS = 5_000_000_000L;
 
   private final SocketChannel channel;
+  private final FrameChannel frames;
   private final long sinceNanos;
 
   /** The state of the attempt. */
@@ -25,12 +29,16 @@ final class PendingConnection {
   /**
    * Starts connecting.
    *
+   * @param security null to send plaintext
    * @param bufferBytes the size of the socket's send and receive buffers; 0 for the system default
    * @throws IOException if no local file descriptor or port is available
    */
-  PendingConnection(InetSocketAddress target, int bufferBytes, long nowNanos) throws IOException {
+  PendingConnection(
+      InetSocketAddress target, @Nullable MeshSecurity security, int bufferBytes, long nowNanos)
+      throws IOException {
     sinceNanos = nowNanos;
     channel = SocketChannel.open();
+    frames = new FrameChannel(channel, channel, security);
     boolean isStarted = false;
     try {
       channel.configureBlocking(false);
@@ -61,7 +69,7 @@ final class PendingConnection {
 
   State poll(long nowNanos) {
     try {
-      if (channel.finishConnect()) {
+      if (channel.finishConnect() && frames.handshake()) {
         return State.CONNECTED;
       }
     } catch (IOException refused) {
@@ -72,6 +80,10 @@ final class PendingConnection {
 
   long sinceNanos() {
     return sinceNanos;
+  }
+
+  FrameChannel frames() {
+    return frames;
   }
 
   SocketChannel channel() {

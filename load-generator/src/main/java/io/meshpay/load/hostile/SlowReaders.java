@@ -1,12 +1,14 @@
 package io.meshpay.load.hostile;
 
+import io.meshpay.committee.local.FrameChannel;
+import io.meshpay.mesh.security.MeshSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tests an authority's backpressure with connections that keep sending requests and never read. The
@@ -30,6 +32,9 @@ final class SlowReaders implements ConnectionScenario {
   private static final int REQUESTS_AT_ONCE = 64;
   private static final int OPENED_AT_ONCE = 16;
 
+  /** The interval between sessions, which stays within an authority's limit on handshakes. */
+  private static final long HANDSHAKE_NANOS = 10_000_000;
+
   /** An authority's limit on unsent responses, including all of its buffers: three times 4 MB. */
   private static final long OUTBOUND_BYTES_MAX = 12L << 20;
 
@@ -41,8 +46,8 @@ final class SlowReaders implements ConnectionScenario {
   private final int count;
   private final long acceptedBytesMax;
   private final List<InetSocketAddress> targets;
-  private final ByteBuffer requests;
-  private final int requestBytes;
+  private final @Nullable MeshSecurity security;
+  private final byte[] request;
   private final HostileConnectionCounters counts;
   private final long beginNanos;
   private final List<SlowReader> readers = new ArrayList<>();
@@ -56,7 +61,7 @@ final class SlowReaders implements ConnectionScenario {
     private boolean isConnected;
     private boolean isHeldBack;
     private long acceptedBytes;
-    private long owedBytes;
+    private int owed;
     private long acceptedNanos;
 
     SlowReader(PendingConnection connection) {
@@ -71,6 +76,7 @@ final class SlowReaders implements ConnectionScenario {
       int count,
       long acceptedBytesMax,
       List<InetSocketAddress> targets,
+      @Nullable MeshSecurity security,
       byte[] request,
       HostileConnectionCounters counts,
       long nowNanos) {
@@ -78,11 +84,8 @@ final class SlowReaders implements ConnectionScenario {
     this.acceptedBytesMax = acceptedBytesMax;
     this.targets = List.copyOf(targets);
     this.counts = counts;
-    requestBytes = request.length;
-    requests = ByteBuffer.allocateDirect(REQUESTS_AT_ONCE * requestBytes);
-    for (int i = 0; i < REQUESTS_AT_ONCE; i++) {
-      requests.put(request);
-    }
+    this.security = security;
+    this.request = request.clone();
     beginNanos = nowNanos;
   }
 
@@ -112,9 +115,11 @@ final class SlowReaders implements ConnectionScenario {
 
   @Override
   public void turn(long nowNanos) throws IOException {
-    for (int i = 0; i < OPENED_AT_ONCE && opened < count; i++) {
+    long due =
+        security == null ? count : Math.min(count, 1 + (nowNanos - beginNanos) / HANDSHAKE_NANOS);
+    for (int i = 0; i < OPENED_AT_ONCE && opened < due; i++) {
       InetSocketAddress target = targets.get(opened % targets.size());
-      readers.add(new SlowReader(new PendingConnection(target, BUFFER_BYTES, nowNanos)));
+      readers.add(new SlowReader(new PendingConnection(target, security, BUFFER_BYTES, nowNanos)));
       opened++;
     }
     allocateRequests(nowNanos);
@@ -126,12 +131,11 @@ final class SlowReaders implements ConnectionScenario {
     long due = (nowNanos - beginNanos) / NANOS_PER_MICRO * REQUESTS_PER_SECOND / MICROS_PER_SECOND;
     List<SlowReader> writable =
         readers.stream()
-            .filter(reader -> reader.isConnected && reader.owedBytes <= requests.capacity())
+            .filter(reader -> reader.isConnected && reader.owed <= REQUESTS_AT_ONCE)
             .toList();
     for (; allocated < due && !writable.isEmpty(); allocated++) {
       next = (next + 1) % writable.size();
-      writable.get(next).owedBytes += requestBytes;
-      if (writable.get(next).owedBytes > requests.capacity()) {
+      if (++writable.get(next).owed > REQUESTS_AT_ONCE) {
         break;
       }
     }
@@ -161,23 +165,25 @@ final class SlowReaders implements ConnectionScenario {
   }
 
   private boolean send(SlowReader reader, long nowNanos) {
-    if (reader.owedBytes == 0) {
-      reader.acceptedNanos = nowNanos;
-      return true;
+    FrameChannel frames = reader.connection.frames();
+    if (frames.isFlushed()) {
+      if (reader.owed == 0) {
+        reader.acceptedNanos = nowNanos;
+        return true;
+      }
+      for (; reader.owed > 0; reader.owed--) {
+        frames.send(request);
+      }
     }
-    int from = (int) (reader.acceptedBytes % requestBytes);
-    int bytes = (int) Math.min(reader.owedBytes, requests.capacity() - from);
     int written;
     try {
-      written =
-          reader.connection.channel().write(requests.clear().position(from).limit(from + bytes));
+      written = frames.flush();
     } catch (IOException closed) {
       counts.countClosedByTarget(HostileConnectionKind.SLOW_READER);
       reader.connection.close();
       return false;
     }
     reader.acceptedBytes += written;
-    reader.owedBytes -= written;
     if (written > 0) {
       reader.acceptedNanos = nowNanos;
     } else if (!reader.isHeldBack && nowNanos - reader.acceptedNanos > HELD_BACK_NANOS) {
@@ -196,8 +202,7 @@ final class SlowReaders implements ConnectionScenario {
   public void end(long nowNanos) {
     for (SlowReader reader : readers) {
       if (reader.isConnected) {
-        reader.owedBytes +=
-            requestBytes; // Detects whether the target has closed the connection in the meantime.
+        reader.owed++; // Detects whether the target has closed the connection in the meantime.
         var _ = send(reader, nowNanos);
       }
       reader.connection.close();

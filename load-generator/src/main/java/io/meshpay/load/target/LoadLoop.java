@@ -2,6 +2,7 @@ package io.meshpay.load.target;
 
 import io.meshpay.load.engine.LoadEngine;
 import io.meshpay.load.engine.PhaseTimer;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.netty.bootstrap.Bootstrap;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
@@ -37,6 +39,9 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
 
   private static final int CONNECT_MILLIS = 10_000;
 
+  /** Allows for the retries of a rate-limited handshake. */
+  private static final int HANDSHAKE_MILLIS = 30_000;
+
   /** The maximum number of concurrent connects or closes, below any usual listen backlog. */
   private static final int CONNECTS_AT_ONCE = 64;
 
@@ -48,7 +53,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   private final EventLoop eventLoop;
   private final LongSupplier nanoClock;
   private final PhaseTimer timer;
-  private final List<LoadConnection> connections = new ArrayList<>();
+  private final List<LoadConnection> connections = new CopyOnWriteArrayList<>();
   private final int sideConnections;
   private final List<LoadConnection> withOutput = new ArrayList<>();
   private final Runnable turn = this::turn;
@@ -79,6 +84,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   static LoadLoop open(
       LoadTransport transport,
       List<InetSocketAddress> targets,
+      @Nullable MeshSecurity security,
       int connections,
       int sideConnections,
       int number,
@@ -90,7 +96,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     LoadLoop loop = new LoadLoop(group, sideConnections, nanoClock);
     boolean isOpen = false;
     try {
-      loop.connect(transport, targets, connections + sideConnections);
+      loop.connect(transport, targets, security, connections + sideConnections);
       isOpen = true;
       return loop;
     } finally {
@@ -100,7 +106,11 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     }
   }
 
-  private void connect(LoadTransport transport, List<InetSocketAddress> targets, int count)
+  private void connect(
+      LoadTransport transport,
+      List<InetSocketAddress> targets,
+      @Nullable MeshSecurity security,
+      int count)
       throws IOException, InterruptedException {
     Bootstrap bootstrap =
         new Bootstrap()
@@ -116,7 +126,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
                   @Override
                   protected void initChannel(Channel channel) {
                     LoadConnection connection =
-                        new LoadConnection(LoadLoop.this, connections.size(), channel);
+                        new LoadConnection(LoadLoop.this, connections.size(), channel, security);
                     connections.add(connection);
                     channel.pipeline().addLast(connection);
                   }
@@ -131,6 +141,12 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
         if (!future.isSuccess()) {
           InetSocketAddress target = targets.get((from + i) % targets.size());
           throw new IOException("cannot connect to " + target, future.cause());
+        }
+        ChannelFuture ready = connections.get(from + i).ready();
+        if (!ready.await(HANDSHAKE_MILLIS) || !ready.isSuccess()) {
+          throw new IOException(
+              "cannot start an encrypted session with " + future.channel().remoteAddress(),
+              ready.cause());
         }
       }
     }

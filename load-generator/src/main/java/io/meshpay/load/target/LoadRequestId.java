@@ -14,6 +14,9 @@ final class LoadRequestId {
   /** The id of an empty batch. */
   static final long PROBE = -1;
 
+  /** The id of the read that establishes an encrypted session. */
+  static final long HANDSHAKE = -2;
+
   private static final int SLOT_BITS = 20;
   private static final int ROUND_BITS = 1;
 

@@ -7,6 +7,7 @@ import io.meshpay.load.engine.LoadPhaseMonitor;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadRecorder;
 import io.meshpay.load.engine.LoadSampleListener;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The load generator's threads and their connections to a single authority. They run one load phase
@@ -44,6 +46,7 @@ public final class LoadThreads implements AutoCloseable {
   public static LoadThreads open(
       LoadTransport transport,
       Committee committee,
+      @Nullable MeshSecurity security,
       int authority,
       int threads,
       int connections,
@@ -57,7 +60,15 @@ public final class LoadThreads implements AutoCloseable {
     List<InetSocketAddress> targets =
         endpoints.stream().map(each -> new InetSocketAddress(each.host(), each.port())).toList();
     LoadThreads opened =
-        open(transport, targets, threads, connections, sideConnections, samples, nanoClock);
+        open(
+            transport,
+            targets,
+            security,
+            threads,
+            connections,
+            sideConnections,
+            samples,
+            nanoClock);
     if (!machines.isEmpty()) {
       opened.loops.forEach(loop -> loop.routeWithin(committee, authority));
     }
@@ -67,12 +78,14 @@ public final class LoadThreads implements AutoCloseable {
   /**
    * Starts the threads and connects them.
    *
+   * @param security null if the target has no mesh key
    * @param connections the total, at least one per thread
    * @param sideConnections extra connections per thread, for side traffic
    */
   public static LoadThreads open(
       LoadTransport transport,
       List<InetSocketAddress> targets,
+      @Nullable MeshSecurity security,
       int threads,
       int connections,
       int sideConnections,
@@ -85,7 +98,8 @@ public final class LoadThreads implements AutoCloseable {
       for (int i = 0; i < threads; i++) {
         int share = connections / threads + (i < connections % threads ? 1 : 0);
         int rounded = Math.ceilDiv(share, targets.size()) * targets.size();
-        opened.loops.add(LoadLoop.open(transport, targets, rounded, sideConnections, i, nanoClock));
+        opened.loops.add(
+            LoadLoop.open(transport, targets, security, rounded, sideConnections, i, nanoClock));
         opened.connections += rounded;
       }
       isOpen = true;

@@ -2,6 +2,8 @@ package io.meshpay.load.target;
 
 import io.meshpay.load.corpus.SeededKeys;
 import io.meshpay.load.corpus.TestAccountKeys;
+import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
@@ -92,6 +94,15 @@ public final class ThrowawayCommittee {
 
   public Genesis genesis() {
     return genesis;
+  }
+
+  public MeshKeys meshKeys() {
+    return keys.mesh();
+  }
+
+  /** Returns what a client needs for encrypted sessions with the target. */
+  public MeshSecurity security() {
+    return MeshSecurity.of(committee(1), meshKeys());
   }
 
   /** Returns the key of the authority under test. */

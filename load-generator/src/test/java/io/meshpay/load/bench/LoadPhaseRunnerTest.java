@@ -18,6 +18,7 @@ import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.LoadTotals;
 import io.meshpay.load.report.Threshold;
 import io.meshpay.load.target.LoadOutcomeCodes;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -277,6 +279,11 @@ final class LoadPhaseRunnerTest {
     @Override
     public List<InetSocketAddress> addresses() {
       return List.of();
+    }
+
+    @Override
+    public @Nullable MeshSecurity security() {
+      return null;
     }
 
     @Override

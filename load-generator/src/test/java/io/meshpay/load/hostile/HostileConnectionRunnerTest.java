@@ -26,6 +26,7 @@ final class HostileConnectionRunnerTest {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000_000_000;
   private static final byte[] REQUEST = request();
+  private static final int FRAME_BYTES = Integer.BYTES + REQUEST.length;
 
   private final HostileConnectionCounters counts = new HostileConnectionCounters();
   private final List<Socket> accepted = Collections.synchronizedList(new ArrayList<>());
@@ -40,12 +41,7 @@ final class HostileConnectionRunnerTest {
   }
 
   private static byte[] request() {
-    return ByteBuffer.allocate(4 + 48)
-        .order(ByteOrder.LITTLE_ENDIAN)
-        .putInt(48)
-        .putLong(0)
-        .putLong(1)
-        .array();
+    return ByteBuffer.allocate(48).order(ByteOrder.LITTLE_ENDIAN).putLong(0).putLong(1).array();
   }
 
   @BeforeEach
@@ -108,7 +104,7 @@ final class HostileConnectionRunnerTest {
   }
 
   private SlowReaders slowReaders(int count, long takenBytesMax) {
-    return new SlowReaders(count, takenBytesMax, targets, REQUEST, counts, now);
+    return new SlowReaders(count, takenBytesMax, targets, null, REQUEST, counts, now);
   }
 
   /** Opens slow readers and waits for them to connect, without advancing the clock. */
@@ -160,7 +156,7 @@ final class HostileConnectionRunnerTest {
       }
     });
     SlowReaders slow = openSlowReaders(4, Long.MAX_VALUE);
-    long bytesPerMilli = SlowReaders.REQUESTS_PER_SECOND / 1_000 * (long) REQUEST.length;
+    long bytesPerMilli = SlowReaders.REQUESTS_PER_SECOND / 1_000 * (long) FRAME_BYTES;
     for (int milli = 1; milli <= 100; milli++) {
       now += MILLI;
       long due = milli * bytesPerMilli;
@@ -198,7 +194,7 @@ final class HostileConnectionRunnerTest {
     churn.end(now);
     SlowReaders slow = slowReaders(2, Long.MAX_VALUE);
     turnUntil(slow, MILLI, () -> of(HostileConnectionKind.SLOW_READER).wrong() == 2);
-    NewClientProbe newcomers = new NewClientProbe(targets, REQUEST, counts, now);
+    NewClientProbe newcomers = new NewClientProbe(targets, null, REQUEST, counts, now);
     turnUntil(newcomers, 10 * MILLI, () -> of(HostileConnectionKind.NEWCOMER).wrong() >= 2);
     newcomers.end(now);
     assertEquals(
@@ -208,10 +204,10 @@ final class HostileConnectionRunnerTest {
   @Test
   void probeCountsResponses() throws IOException {
     serve(socket -> {
-      byte[] asked = socket.getInputStream().readNBytes(REQUEST.length);
+      byte[] asked = socket.getInputStream().readNBytes(FRAME_BYTES);
       socket.getOutputStream().write(asked);
     });
-    NewClientProbe newcomers = new NewClientProbe(targets, REQUEST, counts, now);
+    NewClientProbe newcomers = new NewClientProbe(targets, null, REQUEST, counts, now);
     for (int came = 1; came <= 3; came++) {
       int all = came;
       now += SECOND;
@@ -224,7 +220,7 @@ final class HostileConnectionRunnerTest {
   @Test
   void probeTimeoutCountsAsWrong() throws IOException {
     serve(HostileConnectionRunnerTest::readAll);
-    NewClientProbe newcomers = new NewClientProbe(targets, REQUEST, counts, now);
+    NewClientProbe newcomers = new NewClientProbe(targets, null, REQUEST, counts, now);
     now += SECOND;
     turnUntil(newcomers, 0, () -> of(HostileConnectionKind.NEWCOMER).opened() == 1);
     now += 9 * SECOND;

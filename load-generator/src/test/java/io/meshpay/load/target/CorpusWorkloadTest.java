@@ -57,6 +57,7 @@ final class CorpusWorkloadTest {
             LoadThreads.open(
                 LoadTransport.best(),
                 List.of(stub.address()),
+                /* security= */ null,
                 threads,
                 4,
                 0,
@@ -107,7 +108,15 @@ final class CorpusWorkloadTest {
       Committee committee = made.committee().withMachines(0, machines);
       try (LoadThreads loops =
           LoadThreads.open(
-              LoadTransport.best(), committee, 0, 1, 1, 0, samples, System::nanoTime)) {
+              LoadTransport.best(),
+              committee,
+              /* security= */ null,
+              0,
+              1,
+              1,
+              0,
+              samples,
+              System::nanoTime)) {
         assertEquals(2, loops.connections());
         AccountProgress progress = new AccountProgress(TestCorpus.ACCOUNTS, 1);
         LoadPhaseResult phase =
@@ -164,7 +173,14 @@ final class CorpusWorkloadTest {
         SampledSignatureVerifier samples = new SampledSignatureVerifier(made.committee(), 0);
         LoadThreads loops =
             LoadThreads.open(
-                LoadTransport.NIO, List.of(stub.address()), 2, 2, 0, samples, System::nanoTime)) {
+                LoadTransport.NIO,
+                List.of(stub.address()),
+                /* security= */ null,
+                2,
+                2,
+                0,
+                samples,
+                System::nanoTime)) {
       AccountProgress accountProgress = new AccountProgress(TestCorpus.ACCOUNTS, 2);
       LoadModel model = new LoadModel.Open(LoadSchedule.constant(1_000), 100, 1_000);
       LoadPhaseResult phase =

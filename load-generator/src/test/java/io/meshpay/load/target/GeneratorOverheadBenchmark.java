@@ -77,6 +77,7 @@ final class GeneratorOverheadBenchmark {
           LoadThreads.open(
               LoadTransport.valueOf(System.getProperty("transport", "IO_URING")),
               List.of(address),
+              /* security= */ null,
               1,
               connections,
               0,

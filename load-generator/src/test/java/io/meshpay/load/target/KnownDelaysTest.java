@@ -90,7 +90,14 @@ final class KnownDelaysTest {
         SampledSignatureVerifier samples = new SampledSignatureVerifier(made.committee(), 0);
         LoadThreads loops =
             LoadThreads.open(
-                LoadTransport.best(), List.of(stub.address()), 1, 4, 0, samples, this::clock)) {
+                LoadTransport.best(),
+                List.of(stub.address()),
+                /* security= */ null,
+                1,
+                4,
+                0,
+                samples,
+                this::clock)) {
       begin.set(UNKNOWN);
       LoadAggregator reading =
           loops

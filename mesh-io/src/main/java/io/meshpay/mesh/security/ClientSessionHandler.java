@@ -12,7 +12,6 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -51,7 +50,7 @@ final class ClientSessionHandler implements FrameReceiver {
   private final MeshSecurity security;
   private final int node;
   private final FrameReceiver receiver;
-  private final Vertx timers;
+  private final ClientSession.Timers timers;
   private final Promise<CloseableLink> opened = Promise.promise();
   private volatile @Nullable ClientLink encryptedLink;
   private boolean isClosed;
@@ -80,7 +79,8 @@ final class ClientSessionHandler implements FrameReceiver {
    *
    * @param node the node index: authorities first, then gateways; or {@link MeshSecurity#ANY_NODE}
    */
-  ClientSessionHandler(MeshSecurity security, int node, FrameReceiver receiver, Vertx timers) {
+  ClientSessionHandler(
+      MeshSecurity security, int node, FrameReceiver receiver, ClientSession.Timers timers) {
     this.security = security;
     this.node = node;
     this.receiver = receiver;
@@ -131,14 +131,13 @@ final class ClientSessionHandler implements FrameReceiver {
     encryptedLink = begun;
     startSession(begun, null);
     if (plain.isConnection()) {
-      long timer = timers.setTimer(FIRST_FRAME_MILLIS_MAX, _ -> closeIfUnanswered(plain));
-      opened.future().onComplete(_ -> timers.cancelTimer(timer));
+      timers.schedule(FIRST_FRAME_MILLIS_MAX, () -> closeIfUnanswered(plain));
     }
     return opened.future();
   }
 
   private void closeIfUnanswered(CloseableLink plain) {
-    if (!isAnswered) {
+    if (!isAnswered && !opened.future().isComplete()) {
       var _ = plain.close();
     }
   }
@@ -173,7 +172,7 @@ final class ClientSessionHandler implements FrameReceiver {
     }
     sendKeyRequest(link);
     long delayMillis = Backoff.doubled(KEY_RETRY_MILLIS_MIN, KEY_RETRY_MILLIS_MAX, attempt);
-    long _ = timers.setTimer(delayMillis, _ -> requestKey(link, attempt + 1));
+    timers.schedule(delayMillis, () -> requestKey(link, attempt + 1));
   }
 
   private void sendKeyRequest(ClientLink link) {

@@ -1,14 +1,17 @@
 package io.meshpay.mesh.security;
 
+import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.Configuration;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
+import com.google.crypto.tink.prf.HkdfPrfKey;
 import com.google.crypto.tink.prf.HkdfPrfParameters;
 import com.google.crypto.tink.prf.Prf;
 import com.google.crypto.tink.prf.PrfConfig2026;
 import com.google.crypto.tink.prf.PrfSet;
+import com.google.crypto.tink.util.SecretBytes;
 import io.meshpay.protocol.text.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -85,15 +88,34 @@ public final class MeshKeys {
     return withNewKey(KeysetHandle.newBuilder(), true);
   }
 
+  /** Returns the keyset of a 32-byte secret, for a test committee that is derived from a seed. */
+  @AccessesPartialKey
+  public static MeshKeys fromSecret(byte[] secret) {
+    try {
+      HkdfPrfKey key =
+          HkdfPrfKey.builder()
+              .setParameters(parameters())
+              .setKeyBytes(SecretBytes.copyFrom(secret, InsecureSecretKeyAccess.get()))
+              .build();
+      return build(
+          KeysetHandle.newBuilder()
+              .addEntry(KeysetHandle.importKey(key).withFixedId(1).makePrimary()));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException("a mesh key must have " + KEY_BYTES + " bytes", e);
+    }
+  }
+
+  private static HkdfPrfParameters parameters() throws GeneralSecurityException {
+    return HkdfPrfParameters.builder()
+        .setKeySizeBytes(KEY_BYTES)
+        .setHashType(HkdfPrfParameters.HashType.SHA256)
+        .build();
+  }
+
   private static MeshKeys withNewKey(KeysetHandle.Builder builder, boolean isPrimary) {
     try {
       KeysetHandle.Builder.Entry added =
-          KeysetHandle.generateEntryFromParameters(
-                  HkdfPrfParameters.builder()
-                      .setKeySizeBytes(KEY_BYTES)
-                      .setHashType(HkdfPrfParameters.HashType.SHA256)
-                      .build())
-              .withRandomId();
+          KeysetHandle.generateEntryFromParameters(parameters()).withRandomId();
       return new MeshKeys(
           builder.setConfiguration(TINK).addEntry(isPrimary ? added.makePrimary() : added).build());
     } catch (GeneralSecurityException e) {

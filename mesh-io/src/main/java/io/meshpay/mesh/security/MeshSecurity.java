@@ -104,7 +104,7 @@ public final class MeshSecurity {
 
   /** Makes a server discard expired keys even while no frames arrive, until its Vert.x closes. */
   public void expireKeysOn(MeshNetwork network) {
-    long _ = timers(network).setPeriodic(EXPIRY_PERIOD_MILLIS, _ -> expireKeys());
+    long _ = vertx(network).setPeriodic(EXPIRY_PERIOD_MILLIS, _ -> expireKeys());
   }
 
   void expireKeys() {
@@ -148,7 +148,11 @@ public final class MeshSecurity {
     return network.connectUdp(address, client, limits).compose(client::start);
   }
 
-  private static Vertx timers(MeshNetwork network) {
+  private static ClientSession.Timers timers(MeshNetwork network) {
+    return (millis, task) -> vertx(network).setTimer(millis, _ -> task.run());
+  }
+
+  private static Vertx vertx(MeshNetwork network) {
     return network.loops().getFirst().owner();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.committee.setup.AuthorityPorts;
+import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.load.bench.FaultInjectingProxy.Fault;
 import io.meshpay.load.bench.FaultInjectingProxy.Payment;
 import io.meshpay.load.target.ThrowawayCommittee;
@@ -124,6 +125,7 @@ final class BenchTruthIT {
         folder,
         "--base-port",
         committeePort);
+    Files.deleteIfExists(new CommitteeLayout(folder).meshKey()); // The proxy reads the messages.
     site = TestSite.in(folder);
     start("authority-1", site.files().authorityConfig(1));
     throwaway =
@@ -165,8 +167,7 @@ final class BenchTruthIT {
   void reportAgreesWithTheProxy(Mode mode, Fault fault, Time time) throws Exception {
     int port = FreePorts.consecutiveOnLoopback(3);
     List<Server> temporary = mode.isAuthority() ? List.of(startTarget(port)) : List.of();
-    try (var proxy =
-        new FaultInjectingProxy(port, mode.isAuthority() ? port + 2 : committeePort, fault)) {
+    try (var proxy = mode.isAuthority() ? targetProxy(port, fault) : committeeProxy(port, fault)) {
       // A client repeats a lost request after 2 s, and reconnects at once.
       boolean isSlow = fault != Fault.NONE && fault != Fault.RESET;
       boolean hasFailures = mode.isAuthority() && (fault == Fault.DROP || fault == Fault.RESET);
@@ -212,7 +213,7 @@ final class BenchTruthIT {
   @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void runThatLosesWalletsInItsWarmUpFails() throws Exception {
     int port = TestSite.freePort();
-    try (var proxy = new FaultInjectingProxy(port, committeePort, Fault.DROP)) {
+    try (var proxy = committeeProxy(port, Fault.DROP)) {
       proxy.beginMeasurement(0);
       CommandRun run =
           Commands.run(
@@ -231,7 +232,7 @@ final class BenchTruthIT {
   void targetThatNeverReturnsLeavesAFailedReport() throws Exception {
     int port = FreePorts.consecutiveOnLoopback(3);
     Server target = startTarget(port);
-    try (var proxy = new FaultInjectingProxy(port, port + 2, Fault.NONE)) {
+    try (var proxy = targetProxy(port, Fault.NONE)) {
       List<String> options =
           Commands.words(
               "--in-flight=128 --warmup=1 --duration=10", target(Mode.AUTHORITY_CLOSED, port));
@@ -254,11 +255,24 @@ final class BenchTruthIT {
   /** Starts an authority as {@code bench serve} would, but leaves its first port to the proxy. */
   private Server startTarget(int port) throws Exception {
     AuthorityPorts ports = new AuthorityPorts(port + 2, port + 1);
-    return start(
-        "target",
+    Path config =
         TargetAuthorityFiles.write(
                 throwaway, own, ThrowawayCommittee.HOST, ports, CommitteeBuilder.TUNING)
-            .config());
+            .config();
+    Files.delete(new CommitteeLayout(own).meshKey()); // The proxy holds it instead.
+    return start("target", config);
+  }
+
+  private static FaultInjectingProxy targetProxy(int port, Fault fault) throws IOException {
+    return new FaultInjectingProxy(
+        port,
+        port + 2,
+        fault,
+        plain -> throwaway.security().serve(0, throwaway.targetKey(), plain));
+  }
+
+  private static FaultInjectingProxy committeeProxy(int port, Fault fault) throws IOException {
+    return new FaultInjectingProxy(port, committeePort, fault, plain -> plain);
   }
 
   private List<String> target(Mode mode, int port) throws IOException {

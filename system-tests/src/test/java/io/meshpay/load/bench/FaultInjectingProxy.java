@@ -8,11 +8,14 @@ import io.meshpay.protocol.message.MessageShape;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
+import io.meshpay.protocol.transport.FrameReceiver;
+import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.simulator.engine.BatchMessage;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,12 +31,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP proxy in front of an authority. It injects one fault into the responses of a measurement,
- * and keeps its own record of every payment, which shares no code with the load generator's.
+ * and keeps its own record of every payment, which shares no code with the load generator's. It is
+ * the end of the clients' encrypted sessions, so the authority must accept plaintext.
  */
 final class FaultInjectingProxy implements AutoCloseable {
   /** The delay of every vote and acknowledgement, which also limits a closed loop's rate. */
@@ -70,6 +76,7 @@ final class FaultInjectingProxy implements AutoCloseable {
   private final ServerSocket server;
   private final int targetPort;
   private final Fault fault;
+  private final UnaryOperator<FrameReceiver> encryption;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final Map<Digest, List<Digest>> ordersByRoot = new HashMap<>();
@@ -80,7 +87,13 @@ final class FaultInjectingProxy implements AutoCloseable {
   private @Nullable Long faultBeganNanos;
   private int paymentsHit;
 
-  FaultInjectingProxy(int port, int targetPort, Fault fault) throws IOException {
+  /**
+   * @param encryption wraps the receiver of a connection's decrypted requests
+   */
+  FaultInjectingProxy(
+      int port, int targetPort, Fault fault, UnaryOperator<FrameReceiver> encryption)
+      throws IOException {
+    this.encryption = encryption;
     server = new ServerSocket(port, 64, InetAddress.getLoopbackAddress());
     this.targetPort = targetPort;
     this.fault = fault;
@@ -189,10 +202,11 @@ final class FaultInjectingProxy implements AutoCloseable {
   }
 
   /** Each direction ends with an exception when either side closes. */
-  private final class Connection {
+  private final class Connection implements FrameReceiver, Link {
     private final Socket client;
     private final Socket target;
     private final Map<Long, Request> requests = new ConcurrentHashMap<>();
+    private volatile Link session = this;
 
     Connection(Socket client, Socket target) throws IOException {
       this.client = client;
@@ -203,19 +217,54 @@ final class FaultInjectingProxy implements AutoCloseable {
       }
     }
 
-    Void forwardRequests() throws IOException, MalformedMessageException {
+    Void forwardRequests() throws IOException {
+      FrameReceiver decrypting = encryption.apply(this);
       try (target;
           DataInputStream in = input(client)) {
         while (true) {
-          byte[] message = read(in);
-          Request request = onRequest(message);
-          if (request != null) {
-            requests.put(requestId(message), request);
-          }
-          write(target, message);
+          byte[] frame = read(in);
+          decrypting.onFrame(this, new UnsafeBuffer(frame), 0, frame.length);
         }
       }
     }
+
+    @Override
+    public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
+      session = link;
+      byte[] message = copy(buffer, offset, length);
+      try {
+        Request request = onRequest(message);
+        if (request != null) {
+          requests.put(requestId(message), request);
+        }
+        write(target, message);
+      } catch (IOException | MalformedMessageException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    @Override
+    public void onUnframed(Link link, long claimedBytes) {}
+
+    @Override
+    public synchronized void send(DirectBuffer buffer, int offset, int length) {
+      try {
+        write(client, copy(buffer, offset, length));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public int messageBytesMax() {
+      return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void completed(int frames) {}
 
     Void forwardResponses() throws IOException {
       try (client;
@@ -242,16 +291,22 @@ final class FaultInjectingProxy implements AutoCloseable {
       }
     }
 
-    private Void deliver(@Nullable Request request, byte[] response) throws IOException {
+    private Void deliver(@Nullable Request request, byte[] response) {
       boolean isError =
           Layout.template(new UnsafeBuffer(response), 0, response.length)
               == ErrorDecoder.TEMPLATE_ID;
       if (request != null && request.isConfirmation() && !isError) {
         onAcknowledged(request.orders());
       }
-      write(client, response);
+      session.send(new UnsafeBuffer(response), 0, response.length);
       return null;
     }
+  }
+
+  private static byte[] copy(DirectBuffer buffer, int offset, int length) {
+    byte[] bytes = new byte[length];
+    buffer.getBytes(offset, bytes);
+    return bytes;
   }
 
   private static DataInputStream input(Socket socket) throws IOException {

@@ -197,7 +197,15 @@ public final class NamespaceBench implements AutoCloseable {
     SampledSignatureVerifier none = new SampledSignatureVerifier(committee, 0);
     threads =
         LoadThreads.open(
-            LoadTransport.best(), committee, 0, 1, CONNECTIONS, 0, none, System::nanoTime);
+            LoadTransport.best(),
+            committee,
+            throwaway.security(),
+            0,
+            1,
+            CONNECTIONS,
+            0,
+            none,
+            System::nanoTime);
     threads.allowBatches();
     for (double left = warmUpSeconds; left > 0; ) {
       signForClosedLoop(ROUND_SECONDS);

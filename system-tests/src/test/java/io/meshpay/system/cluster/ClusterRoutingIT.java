@@ -103,7 +103,8 @@ class ClusterRoutingIT {
         payUntilAllIsBatched(site, payers, direct);
       }
       site.awaitEqualReplicas(SHARDS);
-      assertDoesNotThrow(() -> new AccountReader(committee, 0), "bench reaches the other machines")
+      assertDoesNotThrow(
+              () -> new AccountReader(committee, keys, 0), "bench reaches the other machines")
           .close();
     } finally {
       network.close().await();

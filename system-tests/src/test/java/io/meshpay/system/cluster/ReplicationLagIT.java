@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.committee.local.ReplicationLag;
+import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.system.harness.Commands;
@@ -27,7 +28,11 @@ final class ReplicationLagIT {
   private ReplicationLag compare() throws Exception {
     List<PublicKey> accounts =
         List.of(Address.parse(site.address(1)), Address.parse(site.address(2)));
-    return ReplicationLag.compare(site.committee(), accounts, Commands.SILENT);
+    return ReplicationLag.compare(
+        site.committee(),
+        MeshKeyFile.readBeside(site.files().committee()),
+        accounts,
+        Commands.SILENT);
   }
 
   /** Waits until the fourth authority has caught up through anti-entropy. */
