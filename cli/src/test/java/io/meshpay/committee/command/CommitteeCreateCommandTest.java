@@ -70,6 +70,7 @@ final class CommitteeCreateCommandTest {
             "authority-4/data",
             "committee.json",
             "genesis.json",
+            "mesh.key",
             "wallets/0001.wallet",
             "wallets/0002.wallet",
             "wallets/0003.wallet"),
@@ -112,7 +113,8 @@ final class CommitteeCreateCommandTest {
       Path moved =
           Files.move(committee().resolve("gateway-" + number), folder.resolve("machine-" + number));
       assertEquals(
-          List.of("committee.json", "gateway.toml", "gateway.wallet", "token"), entries(moved));
+          List.of("committee.json", "gateway.toml", "gateway.wallet", "mesh.key", "token"),
+          entries(moved));
       GatewayConfig config = GatewayConfig.read(moved.resolve("gateway.toml"));
       assertEquals(moved.resolve("committee.json"), config.committee());
       assertEquals(7500, config.http().port(), "each machine has one");
@@ -176,7 +178,7 @@ final class CommitteeCreateCommandTest {
   @Test
   void secretFilesAreOwnerOnly() throws IOException {
     create("--accounts 2 --balance 1");
-    for (String secret : List.of("authority-1/authority.key", "wallets/0001.wallet")) {
+    for (String secret : List.of("authority-1/authority.key", "mesh.key", "wallets/0001.wallet")) {
       assertEquals("rw-------", permissions(committee().resolve(secret)), secret);
     }
     for (String secret : List.of("authority-1", "authority-1/data", "wallets")) {
@@ -222,7 +224,13 @@ final class CommitteeCreateCommandTest {
           Files.move(
               committee().resolve("authority-" + number), elsewhere.resolve("machine-" + number));
       assertEquals(
-          List.of("authority.key", "authority.toml", "committee.json", "data", "genesis.json"),
+          List.of(
+              "authority.key",
+              "authority.toml",
+              "committee.json",
+              "data",
+              "genesis.json",
+              "mesh.key"),
           entries(moved));
       assertEquals("rw-------", permissions(moved.resolve("authority.key")));
       AuthorityConfig config = AuthorityConfig.read(moved.resolve("authority.toml"));
@@ -233,7 +241,7 @@ final class CommitteeCreateCommandTest {
       assertEquals(moved.resolve("data"), config.data());
     }
     assertEquals(
-        List.of("committee.json", "genesis.json", "wallets"),
+        List.of("committee.json", "genesis.json", "mesh.key", "wallets"),
         entries(committee()),
         "who has the money needs no more");
   }

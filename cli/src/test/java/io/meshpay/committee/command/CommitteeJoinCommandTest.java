@@ -104,7 +104,10 @@ final class CommitteeJoinCommandTest {
       assertTrue(text.contains("gateway desk, which may issue money"), text);
       assertTrue(text.contains(ACCOUNT + ": 10.00 USD"), text);
       assertEquals(before, files());
-      join(name);
+      String joined = join(name);
+      boolean isFirst = name.equals("alice");
+      assertEquals(isFirst, Files.exists(root.resolve(name + "/mesh.key")));
+      assertTrue(joined.contains(isFirst ? "is the secret mesh key" : "key from alice"), joined);
       assertArrayEquals(file, Files.readAllBytes(root.resolve(name + "/committee.json")));
     }
     AuthorityFiles carol =
@@ -178,7 +181,9 @@ final class CommitteeJoinCommandTest {
         1, "do not list authority alice", "committee join --from ~/public --dir ~/other --dry-run");
 
     join("alice");
+    Map<Path, String> joined = files();
     join("alice");
+    assertEquals(joined, files(), "the mesh key stays");
     String second = assemble("second", MEMBERS);
     assertRefused(
         2,
@@ -319,10 +324,12 @@ final class CommitteeJoinCommandTest {
     return field("fingerprint", "committee assemble --dir ~/" + directory + " " + options);
   }
 
-  private void join(String name) {
-    run(
-        0,
-        "committee join --from ~/public --dir ~/%s --fingerprint %s".formatted(name, fingerprint));
+  private String join(String name) {
+    return run(
+            0,
+            "committee join --from ~/public --dir ~/%s --fingerprint %s"
+                .formatted(name, fingerprint))
+        .out();
   }
 
   private void assertRefused(int exitCode, String message, String command) throws IOException {

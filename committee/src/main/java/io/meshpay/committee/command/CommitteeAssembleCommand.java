@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "DIR/committee.json  public: everything that a client needs",
+      "DIR/committee.json  public: the members, gateways and tokens",
       "DIR/genesis.json    public: the opening balances"
     })
 final class CommitteeAssembleCommand extends JsonCommand {
@@ -97,8 +97,9 @@ final class CommitteeAssembleCommand extends JsonCommand {
     lines.addAll(
         List.of(
             "",
-            "Give %s to every operator, who verifies it with \"committee join\"."
-                .formatted(folder)));
+            "Give %s to every operator, who verifies it with \"committee join\".".formatted(folder),
+            "That command creates the secret mesh key for %s, who sends it to all others."
+                .formatted(summary.committee().members().getFirst().name())));
     output.result(summary.json("assembled").put("dir", folder.toString()), lines);
     if (summary.genesis().balances().isEmpty() && summary.committee().gateways().isEmpty()) {
       output.warn("the committee has no money until a gateway is added with \"committee change\"");

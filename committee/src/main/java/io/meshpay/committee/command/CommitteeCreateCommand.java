@@ -42,7 +42,8 @@ import picocli.CommandLine.Option;
           + " withdrawal port if that is higher. With --hosts or --mesh, the gateways' HTTP"
           + " ports start at 7500. Each web node uses two ports, for pages and status,"
           + " starting at base port + 200 (7600 with --hosts or --mesh).",
-      "DIR/committee.json    public: everything that a client needs",
+      "DIR/committee.json    public: the members, gateways and tokens",
+      "DIR/mesh.key          secret: every server and command-line wallet needs it beside committee.json",
       "DIR/genesis.json      public: the opening balances",
       "DIR/authority-1/ ...  secret: that authority's configuration, key and data",
       "DIR/wallets/          secret, with --accounts: the funded wallets, 0001.wallet ...",
@@ -51,7 +52,7 @@ import picocli.CommandLine.Option;
       "DIR/web-1/ ...        secret, with --web: that web node's configuration. web-1"
           + " serves the cash desk, with the first gateway's API token",
       "",
-      "With --hosts or --mesh, each authority's directory includes copies of the public"
+      "With --hosts or --mesh, each authority's directory includes copies of the shared"
           + " files, so its machine needs only that directory. The first authority on each"
           + " machine listens on the base port. It serves HTTP on the next port, which is"
           + " reachable only from that machine.",

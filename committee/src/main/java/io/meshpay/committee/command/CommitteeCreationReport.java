@@ -39,6 +39,7 @@ record CommitteeCreationReport(
     json.put("committeeId", committee.id().toHex());
     json.put("quorum", Long.toString(committee.quorum()));
     json.put("committee", files.committee().toString());
+    json.put("meshKey", files.meshKey().toString());
     json.put("genesis", files.genesis().toString());
     json.put("encrypted", passphraseFile != null);
     ArrayNode authorities = json.putArray("authorities");
@@ -91,12 +92,7 @@ record CommitteeCreationReport(
     if (plan.isForMachines()) {
       lines.addAll(new DeploymentInstructions(plan, folder, passphraseFile).lines());
       lines.add("");
-      lines.add(
-          plan.meshInterface() == null
-              ? "Give every payer " + files.committee() + "."
-              : ("Give every payer %s and %s. Payers must keep both files in the same"
-                      + " directory.")
-                  .formatted(files.committee(), files.meshKey()));
+      lines.add("Give every payer %s and %s.".formatted(files.committee(), files.meshKey()));
       if (plan.accounts() > 0) {
         lines.add(
             ("All money is in %s, in %d %s. Give each wallet to its owner, not to an"
@@ -107,6 +103,11 @@ record CommitteeCreationReport(
     } else {
       addSharedSteps(files, lines);
     }
+    lines.add("");
+    lines.add(
+        ("%s is the secret mesh key. Every server and command-line wallet needs it beside its"
+                + " committee.json, and anyone who has it can read all accounts.")
+            .formatted(files.meshKey()));
     if (plan.gateways() > 0) {
       addGatewaySteps(files, lines);
     }
@@ -204,6 +205,7 @@ record CommitteeCreationReport(
     lines.add("");
     lines.add("To run the authorities on separate machines, distribute:");
     lines.add("  to all authorities and all payers:         " + files.committee());
+    lines.add("  to the same, over an encrypted channel:    " + files.meshKey());
     lines.add("  to all authorities:                        " + files.genesis());
     lines.add("  to each authority, its secret directory:   " + files.authority(1) + " ...");
     if (plan.accounts() > 0) {

@@ -3,12 +3,15 @@ package io.meshpay.committee.command;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
+import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.committee.setup.ChangeDirectory;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.committee.setup.MemberFile;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.core.change.plan.ChangePlanJson;
+import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -53,6 +56,8 @@ import tools.jackson.databind.node.ObjectNode;
           + " operator. Then run it with --fingerprint."
     },
     footer = {
+      "",
+      "The first authority of a new committee also gets the secret mesh.key, which all other members need.",
       "",
       "The fingerprint of a new committee is the SHA-256 of its committee.json. That of a plan is its digest.",
       "",
@@ -145,11 +150,16 @@ final class CommitteeJoinCommand extends ChangeSubcommand {
     if (installed != null && !installed.genesisId().equals(committee.id())) {
       throw alreadyJoined();
     }
+    // Neither the assembler nor the public files may know the key, so one member creates it.
+    String keyOwner = committee.members().getFirst().name();
+    if (!isDryRun && installed == null && own.name().equals(keyOwner) && !hasMeshKey()) {
+      OwnerOnlyFiles.writeDurably(meshKey(), MeshKeys.generate().toText());
+    }
     // A repeated run must not undo a later epoch.
     if (!isDryRun && (installed == null || installed.epoch() == committee.epoch())) {
       CommitteeAssembleCommand.install(new CommitteeLayout(folder), committee, genesis, bytes);
     }
-    report(output, own, summary.json(status()), summary.lines());
+    report(output, own, summary.json(status()), summary.lines(), keyOwner);
   }
 
   /**
@@ -210,7 +220,11 @@ final class CommitteeJoinCommand extends ChangeSubcommand {
     }
     lines.add("Fingerprint: " + plan.digest().toHex());
     report(
-        output, own, json(status(), plan, base).put("fingerprint", plan.digest().toHex()), lines);
+        output,
+        own,
+        json(status(), plan, base).put("fingerprint", plan.digest().toHex()),
+        lines,
+        "another operator");
   }
 
   /**
@@ -284,13 +298,33 @@ final class CommitteeJoinCommand extends ChangeSubcommand {
     return isDryRun ? "verified" : "joined";
   }
 
-  private void report(Output output, MemberFile own, ObjectNode json, List<String> lines) {
+  private Path meshKey() {
+    return new CommitteeLayout(folder).meshKey();
+  }
+
+  private boolean hasMeshKey() {
+    return !MeshKeyFile.isAbsent(meshKey());
+  }
+
+  private void report(
+      Output output, MemberFile own, ObjectNode json, List<String> lines, String keyOwner) {
     Path config =
         folder.resolve(
             own.role() == MemberFile.Role.GATEWAY
                 ? CommitteeLayout.GATEWAY_CONFIG
                 : CommitteeLayout.AUTHORITY_CONFIG);
     lines.add("");
+    if (hasMeshKey()) {
+      json.put("meshKey", meshKey().toString());
+      lines.add(
+          ("%s is the secret mesh key. Every member, web node and command-line wallet needs this"
+                  + " file beside its committee.json; send it only over an encrypted channel.")
+              .formatted(meshKey()));
+    } else if (!isDryRun) {
+      lines.add(
+          "Before the first start, get the secret mesh key from %s over an encrypted channel, and save it as %s."
+              .formatted(keyOwner, meshKey()));
+    }
     lines.add(
         isDryRun
             ? "The entry of %s is correct. Compare the fingerprint with every other operator, and then give it as --fingerprint."

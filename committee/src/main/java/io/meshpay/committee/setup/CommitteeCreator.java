@@ -101,10 +101,8 @@ public final class CommitteeCreator {
       Committee committee =
           writeAuthorities(files, genesis, gateways, keyPassphrase).withEndpointsRecorded();
       Files.writeString(files.committee(), CommitteeJson.write(committee));
-      String meshKey = plan.meshInterface() == null ? null : MeshKeys.generate().toText();
-      if (meshKey != null) {
-        OwnerOnlyFiles.writeDurably(files.meshKey(), meshKey);
-      }
+      String meshKey = MeshKeys.generate().toText();
+      OwnerOnlyFiles.writeDurably(files.meshKey(), meshKey);
       if (plan.isForMachines()) {
         copySharedFiles(files, meshKey);
       }
@@ -237,16 +235,13 @@ public final class CommitteeCreator {
   /**
    * Writes a web node's directory. It serves plain HTTP on loopback until the operator adds TLS.
    */
-  private void writeWebNode(CommitteeLayout files, int number, @Nullable String meshKey)
-      throws IOException {
+  private void writeWebNode(CommitteeLayout files, int number, String meshKey) throws IOException {
     Path folder = files.web(number);
     OwnerOnlyFiles.createDirectory(folder);
     CommitteeLayout publicFiles = plan.isForMachines() ? new CommitteeLayout(folder) : files;
     if (plan.isForMachines()) {
       Files.copy(files.committee(), publicFiles.committee());
-      if (meshKey != null) {
-        OwnerOnlyFiles.writeDurably(publicFiles.meshKey(), meshKey);
-      }
+      OwnerOnlyFiles.writeDurably(publicFiles.meshKey(), meshKey);
     }
     WebPorts ports = plan.webNodes().get(number - 1);
     WebConfig config =
@@ -327,26 +322,18 @@ public final class CommitteeCreator {
     return plan.isForMachines() ? new CommitteeLayout(files.authority(number)) : files;
   }
 
-  /**
-   * Copies the files that every machine needs into each authority's and gateway's directory.
-   *
-   * @param meshKey null if the network needs none
-   */
-  private void copySharedFiles(CommitteeLayout files, @Nullable String meshKey) throws IOException {
+  /** Copies the files that every machine needs into each authority's and gateway's directory. */
+  private void copySharedFiles(CommitteeLayout files, String meshKey) throws IOException {
     for (int number = 1; number <= plan.places().size(); number++) {
       CommitteeLayout copy = publicFilesOf(files, number);
       Files.copy(files.committee(), copy.committee());
       Files.copy(files.genesis(), copy.genesis());
-      if (meshKey != null) {
-        OwnerOnlyFiles.writeDurably(copy.meshKey(), meshKey);
-      }
+      OwnerOnlyFiles.writeDurably(copy.meshKey(), meshKey);
     }
     for (int number = 1; number <= plan.gateways(); number++) {
       CommitteeLayout copy = new CommitteeLayout(files.gateway(number));
       Files.copy(files.committee(), copy.committee());
-      if (meshKey != null) {
-        OwnerOnlyFiles.writeDurably(copy.meshKey(), meshKey);
-      }
+      OwnerOnlyFiles.writeDurably(copy.meshKey(), meshKey);
     }
   }
 }

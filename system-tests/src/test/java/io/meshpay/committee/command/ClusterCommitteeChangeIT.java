@@ -96,7 +96,7 @@ final class ClusterCommitteeChangeIT {
               .gateways(1)
               .create();
     } while (!hasAccountsInBothShards());
-    committee = Files.copy(site.files().committee(), folder.resolve("committee.json"));
+    committee = site.copyCommitteeTo(folder);
   }
 
   /**

@@ -2,7 +2,6 @@ package io.meshpay.load.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.FaultyDisk;
@@ -31,14 +30,8 @@ final class WebAlertsIT {
   @BeforeAll
   static void start() throws Exception {
     site = TestSite.committee(folder.resolve("committee")).webNode().create();
-    String meshKey = MeshKeys.generate().toText();
-    Files.writeString(site.files().meshKey(), meshKey);
-    for (Server each : site.authorities()) {
-      Files.writeString(MeshKeyFile.beside(each.settings().committee()), meshKey);
-    }
     // As on its own machine, the web node has its own copies of these files.
-    FileTrees.copy(site.files().committee(), site.web().file("committee.json"));
-    Files.writeString(site.web().file("mesh.key"), meshKey);
+    site.copyCommitteeTo(site.web().file(""));
     Path config = site.web().set("committee", "'committee.json'").config();
     Files.writeString(
         config,

@@ -20,7 +20,6 @@ final class MeshKeyIT {
   void paysWithMeshKeyAndReportsMissingKey() throws Exception {
     try (TestSite site =
         TestSite.committee(folder.resolve("committee")).wallets(2).gateways(1).create()) {
-      Commands.expect(ExitCode.DONE, "mesh key create", site.file("mesh.key"));
       Commands.expect(ExitCode.USAGE, "mesh key create", site.file("mesh.key"));
       site.start();
 

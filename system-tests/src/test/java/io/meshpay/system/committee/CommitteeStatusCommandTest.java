@@ -57,7 +57,7 @@ final class CommitteeStatusCommandTest {
       }
       site.start();
       // Away from the authorities' directories, the command has no token for their pages.
-      Path committee = Files.copy(site.files().committee(), folder.resolve("committee.json"));
+      Path committee = site.copyCommitteeTo(folder);
       Object[] all = {"--timeout=2", "--committee", committee};
       Object[] one = {
         "--committee", committee, "--from", site.authority(1).statusOrigin(), "--token-file", token

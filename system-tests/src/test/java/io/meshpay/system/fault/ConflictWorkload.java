@@ -85,7 +85,7 @@ final class ConflictWorkload implements AutoCloseable {
 
   private RawLink link(Server server) {
     return new RawLink(
-        server.endpoint(),
+        server,
         task -> {
           try {
             thread.execute(() -> check(task));

@@ -1,24 +1,21 @@
 package io.meshpay.system.fault;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.layout.MalformedMessageException;
-import io.meshpay.protocol.message.Frames;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.message.MessageCodec;
-import java.io.DataInputStream;
+import io.meshpay.system.harness.NodeConnection;
+import io.meshpay.system.harness.Server;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,21 +29,22 @@ final class RawLink implements AutoCloseable {
    */
   private static final int UNANSWERED_MAX = 200;
 
-  private static final int CONNECT_MILLIS = 1_000;
   private static final long RECONNECT_MILLIS = 50;
 
   private record Request(String type, Consumer<Message.Response> onResponse) {}
 
-  private record Connection(Socket socket, Map<Long, Request> unanswered) {}
+  private record Connection(NodeConnection link, Map<Long, Request> unanswered) {}
 
   private final Endpoint endpoint;
+  private final NodeConnection.Target target;
   private final Executor responses;
   private volatile @Nullable Connection connection;
   private volatile boolean closed;
   private long nextRequestId = 1;
 
-  RawLink(Endpoint endpoint, Executor responses) {
-    this.endpoint = endpoint;
+  RawLink(Server server, Executor responses) {
+    endpoint = server.endpoint();
+    target = assertDoesNotThrow(() -> NodeConnection.Target.of(server.settings()));
     this.responses = responses;
     Thread.ofPlatform().daemon().name("link-" + endpoint).start(this::run);
   }
@@ -59,15 +57,8 @@ final class RawLink implements AutoCloseable {
     }
     long requestId = nextRequestId++;
     Message.Request sent = request.apply(requestId);
-    byte[] message = MessageCodec.encode(sent);
-    ByteBuffer frame = ByteBuffer.allocate(Frames.LENGTH_BYTES + message.length);
-    frame.order(ByteOrder.LITTLE_ENDIAN).putInt(message.length).put(message);
     current.unanswered().put(requestId, new Request(sent.getClass().getSimpleName(), onResponse));
-    try {
-      current.socket().getOutputStream().write(frame.array());
-    } catch (IOException killed) {
-      current.unanswered().remove(requestId);
-    }
+    current.link().send(sent);
   }
 
   /** Returns the number of unanswered requests on the current connection, by type. */
@@ -87,34 +78,35 @@ final class RawLink implements AutoCloseable {
   private void run() {
     try {
       while (!closed) {
-        try (Socket socket = new Socket()) {
-          socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_MILLIS);
-          socket.setTcpNoDelay(true);
-          receive(new Connection(socket, new ConcurrentHashMap<>()));
-        } catch (IOException unreachable) {
-          connection = null;
-          TimeUnit.MILLISECONDS.sleep(RECONNECT_MILLIS);
-        }
+        serveOneConnection();
+        TimeUnit.MILLISECONDS.sleep(RECONNECT_MILLIS);
       }
-    } catch (InterruptedException | MalformedMessageException e) {
+    } catch (InterruptedException | ExecutionException e) {
       responses.execute(() -> {
         throw new AssertionError("the link to " + endpoint + " failed", e);
       });
     }
   }
 
-  private void receive(Connection current) throws IOException, MalformedMessageException {
-    connection = current;
-    DataInputStream in = new DataInputStream(current.socket().getInputStream());
-    while (!closed) {
-      byte[] bytes = new byte[Integer.reverseBytes(in.readInt())];
-      in.readFully(bytes);
-      var response =
-          (Message.Response) MessageCodec.decode(new UnsafeBuffer(bytes), 0, bytes.length);
-      Request request = current.unanswered().remove(response.requestId());
-      if (request != null) {
-        responses.execute(() -> request.onResponse().accept(response));
+  private void serveOneConnection() throws InterruptedException, ExecutionException {
+    Map<Long, Request> unanswered = new ConcurrentHashMap<>();
+    try (var link =
+        new NodeConnection(target, message -> deliver(unanswered, (Message.Response) message))) {
+      connection = new Connection(link, unanswered);
+      if (!closed) {
+        link.ended().get();
       }
+    } catch (CompletionException unreachable) {
+      // The process is down or cut off.
+    } finally {
+      connection = null;
+    }
+  }
+
+  private void deliver(Map<Long, Request> unanswered, Message.Response response) {
+    Request request = unanswered.remove(response.requestId());
+    if (request != null) {
+      responses.execute(() -> request.onResponse().accept(response));
     }
   }
 
@@ -123,7 +115,7 @@ final class RawLink implements AutoCloseable {
     closed = true;
     Connection current = connection;
     if (current != null) {
-      current.socket().close();
+      current.link().close();
     }
   }
 }

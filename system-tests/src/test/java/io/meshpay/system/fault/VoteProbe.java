@@ -50,7 +50,7 @@ final class VoteProbe implements AutoCloseable {
           TransferOrder.sign(
               payer, committee.signingContext(), new UUID(0, 1), payee, token, 1, 0, nowMicros));
     }
-    links = survivors.stream().map(each -> new RawLink(each.endpoint(), Runnable::run)).toList();
+    links = survivors.stream().map(each -> new RawLink(each, Runnable::run)).toList();
   }
 
   private static SigningKey nextIn(int shard, ShardMap map, Iterator<SigningKey> keys) {

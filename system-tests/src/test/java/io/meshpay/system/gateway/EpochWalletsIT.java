@@ -10,7 +10,6 @@ import io.meshpay.client.MeshPay;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.PaymentOutcome;
-import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.PaymentListener;
 import io.meshpay.client.wallet.DiskWalletStorage;
@@ -72,7 +71,7 @@ final class EpochWalletsIT {
             .wallets(ACCOUNTS)
             .gateways(1)
             .start(TestSite::authorities);
-    genesisFile = Files.readString(site.files().committee());
+    genesisFile = Files.readString(site.copyCommitteeTo(folder));
     payee = site.address(PAYEE);
   }
 
@@ -276,8 +275,7 @@ final class EpochWalletsIT {
     }
     CommitteeClient client =
         CommitteeClient.open(
-            committee.withEndpointsOf(members, committee.gateways()),
-            ClientOptions.ofThisMachine());
+            committee.withEndpointsOf(members, committee.gateways()), site.clientOptions());
     CompletableFuture<@Nullable Certificate> result = new CompletableFuture<>();
     // Only an order without a quorum of voters waits for the deadline.
     long seconds = voters.length < committee.quorum() ? 3 : WAIT_SECONDS;

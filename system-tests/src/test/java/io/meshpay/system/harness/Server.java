@@ -12,24 +12,18 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.local.LogTail;
-import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.StopSignal;
-import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.testing.Await;
 import io.meshpay.web.config.WebConfig;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -457,16 +452,9 @@ public final class Server implements AutoCloseable {
 
   /** Sends one message to an authority, without a client's routing or retries. */
   public Message ask(Message request) {
-    Endpoint endpoint = endpoint();
-    try (Socket socket = new Socket(endpoint.host(), endpoint.port())) {
-      socket.setSoTimeout(TIMEOUT_SECONDS * 1_000);
-      socket
-          .getOutputStream()
-          .write(new FieldWriter().bytes(MessageCodec.encode(request)).toBytes());
-      DataInputStream in = new DataInputStream(socket.getInputStream());
-      byte[] response = in.readNBytes(Integer.reverseBytes(in.readInt()));
-      return MessageCodec.decode(Buffers.of(response), 0, response.length);
-    } catch (IOException | MalformedMessageException e) {
+    try {
+      return NodeConnection.ask(settings(), request, TIMEOUT_SECONDS);
+    } catch (IOException | CompletionException e) {
       throw new AssertionError(name + " did not answer " + request, e);
     }
   }

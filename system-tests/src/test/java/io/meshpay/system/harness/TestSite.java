@@ -16,6 +16,7 @@ import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.setup.AuthorityPorts;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.site.accounts.plan.SitePlan;
@@ -388,6 +389,13 @@ public final class TestSite implements AutoCloseable {
     return CommitteeFile.read(files().committee());
   }
 
+  /** Gives a client's directory the committee file and the mesh key, and returns the former. */
+  public Path copyCommitteeTo(Path client) throws IOException {
+    CommitteeLayout copy = new CommitteeLayout(client);
+    Files.copy(files().meshKey(), copy.meshKey());
+    return Files.copy(files().committee(), copy.committee());
+  }
+
   public Path wallet(int number) {
     return files().wallet(number, number);
   }
@@ -444,9 +452,14 @@ public final class TestSite implements AutoCloseable {
     return MeshPay.open(wallet, files().committee());
   }
 
+  /** Returns the options of a client with the committee's mesh key. */
+  public ClientOptions clientOptions() throws IOException {
+    return ClientOptions.ofThisMachine().withMeshKeys(MeshKeyFile.readBeside(files().committee()));
+  }
+
   /** Opens a client of the committee, which closes with the site. */
   public CommitteeClient client() throws IOException {
-    CommitteeClient client = CommitteeClient.open(committee(), ClientOptions.ofThisMachine());
+    CommitteeClient client = CommitteeClient.open(committee(), clientOptions());
     clients.add(client);
     return client;
   }
