@@ -195,9 +195,9 @@ final class RestartTest extends RestartTestBase {
 
   /** The files are those that a power failure leaves, because both slots were fsynced. */
   @Test
-  void fsyncedMarkTellsACorruptLastCommitFromATornWrite() throws Exception {
+  void markTellsACorruptLastCommitFromATornWrite() throws Exception {
     Path data = folder.config.data();
-    AuthorityConfig config = folder.with(AuthorityFixture.JOURNAL.withSyncedMark());
+    AuthorityConfig config = folder.config;
     Authority first = AuthorityFixture.start(config);
     TransferCertificate unconfirmed = executeOneAndCertifyAnother(first);
     byte[] mark = Files.readAllBytes(data.resolve("durable"));

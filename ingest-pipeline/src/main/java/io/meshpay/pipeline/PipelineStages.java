@@ -3,6 +3,7 @@ package io.meshpay.pipeline;
 import io.meshpay.pipeline.apply.ApplyStage;
 import io.meshpay.pipeline.apply.JournalStage;
 import io.meshpay.pipeline.apply.RequestApplier;
+import io.meshpay.pipeline.commit.FsyncStage;
 import io.meshpay.pipeline.driver.StagePlan;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
@@ -25,6 +26,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.state.rules.Ledger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -44,7 +46,9 @@ final class PipelineStages {
   private final ApplyStage apply;
   private final JournalStage append;
   private final RecentRecipients paid = new RecentRecipients();
+  private final FsyncStage fsync;
   private final CommitStage commit;
+  private final boolean defersMark;
 
   PipelineStages(
       AuthorityIdentity member,
@@ -63,7 +67,9 @@ final class PipelineStages {
     verify = verify(member.committee(), verifier);
     apply = apply(state);
     append = new JournalStage(state.port(), timings);
+    fsync = new FsyncStage(state.journal(), state.port(), timings);
     commit = commit(member, state);
+    defersMark = state.port().defersMark();
   }
 
   private VerifyStage verify(Committee committee, SignatureVerifier verifier) {
@@ -104,7 +110,6 @@ final class PipelineStages {
                 counters);
     return new CommitStage(
         state.journal(),
-        state.port(),
         new ResponseBatch(refusals, signers, limits.batchSlotsMax(), counters),
         listeners.onJournalBroken(),
         paid,
@@ -114,17 +119,25 @@ final class PipelineStages {
 
   /** Returns the stages, grouped by thread, for a driver. */
   StagePlan line() {
-    List<List<BatchHandler>> groups =
-        limits.journalHasThread()
-            ? List.of(List.of(verify), List.of(apply), List.of(append), List.of(commit))
-            : List.of(List.of(verify), List.of(apply, append), List.of(commit));
+    List<List<BatchHandler>> groups = new ArrayList<>();
+    groups.add(List.of(verify));
+    addGroups(groups, apply, append, limits.journalHasThread());
+    int fsyncGroup = groups.size();
+    addGroups(groups, fsync, commit, defersMark);
     return new StagePlan(
         groups,
+        fsyncGroup,
         new SlotFactory(limits.messageBytesMax(), limits.slots()),
         limits.slots(),
         limits.batchSlotsMax(),
         expectedSigners::prepareSome,
         listeners.onFailure());
+  }
+
+  private static void addGroups(
+      List<List<BatchHandler>> groups, BatchHandler first, BatchHandler second, boolean overlap) {
+    groups.addAll(
+        overlap ? List.of(List.of(first), List.of(second)) : List.of(List.of(first, second)));
   }
 
   CommitStage commit() {

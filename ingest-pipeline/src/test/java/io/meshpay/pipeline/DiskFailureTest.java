@@ -15,11 +15,17 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.DiskFaults;
 import io.meshpay.state.disk.DiskFaults.Operation;
+import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.state.store.HeapAccountStore;
+import io.meshpay.testing.Seed;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +64,26 @@ final class DiskFailureTest {
       assertEquals(durable, info.info().pendingOrder());
       assertInstanceOf(AccountInfoResponse.class, read(running, 2));
       assertFalse(running.failure.isDone());
+    }
+  }
+
+  @Test
+  void voteThatTheMarkDoesNotCoverIsNotSent() throws Exception {
+    DiskFaults faults = new DiskFaults();
+    try (PipelineFixture running =
+        new PipelineFixture(
+            PipelineFixture.limits(false), new HeapAccountStore(1000), UnaryOperator.identity())) {
+      Disk marks = new SimulatedDisk(Seed.splittable());
+      running.journal.maintainMark(faults.wrap(marks));
+      assertInstanceOf(TransferResponse.class, ask(running, order(running, 0, 0)));
+      assertEquals(1, DurableMark.read(marks));
+
+      faults.fail(Operation.FORCE);
+
+      assertNotVoting(ask(running, order(running, 1, 0)));
+      assertEquals(2, running.journal.fsyncedPosition());
+      assertEquals(1, running.pipeline.durablePosition());
+      var _ = running.diskFailure.get(20, TimeUnit.SECONDS);
     }
   }
 

@@ -66,7 +66,7 @@ public final class PipelineFixture implements AutoCloseable {
   final Pipeline pipeline;
   final FrameReceiver receiver;
   private final TempJournalDirectory folder;
-  private final Journal journal;
+  final Journal journal;
 
   PipelineFixture() {
     this(USUAL_LIMITS, new HeapAccountStore(1000));

@@ -187,6 +187,12 @@ enum InjectedBug {
       new Patch("", PruneGuard.class, "deletablePosition", "asWanted")),
   A_CORRUPT_LAST_COMMIT_IS_TAKEN_FOR_A_TORN_WRITE(
       "corrupt-commit", new Patch(DurableMark.class.getName(), DiskFile.class, "force", "nothing")),
+  A_RESPONSE_PRECEDES_ITS_MARK(
+      "corrupt-commit",
+      new Patch("io.meshpay.pipeline.response.CommitStage", Journal.class, "forceMark", "nothing")),
+  A_SHARD_TAKES_A_CORRUPT_LAST_COMMIT_FOR_A_TORN_WRITE(
+      InjectedBugSearch.CORRUPT_SHARD,
+      new Patch(DurableMark.class.getName(), DiskFile.class, "force", "nothing")),
   AN_OLDER_COPY_IS_NOT_REFUSED(
       "old-copy,kill", new Patch("", DataLossGuard.class, "requireNewest", "nothing")),
   /** The stop renews the data id although the peers had kept the copy from voting. */
@@ -463,7 +469,7 @@ enum InjectedBug {
   }
 
   boolean needsCluster() {
-    return faults.equals(InjectedBugSearch.CLUSTER);
+    return faults.startsWith(InjectedBugSearch.CLUSTER);
   }
 
   /** Returns whether only runs with a committee change are searched for this bug. */

@@ -16,6 +16,9 @@ public final class InjectedBugSearch {
   /** Stands for all faults of the cluster scenario. */
   static final String CLUSTER = "cluster";
 
+  /** Stands for a cluster whose only fault is a corrupt last commit. */
+  static final String CORRUPT_SHARD = CLUSTER + ":corrupt-commit";
+
   /** Stands for all faults of the offline scenario. */
   static final String OFFLINE = "offline";
 
@@ -46,6 +49,7 @@ public final class InjectedBugSearch {
         switch (faultNames) {
           case "" -> withoutChanges();
           case CLUSTER -> Scenario.CLUSTER;
+          case CORRUPT_SHARD -> Scenario.CLUSTER.with(EnumSet.of(Fault.CORRUPT_COMMIT));
           case BATCHES -> Scenario.BATCHES;
           case EVENT -> Scenario.EVENT;
           case OFFLINE -> Scenario.OFFLINE;
@@ -63,7 +67,7 @@ public final class InjectedBugSearch {
         activeBug = bug;
         new Simulation(scenario, seed, EventTrace.DISABLED).run();
       } catch (Invariant.ViolationException broken) {
-        if (!faultNames.equals(CLUSTER) || concernsSafety(broken.invariant())) {
+        if (!faultNames.startsWith(CLUSTER) || concernsSafety(broken.invariant())) {
           // The same run must pass without the bug, or something else has caused the violation.
           activeBug = NO_BUG;
           new Simulation(scenario, seed, EventTrace.DISABLED).run();

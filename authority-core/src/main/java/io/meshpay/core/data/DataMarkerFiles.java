@@ -2,7 +2,6 @@ package io.meshpay.core.data;
 
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.state.journal.write.DurableMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -96,7 +95,6 @@ public record DataMarkerFiles(DiskTree disk, Path folder, boolean isWritable) {
   /** Records a clean stop. This succeeds even on a full disk, because space was reserved. */
   public void writeCleanStop(CleanStop stop) throws IOException {
     write(CLEAN_STOP, stop.toToml());
-    disk.discard(folder.resolve(DurableMark.FILE));
   }
 
   /**

@@ -52,9 +52,6 @@ public interface DiskTree {
   /** Creates a small file's draft, not durably, so that {@link #replace} works on a full disk. */
   void reserve(Path file) throws IOException;
 
-  /** Deletes a file if it exists. A power loss may bring it back. */
-  void discard(Path file) throws IOException;
-
   /** Creates a file if necessary and locks it. Returns null if it is already locked. */
   @Nullable LockedFile tryLock(Path file) throws IOException;
 

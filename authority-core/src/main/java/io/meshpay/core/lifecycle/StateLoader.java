@@ -148,9 +148,6 @@ public final class StateLoader {
           journal.recovery().file(),
           cleanStop == null
               ? "a torn write from the last stop, which was never acknowledged"
-                  + (markFolder != null && journal.requiresMark()
-                      ? ""
-                      : " (unless the disk corrupted the end of the journal)")
               : "the last stop was clean, so these bytes are not an interrupted write;"
                   + " check the disk");
     }
@@ -208,19 +205,10 @@ public final class StateLoader {
       markers.disk().createFolders(folder);
       journal.maintainMark(markers.disk().folder(folder));
     } catch (IOException e) {
-      if (journal.requiresMark() || host.replicaMarkFolder() != null) {
-        String user = journal.requiresMark() ? "journal.syncMark" : "a shard without replicas";
-        throw new IOException(
-            "cannot write %s, which %s requires: %s. Free some space, or check the disk"
-                .formatted(folder.resolve(DurableMark.FILE), user, FailureText.describe(e)),
-            e);
-      }
-      // A full disk must not keep a single machine from serving reads.
-      LOG.warn(
-          "cannot write {}: {}. Until the next start, corruption of the journal's last records"
-              + " would go undetected after a crash. Free some space and restart the authority",
-          folder.resolve(DurableMark.FILE),
-          FailureText.describe(e));
+      throw new IOException(
+          "cannot write %s, without which a vote could be lost: %s. Free some space, or check the disk"
+              .formatted(folder.resolve(DurableMark.FILE), FailureText.describe(e)),
+          e);
     }
   }
 

@@ -24,7 +24,6 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.recovery.StateRebuilder.RebuiltState;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
@@ -76,7 +75,6 @@ final class LifecycleFixture {
   final SimulatedDiskTree disk;
   final EpochDirectories epochs;
   Path keyFile = KEYS.resolve("a.key");
-  JournalSync sync = JournalSync.COMMIT;
 
   LifecycleFixture() {
     this(Seed.splittable());
@@ -154,11 +152,6 @@ final class LifecycleFixture {
         throws IOException {
       calls.add(cleanStop == null ? "rebuild" : "reuse");
       return super.loadAccounts(journal, cleanStop);
-    }
-
-    @Override
-    protected JournalSync journalSync() {
-      return sync;
     }
 
     @Override

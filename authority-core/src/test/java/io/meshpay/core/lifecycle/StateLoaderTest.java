@@ -15,7 +15,6 @@ import io.meshpay.core.lifecycle.LifecycleFixture.Run;
 import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalFailedException;
-import io.meshpay.state.journal.write.JournalSync;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -42,7 +41,6 @@ final class StateLoaderTest {
   @Test
   void reusesAccountMapOnlyAfterCleanStop() throws IOException {
     machine.runAndStop(1);
-    assertFalse(machine.has("durable"));
     byte[] cleanStop = machine.disk.read(DATA.resolve("clean-stop.toml"));
 
     Run run = machine.runTo(Phase.RUNNING);
@@ -124,10 +122,9 @@ final class StateLoaderTest {
 
   /** The power fails at each write or fsync of the mark, during a start and three votes. */
   @Test
-  void fsyncedMarkCoversEveryAcknowledgedVoteAfterAPowerFailure() throws IOException {
+  void markCoversEveryAcknowledgedVoteAfterAPowerFailure() throws IOException {
     for (int round = 0; round < 400; round++) {
       LifecycleFixture each = new LifecycleFixture(machine.random.split());
-      each.sync = JournalSync.COMMIT_AND_MARK;
       each.runTo(Phase.RUNNING).vote();
       each.disk.kill();
       each.disk.disk(DATA).failAfter(round % 40);
@@ -153,27 +150,23 @@ final class StateLoaderTest {
   }
 
   @Test
-  void fsyncedMarkThatCannotBeWrittenPreventsTheStart() throws IOException {
+  void markThatCannotBeWrittenPreventsTheStart() throws IOException {
     machine.runAndStop(1);
-    machine.sync = JournalSync.COMMIT_AND_MARK;
+    machine.disk.disk(DATA).delete(DurableMark.FILE);
     machine.disk.disk(DATA).fill();
 
     IOException failure = assertThrows(IOException.class, () -> machine.runTo(Phase.RECOVERED));
 
-    assertTrue(String.valueOf(failure.getMessage()).contains("journal.syncMark requires"));
+    assertTrue(String.valueOf(failure.getMessage()).contains("durable, without which"));
     machine.disk.kill();
     assertEquals(1, machine.runTo(Phase.RUNNING).state().ledger().journalPosition());
   }
 
   @Test
-  void singleMachineStartsWithoutItsMarkOnAFullDisk() throws IOException {
-    machine.runTo(Phase.RUNNING).vote();
-    machine.disk.kill();
-    machine.disk.disk(DATA).delete(DurableMark.FILE);
-    machine.disk.disk(DATA).fill();
+  void markKeepsItsSpaceAfterACleanStop() throws IOException {
+    machine.runAndStop(1);
 
-    assertEquals(1, machine.runTo(Phase.RECOVERED).state().ledger().journalPosition());
-    assertEquals(0, DurableMark.read(machine.disk.disk(DATA)));
+    assertEquals(1, DurableMark.read(machine.disk.disk(DATA)));
   }
 
   @Test
@@ -191,7 +184,7 @@ final class StateLoaderTest {
 
     IOException failure = assertThrows(IOException.class, run::recover);
 
-    assertTrue(String.valueOf(failure.getMessage()).contains("a shard without replicas requires"));
+    assertTrue(String.valueOf(failure.getMessage()).contains("durable, without which"));
   }
 
   private Run shardWithoutReplicas() throws IOException {

@@ -182,7 +182,7 @@ public final class SimulatedDiskTree implements DiskTree {
     openOrCreate(DurableFiles.draftOf(file), DRAFT_BYTES).close();
   }
 
-  @Override
+  /** Deletes a file if it exists. */
   public void discard(Path file) throws IOException {
     parent(file).delete(name(file));
   }

@@ -130,16 +130,12 @@ public class SimulatedLedgerHost implements LedgerHost {
     }
   }
 
-  protected JournalSync journalSync() {
-    return JournalSync.COMMIT;
-  }
-
   @Override
   public Journal openJournal(JournalExpectation expectation, boolean isReadOnly)
       throws IOException {
     int bytes = JournalSettings.bytesMin(contents.certificateBytesMax());
     JournalSettings settings =
-        new JournalSettings(bytes, bytes, journalSync(), contents.certificateBytesMax());
+        new JournalSettings(bytes, bytes, JournalSync.COMMIT, contents.certificateBytesMax());
     Disk written = isReadOnly ? new SimulatedDisk(random.split()) : rebuild.journal();
     JournalEnvironment environment =
         new JournalEnvironment(written, () -> 0, random::nextLong, Runnable::run);

@@ -60,16 +60,6 @@ public record ClusterSection(Path file, String machine, Path tls, @Nullable Stri
     }
   }
 
-  /** Rejects the settings that only a cluster without replicas supports. */
-  public static void requireCompatible(AuthorityConfig config, int replicas)
-      throws OperatorException {
-    if (config.journal().syncsMark() && replicas > 1) {
-      throw OperatorException.configuration(
-          config.name()
-              + ": a cluster cannot use journal.syncMark with several replicas, because they rely on the Raft log and have no such file. Set syncMark = false");
-    }
-  }
-
   String toToml(Path folder) {
     String hostLine =
         host == null

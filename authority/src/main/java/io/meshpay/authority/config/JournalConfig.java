@@ -6,7 +6,6 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +26,6 @@ import java.util.Locale;
  * @param snapshotBytes the journal growth (at least one segment) after which a new snapshot is
  *     taken; this limits how much recovery must replay
  * @param segments the retention policy for segments that recovery no longer needs
- * @param syncsMark whether a {@code commit} also fsyncs the file {@code durable}
  */
 public record JournalConfig(
     String sync,
@@ -35,10 +33,8 @@ public record JournalConfig(
     int segmentBytes,
     long snapshotSeconds,
     long snapshotBytes,
-    SegmentPolicy segments,
-    boolean syncsMark) {
+    SegmentPolicy segments) {
   public static final List<String> SYNCS = List.of("commit", "interval", "none");
-  private static final String SITE_MANIFEST = "machine.json";
   private static final int SEGMENT_STEP = 4096;
   private static final int GROUP_BYTES_MAX = 1 << 20;
   public static final int SEGMENT_LOW = 1 << 20;
@@ -52,19 +48,12 @@ public record JournalConfig(
   /** Creates a configuration that keeps all segments. */
   public JournalConfig(
       String sync, boolean isUnsafe, int segmentBytes, long snapshotSeconds, long snapshotBytes) {
-    this(sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, SegmentPolicy.KEEP, false);
+    this(sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, SegmentPolicy.KEEP);
   }
 
   /** Returns a copy with another retention policy. */
   public JournalConfig with(SegmentPolicy policy) {
-    return new JournalConfig(
-        sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, policy, syncsMark);
-  }
-
-  /** Returns a copy that fsyncs the mark. */
-  public JournalConfig withSyncedMark() {
-    return new JournalConfig(
-        sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, segments, true);
+    return new JournalConfig(sync, isUnsafe, segmentBytes, snapshotSeconds, snapshotBytes, policy);
   }
 
   /** Converts this to the journal's own settings, for certificates of any length. */
@@ -74,11 +63,10 @@ public record JournalConfig(
 
   /** Converts this to the journal's own settings, for certificates up to the given length. */
   public JournalSettings toSettings(int certificateBytesMax) {
-    JournalSync mode = JournalSync.valueOf(sync.toUpperCase(Locale.ROOT));
     return new JournalSettings(
         segmentBytes,
         GROUP_BYTES_MAX,
-        syncsMark && mode == JournalSync.COMMIT ? JournalSync.COMMIT_AND_MARK : mode,
+        JournalSync.valueOf(sync.toUpperCase(Locale.ROOT)),
         Math.min(certificateBytesMax, Layout.VAR_DATA_BYTES_MAX));
   }
 
@@ -103,19 +91,15 @@ public record JournalConfig(
     if (segmentBytes % SEGMENT_STEP != 0) {
       throw table.wrong("segmentBytes", segmentBytes, "a multiple of " + SEGMENT_STEP);
     }
+    // Earlier releases wrote this key into the file. The mark is always fsynced, whatever it says.
+    var _ = table.flag("syncMark", true);
     return new JournalConfig(
         sync,
         isUnsafe,
         Math.toIntExact(segmentBytes),
         table.number("snapshotSeconds", 1, SNAPSHOT_SECONDS_HIGH, DEFAULT.snapshotSeconds()),
         table.number("snapshotBytes", SEGMENT_LOW, SNAPSHOT_BYTES_HIGH, DEFAULT.snapshotBytes()),
-        SegmentPolicy.parse(table, folder, data),
-        table.flag("syncMark", isAtSite(folder)));
-  }
-
-  /** An upgrade changes no configuration, so a site of version 1.0.0 is known by its manifest. */
-  private static boolean isAtSite(Path folder) {
-    return Files.isRegularFile(folder.resolve("..").resolve(SITE_MANIFEST));
+        SegmentPolicy.parse(table, folder, data));
   }
 
   String toToml(Path folder) {
@@ -130,9 +114,6 @@ public record JournalConfig(
     """
             .formatted(
                 TomlText.quoted(sync), unsafeLine, segmentBytes, snapshotSeconds, snapshotBytes)
-        + (syncsMark
-            ? "syncMark = true  # a second fsync, so that corruption is never taken for a torn write\n"
-            : "")
         + segments.toToml(folder);
   }
 }

@@ -74,11 +74,6 @@ final class LocalDiskTree implements DiskTree {
   }
 
   @Override
-  public void discard(Path file) throws IOException {
-    Files.deleteIfExists(file);
-  }
-
-  @Override
   public @Nullable LockedFile tryLock(Path file) throws IOException {
     FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE);
     boolean isOurs = false;

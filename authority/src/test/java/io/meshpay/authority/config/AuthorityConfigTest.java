@@ -8,7 +8,6 @@ import io.meshpay.authority.config.AuthorityConfig.Http;
 import io.meshpay.authority.config.AuthorityConfig.Limits;
 import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.state.journal.write.JournalSync;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +67,6 @@ final class AuthorityConfigTest {
             new Mesh("::1", "mesh0", 1, "io_uring", 600, 7, 8),
             new Http("localhost", 2),
             new JournalConfig("none", true, 1 << 20, 1, 1 << 21)
-                .withSyncedMark()
                 .with(
                     new SegmentPolicy(
                         "archive", Path.of("/mnt/archive"), 3, List.of("mill", "harbour"))),
@@ -100,21 +98,12 @@ final class AuthorityConfigTest {
         "outside the data directory");
   }
 
-  @Test
-  void markIsFsyncedByDefaultOnlyAtASite(@TempDir Path machine) throws Exception {
-    Path folder = Files.createDirectory(machine.resolve("authority-1"));
-    assertEquals(JournalSync.COMMIT, syncOf(SHORTEST, folder));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void syncMarkOfAnEarlierReleaseChangesNothing(boolean value) throws OperatorException {
     assertEquals(
-        JournalSync.COMMIT_AND_MARK, syncOf(SHORTEST + "[journal]\nsyncMark = true", folder));
-
-    Files.writeString(machine.resolve("machine.json"), "{}");
-
-    assertEquals(JournalSync.COMMIT_AND_MARK, syncOf(SHORTEST, folder));
-    assertEquals(JournalSync.COMMIT, syncOf(SHORTEST + "[journal]\nsyncMark = false", folder));
-  }
-
-  private static JournalSync syncOf(String toml, Path folder) throws OperatorException {
-    return AuthorityConfig.parse(toml, folder, "a.toml").journal().toSettings().sync();
+        AuthorityConfig.parse(SHORTEST, FOLDER, "a.toml"),
+        AuthorityConfig.parse(SHORTEST + "[journal]\nsyncMark = " + value, FOLDER, "a.toml"));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.EpochContext;
-import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.change.EpochRequest.Kind;
@@ -337,7 +336,6 @@ final class EpochSync {
     try {
       if (shape.cluster() != null && shape.includes(machine.self())) {
         ShardCapacity.require(machine.authority(), shape.shards());
-        ClusterSection.requireCompatible(machine.authority(), shape.cluster().replicas());
       }
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);

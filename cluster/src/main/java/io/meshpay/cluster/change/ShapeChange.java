@@ -1,7 +1,6 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.ClusterLayout;
@@ -108,7 +107,6 @@ public record ShapeChange(
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration("in the next epoch, " + e.getMessage());
     }
-    ClusterSection.requireCompatible(machine.authority(), next.replicas());
     requireEndpoint(plan, current, next);
     return next;
   }

@@ -53,7 +53,6 @@ public record MachineConfig(
                       .map(Machine::name)
                       .collect(Collectors.joining(", "))));
     }
-    ClusterSection.requireCompatible(authority, cluster.replicas());
     return new MachineConfig(authority, section, cluster, index);
   }
 

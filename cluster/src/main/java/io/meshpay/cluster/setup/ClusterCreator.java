@@ -156,7 +156,6 @@ public final class ClusterCreator {
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration(String.valueOf(e.getMessage()));
     }
-    ClusterSection.requireCompatible(config, cluster.replicas());
     ShardCapacity.require(config, plan.shards());
     FileTrees.requireFree(directory);
     if (directory.startsWith(config.data().toAbsolutePath().normalize())) {

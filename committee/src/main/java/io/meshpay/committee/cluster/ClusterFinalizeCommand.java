@@ -57,10 +57,6 @@ final class ClusterFinalizeCommand extends ClusterSubcommand {
                   .formatted(view.name(index), e.getMessage()));
         }
       }
-      if (view.cluster().replicas() == 1) {
-        lines.add(
-            "From each machine's next start, its journals are the only record of its votes. Consider journal.syncMark; see docs/clusters/operate.md#damaged-data.");
-      }
       output.result(FormatLevel.LATEST.addTo(Output.object().put("status", "finalized")), lines);
       return ExitCode.DONE;
     }

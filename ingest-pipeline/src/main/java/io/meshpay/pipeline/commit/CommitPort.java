@@ -20,11 +20,19 @@ public interface CommitPort {
   void submit(Slot[] batch, int size);
 
   /**
-   * Waits until submitted slots are committed and durable in the local journal, and refuses those
-   * that cannot be. Called by the commit stage, whose batches need not match those of the journal
+   * Waits until submitted slots are committed and fsynced to the local journal, and refuses those
+   * that cannot be. Called by {@link FsyncStage}, whose batches need not match those of the journal
    * stage.
    *
    * @throws JournalFailedException if the local disk has failed, now or earlier
    */
   void awaitCommitted(Slot[] batch, int size);
+
+  /**
+   * Returns whether {@link #awaitCommitted} leaves the journal's mark to the commit stage, which
+   * then runs beside it on another thread.
+   */
+  default boolean defersMark() {
+    return false;
+  }
 }

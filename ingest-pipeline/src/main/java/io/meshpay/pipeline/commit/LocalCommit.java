@@ -6,8 +6,8 @@ import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalFailedException;
 
 /**
- * The commit port of a single machine. The journal stage writes a batch, and the commit stage
- * fsyncs it while the next batch is being written.
+ * The commit port of a single machine. The journal stage writes one batch while the previous one is
+ * being fsynced, and while the commit stage fsyncs the mark of the one before that.
  */
 public final class LocalCommit implements CommitPort {
   private final Journal journal;
@@ -56,5 +56,10 @@ public final class LocalCommit implements CommitPort {
   @Override
   public void awaitCommitted(Slot[] batch, int size) {
     journal.force();
+  }
+
+  @Override
+  public boolean defersMark() {
+    return true;
   }
 }

@@ -23,11 +23,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DisruptorDriver implements PipelineDriver {
   /**
-   * The batch limit before the commit stage. With larger batches, one core waits while the other
-   * works on most of the requests in flight. The commit stage keeps the plan's limit, so that one
-   * fsync of a slow disk covers as many requests as possible.
+   * The batch limit before the fsync. With larger batches, one core waits while the other works on
+   * most of the requests in flight. The later stages keep the plan's limit, so that one fsync of a
+   * slow disk covers as many requests as possible.
    */
-  private static final int EARLY_BATCH_SLOTS_MAX = 256;
+  static final int EARLY_BATCH_SLOTS_MAX = 256;
+
+  /**
+   * While the earlier stages have a backlog, a single machine's fsync waits for this many requests.
+   * Processors are then scarce, and the two fsyncs of a commit would otherwise follow every early
+   * batch. A cluster's turns have the same effect.
+   */
+  private static final int BUSY_COMMIT_SLOTS = 4 * EARLY_BATCH_SLOTS_MAX;
 
   private static final int TURNS_PER_RING = 4;
   private static final int TURN_SLOTS_LOW = 1024;
@@ -59,14 +66,17 @@ public final class DisruptorDriver implements PipelineDriver {
     List<StageGroup> groups = new ArrayList<>();
     for (List<BatchHandler> stages : line.groups()) {
       StageGroup previous = groups.isEmpty() ? null : groups.getLast();
+      boolean isEarly = groups.size() < line.fsyncGroup();
       boolean isLast = groups.size() == line.groups().size() - 1;
       int slotsMax =
-          isLast ? line.batchSlotsMax() : Math.min(line.batchSlotsMax(), EARLY_BATCH_SLOTS_MAX);
-      groups.add(new StageGroup(ring, previous, stages, slotsMax, isLast && turns != null));
+          isEarly ? Math.min(line.batchSlotsMax(), EARLY_BATCH_SLOTS_MAX) : line.batchSlotsMax();
+      int busySlotsMin = isEarly || isLast ? 0 : Math.min(slotsMax, BUSY_COMMIT_SLOTS);
+      groups.add(
+          new StageGroup(ring, previous, stages, busySlotsMin, slotsMax, isLast && turns != null));
     }
     ring.addGatingSequences(groups.getLast().processed());
     verified = groups.getFirst().processed();
-    applied = groups.get(groups.size() - 2).processed();
+    applied = groups.get(line.fsyncGroup() - 1).processed();
     scheduler =
         new StageScheduler(
             groups, line.idleWork(), line.onFailure(), turns, turnSlotsMax(line.slotCount()));

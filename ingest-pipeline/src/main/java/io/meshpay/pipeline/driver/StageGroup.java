@@ -29,6 +29,9 @@ final class StageGroup {
   /** Whether requests become available only once the previous group has finished their turn. */
   private final boolean takesWholeTurns;
 
+  /** The smallest batch while the earlier groups have at least a full batch to work on. */
+  private final int busySlotsMin;
+
   /** The sequence of the last processed request that ends a turn. */
   private final Sequence turnEnd = new Sequence();
 
@@ -36,9 +39,11 @@ final class StageGroup {
       RingBuffer<Slot> ring,
       @Nullable StageGroup previous,
       List<BatchHandler> stages,
+      int busySlotsMin,
       int batchSlotsMax,
       boolean takesWholeTurns) {
     this.takesWholeTurns = takesWholeTurns;
+    this.busySlotsMin = busySlotsMin;
     this.ring = ring;
     this.previous = previous;
     this.stages = stages;
@@ -52,7 +57,17 @@ final class StageGroup {
 
   /** Returns whether requests are waiting and no thread has acquired the group. */
   boolean isRunnable() {
-    return !isAcquired.get() && hasWork();
+    return !isAcquired.get() && hasWork() && !awaitsLargerBatch();
+  }
+
+  /** Only the previous group's progress ends this wait, and its thread then looks for work. */
+  private boolean awaitsLargerBatch() {
+    if (busySlotsMin == 0 || previous == null) {
+      return false;
+    }
+    long available = previous.processed.get();
+    return available - processed.get() < busySlotsMin
+        && ring.getCursor() - available >= DisruptorDriver.EARLY_BATCH_SLOTS_MAX;
   }
 
   boolean hasWork() {

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
  * processes the batches that the previous stage has finished.
  *
  * @param groups the groups of stages, in processing order; the stages of a group process a batch
- *     back to back. The first group verifies signatures, the second-to-last group ends with the
- *     journal stage, and the last group sends the responses
+ *     back to back. The first group verifies signatures, and the last sends the responses
+ * @param fsyncGroup the index of the group that follows the journal stage, and fsyncs its changes
  * @param slots creates the queue's slots
  * @param slotCount the number of slots, a power of two
  * @param batchSlotsMax the maximum batch size
@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  */
 public record StagePlan(
     List<List<BatchHandler>> groups,
+    int fsyncGroup,
     Supplier<Slot> slots,
     int slotCount,
     int batchSlotsMax,

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  */
 public final class SteppingDriver implements PipelineDriver {
   private final List<List<BatchHandler>> groups;
+  private final int fsyncGroup;
   private final Consumer<Throwable> onFailure;
   private final Slot[] slots;
   private final Slot[] batch;
@@ -27,6 +28,7 @@ public final class SteppingDriver implements PipelineDriver {
 
   public SteppingDriver(StagePlan line) {
     groups = line.groups();
+    fsyncGroup = line.fsyncGroup();
     onFailure = line.onFailure();
     slots = new Slot[line.slotCount()];
     for (int i = 0; i < slots.length; i++) {
@@ -133,8 +135,8 @@ public final class SteppingDriver implements PipelineDriver {
     int last = groups.size();
     return switch (stage) {
       case VERIFY -> passed[0] - passed[1];
-      case APPLY -> passed[1] - passed[last - 1];
-      case COMMIT -> passed[last - 1] - passed[last];
+      case APPLY -> passed[1] - passed[fsyncGroup];
+      case COMMIT -> passed[fsyncGroup] - passed[last];
     };
   }
 

@@ -134,11 +134,11 @@ public final class PipelineTimings {
   /**
    * Records the latencies of a request whose response has been sent. Called on the commit thread.
    */
-  public void answered(Slot slot, long commitStartedNanos, long endedNanos) {
+  public void answered(Slot slot, long endedNanos) {
     if (isOn) {
       waits(Stage.VERIFY).record(slot.verifyStartedNanos - slot.arrivedNanos);
       waits(Stage.APPLY).record(slot.applyStartedNanos - slot.verifiedNanos);
-      waits(Stage.COMMIT).record(commitStartedNanos - slot.appendedNanos);
+      waits(Stage.COMMIT).record(slot.commitStartedNanos - slot.appendedNanos);
       requests(slot.kind(), slot.isRefused() ? Outcome.REFUSED : Outcome.ANSWERED)
           .record(endedNanos - slot.arrivedNanos);
     }

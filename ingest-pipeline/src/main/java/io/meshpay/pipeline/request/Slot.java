@@ -78,6 +78,8 @@ public final class Slot {
   /** When the journal stage finished writing the batch. */
   public long appendedNanos;
 
+  public long commitStartedNanos;
+
   /** The task that the slot carries instead of a request, or null. */
   public @Nullable PipelineTask task;
 

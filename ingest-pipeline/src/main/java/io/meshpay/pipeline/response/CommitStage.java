@@ -1,6 +1,6 @@
 package io.meshpay.pipeline.response;
 
-import io.meshpay.pipeline.commit.CommitPort;
+import io.meshpay.pipeline.commit.FsyncStage;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.metrics.PipelineTimings.Step;
@@ -13,39 +13,35 @@ import io.meshpay.state.journal.write.JournalFailedException;
 import java.util.function.Consumer;
 
 /**
- * The group commit stage. It waits until the {@link CommitPort} has committed a batch, which takes
- * one fsync of the journal. Only then does it batch-sign the responses and send them, with one
+ * The second half of a group commit. It fsyncs the journal's mark, which covers all that {@link
+ * FsyncStage} has finished. Only then does it batch-sign the responses and send them, with one
  * flush per link.
- *
- * <p>During the fsync, the previous stage applies further requests, which form the next batch. A
- * slower disk therefore gives larger batches.
  */
 public final class CommitStage implements BatchHandler {
   private final Journal journal;
-  private final CommitPort port;
   private final ResponseBatch replies;
   private final Consumer<JournalFailedException> onJournalBroken;
   private final RecentRecipients paid;
   private final PipelineCounters counters;
   private final PipelineTimings timings;
   private volatile Runnable onDurable = () -> {};
+  private long announcedPosition;
   private boolean isBroken;
 
   public CommitStage(
       Journal journal,
-      CommitPort port,
       ResponseBatch replies,
       Consumer<JournalFailedException> onJournalBroken,
       RecentRecipients paid,
       PipelineCounters counters,
       PipelineTimings timings) {
     this.journal = journal;
-    this.port = port;
     this.replies = replies;
     this.onJournalBroken = onJournalBroken;
     this.paid = paid;
     this.counters = counters;
     this.timings = timings;
+    announcedPosition = journal.durablePosition();
   }
 
   /**
@@ -57,8 +53,7 @@ public final class CommitStage implements BatchHandler {
 
   @Override
   public void handle(Slot[] batch, int size) {
-    long startedNanos = timings.now();
-    commit(batch, size, startedNanos);
+    commit();
     if (isBroken) {
       refuseNonDurable(batch, size);
     }
@@ -71,16 +66,16 @@ public final class CommitStage implements BatchHandler {
       recordRecipients(batch, size);
     }
     for (int i = 0; i < size; i++) {
-      end(batch[i], startedNanos, endedNanos);
+      end(batch[i], endedNanos);
     }
   }
 
-  private void commit(Slot[] batch, int size, long startedNanos) {
-    long durablePosition = journal.durablePosition();
+  private void commit() {
     try {
-      port.awaitCommitted(batch, size);
-      if (journal.durablePosition() != durablePosition) {
-        timings.step(Step.JOURNAL, startedNanos, timings.now());
+      journal.forceMark();
+      long durablePosition = journal.durablePosition();
+      if (durablePosition != announcedPosition) {
+        announcedPosition = durablePosition;
         onDurable.run();
       }
     } catch (JournalFailedException failure) {
@@ -119,12 +114,12 @@ public final class CommitStage implements BatchHandler {
     }
   }
 
-  private void end(Slot slot, long startedNanos, long endedNanos) {
+  private void end(Slot slot, long endedNanos) {
     PipelineTask task = slot.task;
     if (task != null) {
       (slot.isRefused() ? task.ifUncommitted() : task.afterCommit()).run();
     } else {
-      timings.answered(slot, startedNanos, endedNanos);
+      timings.answered(slot, endedNanos);
     }
     slot.clear();
   }

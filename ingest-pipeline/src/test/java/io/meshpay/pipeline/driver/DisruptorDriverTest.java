@@ -152,6 +152,32 @@ final class DisruptorDriverTest {
   }
 
   @Test
+  void fsyncWaitsForALargerBatchOnlyWhileEarlierStagesHaveABacklog() throws InterruptedException {
+    slots = 4096;
+    commitSlotsMax = 4096;
+    Semaphore entered = new Semaphore(0);
+    Semaphore verified = new Semaphore(0);
+    List<Integer> sizes = new CopyOnWriteArrayList<>();
+    DisruptorDriver driver =
+        start(
+            () -> false, gated(entered, verified), NOTHING, (_, size) -> sizes.add(size), NOTHING);
+    publish(driver);
+    entered.acquire();
+    publish(driver, 6 * 256);
+
+    verified.release(4);
+    Await.until(() -> driver.depth(Stage.COMMIT) == 1 + 3 * 256);
+    awaitParked();
+    assertEquals(List.of(), sizes);
+    verified.release();
+    Await.until(() -> sizes.size() == 1);
+    verified.release(2);
+
+    assertTrue(driver.drain(30_000));
+    assertEquals(List.of(1 + 4 * 256, 2 * 256), sizes);
+  }
+
+  @Test
   void aSmallTurnDelaysNoOther() throws InterruptedException {
     slots = 4096;
     turns = new Semaphore(1, true);
@@ -283,6 +309,7 @@ final class DisruptorDriverTest {
     StagePlan plan =
         new StagePlan(
             Stream.of(stages).map(List::of).toList(),
+            Math.min(2, stages.length - 1),
             new SlotFactory(Long.BYTES, slots),
             slots,
             commitSlotsMax,

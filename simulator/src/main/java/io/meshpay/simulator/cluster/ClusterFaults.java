@@ -63,6 +63,7 @@ final class ClusterFaults {
         }
       }
       case DISK_FAILURE -> repeat(random, shard -> failDisk(victim(shard, random), random));
+      case CORRUPT_COMMIT -> repeat(random, shard -> victim(shard, random).crashAndCorrupt());
       case FAILOVER -> whileCommitting(random, group -> group.depose(0));
       case DEPOSED_LEADER ->
           whileCommitting(random, group -> group.depose(random.nextLong(NOTICE_MICROS_MAX)));

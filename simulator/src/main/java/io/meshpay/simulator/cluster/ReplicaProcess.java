@@ -7,6 +7,7 @@ import io.meshpay.cluster.log.ReplicatedCommit;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.log.UnreplicatedShard;
 import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.commit.Role;
@@ -159,6 +160,7 @@ final class ReplicaProcess
     } else if (replica.restoreOlderJournal()) {
       cluster.trace().log(replica.name(), "is given an older journal");
     }
+    run(replica::corruptDoomedTail);
     runSteps(() -> {
       lifecycle.checkForRollback(
           !lifecycle.open(storage::lock).markers().isNew(), SimulatedMachine.DATA);
@@ -213,9 +215,13 @@ final class ReplicaProcess
             cluster.replicaCount(),
             replica.isFinalized());
     replica.storage().keepMarkIn(markFolder);
+    OpenedStorage state = lifecycle.recover(replica.storage());
+    if (state.journal().position() < machine.checkpoint().position()) {
+      throw new DataRefusedException("the journal ends before its checkpoint");
+    }
     SteppedPipeline started =
         SteppedPipeline.open(
-            lifecycle.recover(replica.storage()),
+            state,
             cluster.identity(),
             cluster.signatures().verifier(),
             cluster.pipelineLimits(),

@@ -7,8 +7,8 @@ import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.state.disk.SimulatedDisk;
-import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.shard.Shard;
+import java.io.IOException;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +31,7 @@ final class SimulatedReplica {
   private @Nullable ReplicaProcess process;
   private boolean isFinalized = true;
   private boolean keepsOlderJournal;
+  private boolean isTailDoomed;
   private SimulatedMachine.@Nullable Image olderJournal;
 
   SimulatedReplica(SimulatedCluster cluster, int shard, SimulatedGroup.Member member) {
@@ -74,13 +75,9 @@ final class SimulatedReplica {
             });
   }
 
-  /**
-   * Has later starts find an older journal. Only a mark that is fsynced is sure to reveal that
-   * after a power failure.
-   */
+  /** Has later starts find an older journal, which only the mark reveals. */
   void allowOlderJournal() {
     keepsOlderJournal = true;
-    machine.journalSync(JournalSync.COMMIT_AND_MARK);
   }
 
   /** Notes that no Raft log covers the journal from now on. */
@@ -98,6 +95,22 @@ final class SimulatedReplica {
     }
     machine.restore(image, storage.folder().resolve(DataMarkerFiles.JOURNAL));
     return true;
+  }
+
+  /** Cuts the power, and has the next start find a flipped bit at the end of the journal. */
+  void crashAndCorrupt() {
+    isTailDoomed |= opened() != null;
+    crash(true);
+  }
+
+  /** Flips that bit. If the start refuses the journal, the operator repairs it. */
+  void corruptDoomedTail() throws IOException {
+    if (isTailDoomed && !machine.hasNewerData()) {
+      cluster.trace().log(name, "finds its last commit corrupt");
+      machine.restore(machine.image(), storage.folder().resolve(DataMarkerFiles.JOURNAL));
+      storage.corruptTail();
+    }
+    isTailDoomed = false;
   }
 
   int shard() {

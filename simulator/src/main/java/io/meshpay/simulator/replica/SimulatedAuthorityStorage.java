@@ -125,11 +125,6 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   }
 
   @Override
-  protected JournalSync journalSync() {
-    return machine.journalSync();
-  }
-
-  @Override
   public Journal openJournal(JournalExpectation expectation, boolean isReadOnly)
       throws IOException {
     if (isReadOnly || machine.segmentScale() == 1) {
@@ -140,7 +135,7 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
         new JournalEnvironment(rebuilder().journal(), () -> 0, random::nextLong, Runnable::run),
         identity,
         new JournalSettings(
-            machine.segmentScale() * bytes, bytes, journalSync(), certificateBytesMax),
+            machine.segmentScale() * bytes, bytes, JournalSync.COMMIT, certificateBytesMax),
         expectation);
   }
 
@@ -183,7 +178,6 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   /** Returns a single machine's directory on an independent copy of the machine. */
   public SimulatedAuthorityStorage copy(boolean losesPower) {
     SimulatedMachine other = new SimulatedMachine(machine.image().files(), random.split());
-    other.journalSync(journalSync());
     other.segmentScale(machine.segmentScale());
     if (losesPower) {
       other.files().crash();

@@ -5,7 +5,6 @@ import io.meshpay.core.data.SimulatedDiskTree;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.invariant.Invariant;
-import io.meshpay.state.journal.write.JournalSync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -43,7 +42,6 @@ public final class SimulatedMachine {
 
   private final SimulatedDiskTree files;
   private final SplittableRandom random;
-  private JournalSync journalSync = JournalSync.COMMIT;
   private int segmentScale = 1;
   private boolean takesCopies;
   private int crashesLeft;
@@ -78,15 +76,6 @@ public final class SimulatedMachine {
 
   public SimulatedDiskTree files() {
     return files;
-  }
-
-  JournalSync journalSync() {
-    return journalSync;
-  }
-
-  /** Sets the fsync mode of the next starts. */
-  public void journalSync(JournalSync mode) {
-    journalSync = mode;
   }
 
   int segmentScale() {

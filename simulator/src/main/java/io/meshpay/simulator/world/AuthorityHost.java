@@ -27,7 +27,6 @@ import io.meshpay.simulator.invariant.BatchEvent;
 import io.meshpay.simulator.replica.JournalHistory;
 import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
-import io.meshpay.state.journal.write.JournalSync;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +81,6 @@ final class AuthorityHost implements Node {
       // A whole batch must fit, but runs must still fill segments.
       machine.segmentScale(
           Math.clamp(world.scenario().authorities() / 2, 2, 4) + random.nextInt(2));
-    }
-    if (world.has(Fault.CORRUPT_COMMIT)) {
-      machine.journalSync(JournalSync.COMMIT_AND_MARK);
     }
   }
 

@@ -111,7 +111,7 @@ public enum Fault {
                   random, node -> node.storage().journalDisk().failAfter(random.nextInt(20))));
     }
   },
-  /** The authorities fsync their marks, and copies of them lose power and their last commit. */
+  /** A replica, or a copy of an authority, loses power, and a bit of its last commit flips. */
   CORRUPT_COMMIT(Fault.COSTLY),
   SLOW_DISK {
     @Override

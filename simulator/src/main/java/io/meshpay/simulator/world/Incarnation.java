@@ -34,6 +34,9 @@ final class Incarnation {
   private final AuthorityNode node;
   private final SplittableRandom random;
 
+  /** Whether the mark's fsync is an event of its own, so that a crash can come between the two. */
+  private final boolean hasMarkTurn;
+
   /** Indexed by the group of stages. */
   private final boolean[] isTurnPlanned;
 
@@ -55,6 +58,7 @@ final class Incarnation {
     pipeline = opened.pipeline();
     driver = opened.driver();
     ledger = opened.ledger();
+    hasMarkTurn = world.has(Fault.CORRUPT_COMMIT);
     isTurnPlanned = new boolean[driver.groups()];
     receiver =
         pipeline.receiver(
@@ -78,7 +82,7 @@ final class Incarnation {
   private void planTurn(int group) {
     if (driver.hasWork(group) && !isTurnPlanned[group]) {
       isTurnPlanned[group] = true;
-      boolean writesToDisk = group == driver.groups() - 1;
+      boolean writesToDisk = group >= driver.groups() - 2;
       long slowest = writesToDisk ? TURN_MICROS_MAX * node.host().diskSlowdown() : TURN_MICROS_MAX;
       world
           .scheduler()
@@ -92,8 +96,12 @@ final class Incarnation {
     }
     isTurnPlanned[group] = false;
     boolean _ = driver.step(group);
+    int next = group + 1;
+    if (next == driver.groups() - 1 && !hasMarkTurn) {
+      boolean _ = driver.step(next++);
+    }
     planTurn(group);
     // The callbacks of the last group can submit requests to the first.
-    planTurn((group + 1) % driver.groups());
+    planTurn(next % driver.groups());
   }
 }

@@ -89,6 +89,7 @@ public record Scenario(
           Fault.LIFECYCLE_CRASH,
           Fault.OLD_COPY,
           Fault.DISK_FAILURE,
+          Fault.CORRUPT_COMMIT,
           Fault.EQUIVOCATING_GATEWAY,
           Fault.PRUNED_SEGMENTS,
           Fault.FULL_ACCOUNT_MAP,

@@ -120,8 +120,6 @@ final class ClusterCreateCommandTest {
     assertRefused(ExitCode.USAGE, "is not a directory", "--dir", config.toString());
     assertRefused(ExitCode.USAGE, "inside", "--dir", data.resolve("machines").toString());
     String valid = Files.readString(config);
-    edit("sync = \"commit\"", "syncMark = true");
-    assertRefused(ExitCode.USAGE, "a cluster cannot use journal.syncMark with several replicas");
     for (List<String> setting :
         List.of(
             List.of("sync = \"commit\"", "unsafe = true\nsync = \"none\"", "journal.sync"),

@@ -95,7 +95,7 @@ final class ClusterWithoutReplicasIT {
   @Test
   void anOlderCopyOfAShardIsRefused() throws Exception {
     try (TestSite site = create()) {
-      Server machine = site.machine(1).set("sync", "\"commit\"\nsyncMark = true");
+      Server machine = site.machine(1);
       SelectivePayers payers = new SelectivePayers(site.start(site.authorities()));
       site.awaitEqualDigests();
       machine.stop();

@@ -89,7 +89,6 @@ final class FailClosedIT {
   @BeforeAll
   static void runEachServerOnceWithEveryProtection() throws Exception {
     site = TestSite.event(folder, EVENT, "desk", "a", "b", "c", "gate");
-    set(site.authority(2), "journal.syncMark", false);
     servers =
         Map.of(
             "authority", site.authority(1),

@@ -119,8 +119,7 @@ final class BundleAssembler {
             tuning.mesh(place),
             tuning.http(place.httpHost(), place.httpPort()),
             new JournalConfig(
-                    journal.sync(), false, SEGMENT_BYTES, journal.snapshotSeconds(), SNAPSHOT_BYTES)
-                .withSyncedMark(),
+                journal.sync(), false, SEGMENT_BYTES, journal.snapshotSeconds(), SNAPSHOT_BYTES),
             tuning.limits(0),
             new AuthorityConfig.Verifier(tuning.verifierName(), VERIFIER_TABLE_BYTES));
     add(directory, CommitteeLayout.AUTHORITY_CONFIG, REPLACE, config.toToml(directory));

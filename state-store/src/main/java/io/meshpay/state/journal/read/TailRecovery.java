@@ -29,9 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * al., Can Applications Recover from fsync Failures?, USENIX ATC 2020). Recovery therefore rewrites
  * a record before the fsync, unless a later group confirms that it was durable.
  *
- * <p>Corruption of the last fsynced group is indistinguishable from a torn write. The affected
- * changes are lost silently, unless their positions are at or below {@code knownDurable}, which the
- * journal's {@code DurableMark} provides after a crash.
+ * <p>Corruption of the last fsynced groups looks like a torn write. Only {@code knownDurable} tells
+ * them apart: the journal's {@code DurableMark} provides it, and covers every response.
  */
 public final class TailRecovery {
   /** Large enough for any record. */

@@ -13,17 +13,15 @@ import java.nio.ByteOrder;
  * Records the journal's durable position in a file of its own. Without that, recovery cannot tell a
  * corrupt last group from a torn write, and would discard votes that it has already sent.
  *
- * <p>A slot holds the position and its complement, as two little-endian 64-bit integers. One is
- * written after each fsync of the journal and before the responses. The mark is never ahead, so a
- * missing, stale or corrupt one only weakens the check.
+ * <p>The mark is fsynced after the records that it covers, and before any response that depends on
+ * them. So a record up to the mark must be valid, and no response depends on a later one. The mark
+ * is never ahead: a missing or corrupt one loses nothing by itself.
  *
- * <ul>
- *   <li>With {@link JournalSync#COMMIT_AND_MARK}, two slots take turns, and each write is fsynced.
- *       A power failure can tear only a slot on which no response depends yet.
- *   <li>Otherwise there is one slot, which is never fsynced. It is exact after a crash of the
- *       process, and after a power failure it lags by the kernel's writeback delay (30 s by
- *       default; see dirty_expire_centisecs in Linux's Documentation/admin-guide/sysctl/vm.rst).
- * </ul>
+ * <p>A slot holds the position and its complement, as two little-endian 64-bit integers. Two slots
+ * take turns, so a power failure can tear only one on which no response depends yet.
+ *
+ * <p>A mark among the records would share their next fsync. It was rejected because it would also
+ * share their sector, and be lost with them.
  */
 public final class DurableMark implements Closeable {
   public static final String FILE = "durable";
@@ -34,28 +32,24 @@ public final class DurableMark implements Closeable {
   private static final int SECOND_SLOT = 4096;
 
   private final DiskFile file;
-  private final boolean isFsynced;
   private final ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private int nextSlot;
   private volatile long position;
 
-  private DurableMark(DiskFile file, boolean isFsynced) {
+  private DurableMark(DiskFile file) {
     this.file = file;
-    this.isFsynced = isFsynced;
   }
 
   /** Opens the mark in a directory, creates it if necessary, and records a durable position. */
-  static DurableMark open(Disk disk, boolean isFsynced, long durablePosition) throws IOException {
+  static DurableMark open(Disk disk, long durablePosition) throws IOException {
     DiskFile file = disk.exists(FILE) ? disk.open(FILE) : disk.create(FILE, BYTES);
     try {
-      DurableMark mark = new DurableMark(file, isFsynced);
-      if (isFsynced) {
-        // The newer slot must be on disk, and stay intact, while the older one is overwritten.
-        file.force();
-        mark.nextSlot = read(file, 0) < read(file, SECOND_SLOT) ? 0 : SECOND_SLOT;
-        // Writing both slots now allocates their space, so no commit meets a full disk.
-        mark.write(durablePosition);
-      }
+      DurableMark mark = new DurableMark(file);
+      // The newer slot must be on disk, and stay intact, while the older one is overwritten.
+      file.force();
+      mark.nextSlot = read(file, 0) < read(file, SECOND_SLOT) ? 0 : SECOND_SLOT;
+      // Writing both slots now allocates their space, so no commit meets a full disk.
+      mark.write(durablePosition);
       mark.write(durablePosition);
       return mark;
     } catch (IOException e) {
@@ -82,11 +76,7 @@ public final class DurableMark implements Closeable {
     return isIntact ? Math.max(0, stored.getLong(0)) : 0;
   }
 
-  /**
-   * Records a position that the journal has fsynced. Thread-safe.
-   *
-   * @throws IOException only if the mark is fsynced
-   */
+  /** Durably records a position that the journal has fsynced. Thread-safe. */
   synchronized void advance(long durablePosition) throws IOException {
     if (durablePosition > position) {
       write(durablePosition);
@@ -95,17 +85,9 @@ public final class DurableMark implements Closeable {
 
   private void write(long durablePosition) throws IOException {
     bytes.clear().putLong(0, durablePosition).putLong(Long.BYTES, ~durablePosition);
-    if (isFsynced) {
-      file.writeFully(bytes, nextSlot);
-      file.force();
-      nextSlot = SECOND_SLOT - nextSlot;
-    } else {
-      try {
-        file.writeFully(bytes, 0);
-      } catch (IOException _) {
-        // The votes are durable without the mark, and the next commit writes it again.
-      }
-    }
+    file.writeFully(bytes, nextSlot);
+    file.force();
+    nextSlot = SECOND_SLOT - nextSlot;
     position = durablePosition;
   }
 

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * on them be sent. A change's position is its ordinal since genesis, as counted by the ledger.
  *
  * <p>Methods are for a single thread unless stated otherwise; a second thread may call {@link
- * #force} while further changes are appended. Appending does not allocate. Any disk error fails the
- * journal permanently; see {@link JournalFailedException}. An interrupt counts as a disk error,
- * because it closes the file.
+ * #force} and a third {@link #forceMark} while further changes are appended. Appending does not
+ * allocate. Any disk error fails the journal permanently; see {@link JournalFailedException}. An
+ * interrupt counts as a disk error, because it closes the file.
  */
 public final class Journal implements ChangeSink, Closeable {
   /** The fsync interval of {@link JournalSync#INTERVAL}, in nanoseconds. */
@@ -416,18 +416,18 @@ public final class Journal implements ChangeSink, Closeable {
   }
 
   /**
-   * Performs a group commit: {@link #write()} and then {@link #force()}, subject to the {@link
-   * JournalSync} mode.
+   * Performs a group commit: {@link #write()}, {@link #force()} and {@link #forceMark()}.
    *
    * @throws JournalFailedException on a current or earlier disk error
    */
   public void commit() {
     write();
     force();
+    forceMark();
   }
 
   /**
-   * Writes the appended changes, so that the next {@link #force()} makes them durable.
+   * Writes the appended changes, for the next {@link #force()}.
    *
    * @throws JournalFailedException on a current or earlier disk error
    */
@@ -457,21 +457,33 @@ public final class Journal implements ChangeSink, Closeable {
     try {
       if (isFsyncDue()) {
         segments.force();
-        advanceMark();
       }
     } catch (IOException | RuntimeException e) {
       throw fail(e);
     }
   }
 
-  /** Keeps a mark at the durable position from now on, and closes it with the journal. */
-  public void maintainMark(Disk folder) throws IOException {
-    mark = DurableMark.open(folder, requiresMark(), segments.durablePosition());
+  /**
+   * Advances the {@link DurableMark} to the last fsynced change, which makes the changes up to it
+   * {@linkplain #durablePosition durable}. Thread-safe.
+   *
+   * @throws JournalFailedException on a current or earlier disk error
+   */
+  public void forceMark() {
+    requireNotFailed();
+    try {
+      advanceMark();
+    } catch (IOException | RuntimeException e) {
+      throw fail(e);
+    }
   }
 
-  /** Returns whether a change is durable only once the mark covers it. */
-  public boolean requiresMark() {
-    return sync == JournalSync.COMMIT_AND_MARK;
+  /**
+   * Keeps a mark from now on, and closes it with the journal. Only a journal whose end can be
+   * restored from elsewhere, such as a Raft log, may do without one.
+   */
+  public void maintainMark(Disk folder) throws IOException {
+    mark = DurableMark.open(folder, segments.durablePosition());
   }
 
   private void advanceMark() throws IOException {
@@ -483,7 +495,7 @@ public final class Journal implements ChangeSink, Closeable {
 
   private boolean isFsyncDue() {
     return switch (sync) {
-      case COMMIT, COMMIT_AND_MARK -> true;
+      case COMMIT -> true;
       case NONE -> false;
       case INTERVAL -> {
         long now = environment.nanoClock().getAsLong();
@@ -509,10 +521,15 @@ public final class Journal implements ChangeSink, Closeable {
     return position;
   }
 
-  /** Returns the last durable position. Thread-safe. */
+  /** Returns the last position on which a response may depend. Thread-safe. */
   public long durablePosition() {
-    DurableMark required = requiresMark() ? mark : null;
-    return required == null ? segments.durablePosition() : required.position();
+    DurableMark current = mark;
+    return current == null ? fsyncedPosition() : current.position();
+  }
+
+  /** Returns the last fsynced position, which the mark may not cover yet. Thread-safe. */
+  public long fsyncedPosition() {
+    return segments.durablePosition();
   }
 
   /** Returns the number of record bytes written since the journal was opened. Thread-safe. */

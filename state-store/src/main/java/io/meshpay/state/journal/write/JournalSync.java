@@ -6,12 +6,6 @@ public enum JournalSync {
   COMMIT,
 
   /**
-   * Like {@link #COMMIT}, and then fsync the {@link DurableMark}, so that corruption of the last
-   * commit is never taken for a torn write.
-   */
-  COMMIT_AND_MARK,
-
-  /**
    * Fsync at the first commit after {@link Journal#INTERVAL_NANOS}. A power loss discards later
    * commits, so the authority may then vote twice for one sequence number.
    */
