@@ -2,6 +2,7 @@ package io.meshpay.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,19 @@ public record GroupFiles(Path directory, UUID group) {
   /** Returns the {@link HighWaterMark}, which must survive a loss of Ratis's directory. */
   Path mark() {
     return directory.resolveSibling(directory.getFileName() + "-marks").resolve(group.toString());
+  }
+
+  /** Returns the empty file that proves that {@link #configurationFile} has existed. */
+  Path configurationMark() {
+    return mark().resolveSibling(group + ".configured");
+  }
+
+  /** Creates the {@link #configurationMark} once it is true. Call it before a purge. */
+  void markConfiguration() throws IOException {
+    if (!Files.exists(configurationMark()) && Files.exists(configurationFile())) {
+      DurableFiles.forceFolder(current()); // Ratis does not fsync the file's name.
+      DurableFiles.replace(configurationMark(), new byte[0]);
+    }
   }
 
   /** Refuses files that have lost an entry, a term or a vote. */

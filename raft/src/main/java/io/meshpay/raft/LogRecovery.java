@@ -73,7 +73,7 @@ final class LogRecovery {
     RaftConfiguration copy = files.configuration();
     if (copy != null) {
       requireSameConfiguration(copy);
-    } else if (Files.exists(files.configurationFile())) {
+    } else if (Files.exists(files.configurationFile()) || Files.exists(files.configurationMark())) {
       restoredConfiguration = findCommittedConfiguration();
     } else {
       // A new or copied replica may have no configuration yet, so this is no reason to refuse.
@@ -241,12 +241,13 @@ final class LogRecovery {
   /**
    * Without a copy, Ratis assumes the founders once the log is purged (ServerState.initialize), and
    * refuses its vote to a member that has replaced one (VoteContext.checkConf). Only committed
-   * entries are copied, so even a damaged one proves that entry 0 is committed.
+   * entries are copied, so even a lost one proves that entry 0 is committed.
    */
   private LogEntryProto findCommittedConfiguration() throws IOException {
     LogEntryProto logged = lastConfigurationUpTo(Math.max(committedIndex(), 0));
     if (logged == null) {
-      throw damaged("no longer lists the group's members, and its file raft-meta.conf is damaged");
+      throw damaged(
+          "no longer lists the group's members, and its file raft-meta.conf is damaged or missing");
     }
     return logged;
   }

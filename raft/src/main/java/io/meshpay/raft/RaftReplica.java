@@ -285,6 +285,7 @@ public final class RaftReplica implements ReplicatedLog {
   @SuppressWarnings("FutureReturnValueIgnored") // RaftLogBase.purge logs a failure.
   private void purge(RaftServer.Division division, long checkpointIndex, LogRetention retention)
       throws IOException {
+    files.markConfiguration();
     division.getRaftLog().updateSnapshotIndex(checkpointIndex);
     List<LogRetention.Segment> closed = LogRetention.closedSegments(files.current());
     logBytes = closed.stream().mapToLong(LogRetention.Segment::bytes).sum();

@@ -248,6 +248,17 @@ final class RaftStorageTest {
   }
 
   @Test
+  void aMissingCopyOfAPurgedConfigurationIsRefused() throws Exception {
+    machine.commit(1, 6, LARGE_BYTES);
+    machine.checkpointIndex = machine.listener.entries().get(1).index();
+    machine.awaitPurge();
+    machine.replica.stop();
+    Files.delete(machine.groupFiles().configurationFile());
+
+    assertRefused("raft-meta.conf is damaged or missing");
+  }
+
+  @Test
   void anUnreadableCopyOfAPurgedConfigurationIsRefused() throws Exception {
     machine.commit(1, 6, LARGE_BYTES);
     machine.checkpointIndex = machine.listener.entries().get(1).index();
