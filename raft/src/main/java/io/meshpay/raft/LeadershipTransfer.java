@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.io.IOException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -17,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Asks Ratis to make another peer the leader, and gives that peer its full time. Ratis does not
  * cancel the timer of a finished transfer, and that timer fails whichever transfer is pending when
  * it fires (TransferLeadership.start). The election may still succeed after such a timeout.
+ *
+ * <p>A transfer that fails at once gets no timer, and stays pending until the next election. The
+ * leader would refuse all proposals while its heartbeats prevent that election (RATIS-2834), so it
+ * steps down.
  */
 final class LeadershipTransfer {
   static final long DURATION_MILLIS_MAX = 5_000;
@@ -39,7 +44,7 @@ final class LeadershipTransfer {
 
   /** Blocks until the transfer has succeeded or failed. */
   RaftClientReply run() throws IOException {
-    RaftClientReply reply = send(request());
+    RaftClientReply reply = transfer();
     return isTimeout(reply.getException()) ? retryUntilElected(reply) : reply;
   }
 
@@ -50,7 +55,7 @@ final class LeadershipTransfer {
       }
       if (division.getInfo().isLeader()) {
         // NotLeaderException is no refusal: the election may have just begun.
-        RaftClientReply reply = send(request());
+        RaftClientReply reply = transfer();
         if (reply.getException() instanceof TransferLeadershipException refusal
             && !isTimeout(refusal)) {
           return reply;
@@ -58,14 +63,35 @@ final class LeadershipTransfer {
       }
       LockSupport.parkNanos(MILLISECONDS.toNanos(POLL_MILLIS));
     }
-    return RaftClientReply.newBuilder().setRequest(request()).setSuccess().build();
+    return RaftClientReply.newBuilder().setRequest(request(target)).setSuccess().build();
+  }
+
+  private RaftClientReply transfer() throws IOException {
+    RaftClientReply reply;
+    try {
+      reply = send(request(target));
+    } catch (CompletionException e) {
+      // TransferLeadership.start throws while the peer's LogAppender is being restarted.
+      stepDown();
+      throw new IOException("the leader could not start the election, and has stepped down", e);
+    }
+    if (reply.getException() instanceof TransferLeadershipException refusal
+        && String.valueOf(refusal.getMessage()).contains("COMPLETED_EXCEPTIONALLY")) {
+      stepDown();
+    }
+    return reply;
+  }
+
+  private void stepDown() throws IOException {
+    var _ = send(request(null));
   }
 
   private RaftClientReply send(TransferLeadershipRequest request) throws IOException {
     return division.getRaftServer().transferLeadershipAsync(request).join();
   }
 
-  private TransferLeadershipRequest request() {
+  /** Without a new leader, the request is to step down. */
+  private TransferLeadershipRequest request(@Nullable RaftPeerId newLeader) {
     // Zero would select the default timeout of Ratis.
     long timeoutMillis = Math.max(1, NANOSECONDS.toMillis(remainingNanos()));
     return new TransferLeadershipRequest(
@@ -73,7 +99,7 @@ final class LeadershipTransfer {
         division.getId(),
         division.getMemberId().getGroupId(),
         0,
-        target,
+        newLeader,
         timeoutMillis);
   }
 

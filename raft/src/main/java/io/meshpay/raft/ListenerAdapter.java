@@ -106,11 +106,7 @@ final class ListenerAdapter extends BaseStateMachine {
     }
   }
 
-  /**
-   * StateMachineUpdater.stop calls this before ServerState.close closes the log. Only if Ratis's
-   * log worker has failed can the closing thread already hold the log's lock
-   * (SegmentedRaftLogWorker.addIOTask), and it can then still deadlock with the eviction.
-   */
+  /** StateMachineUpdater.stop calls this before ServerState.close closes the log. */
   @Override
   public void close() {
     CacheEviction.stop(Objects.requireNonNull(division).getRaftLog());
@@ -221,6 +217,18 @@ final class ListenerAdapter extends BaseStateMachine {
       long index = Math.min(trustedIndexMax, log.getFlushIndex());
       mark.raise(index);
       return index;
+    }
+  }
+
+  /**
+   * Returns the current term. RaftServerImpl.requestVote compares the logs first and raises the
+   * term afterwards, both under the division's monitor, so an unlocked read could miss a decided
+   * vote.
+   */
+  long term() {
+    RaftServer.Division current = Objects.requireNonNull(division);
+    synchronized (current) {
+      return current.getInfo().getCurrentTerm();
     }
   }
 

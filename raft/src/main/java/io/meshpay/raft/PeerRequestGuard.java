@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -41,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>An entry is durable before it is acknowledged.</b> {@code SegmentedRaftLog.appendImpl}
  *       skips an entry that it already has, without waiting for that entry's fsync. Ratis's flush
  *       index alone does not show it; see {@link PendingTruncations}.
+ *   <li><b>An entry is acknowledged only in the term in which it was sent.</b> {@code
+ *       RaftServerImpl.appendEntriesAsync} checks the term before it appends, and can meanwhile
+ *       vote for a candidate that lacks the entry. The old leader would commit it, and the new one
+ *       overwrite it (RATIS-2644).
  *   <li><b>A group appends one request at a time.</b> {@code RaftLogSequentialOps.Runner} throws if
  *       the requests of an old and a new stream overlap.
  *   <li><b>A heartbeat repeats a lost acknowledgement.</b> After a broken stream, {@code
@@ -58,6 +63,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerRequestGuard implements ServerInterceptor {
   private static final long FLUSH_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long NO_TERM = -1;
 
   /** This machine's replicas. */
   interface Replicas {
@@ -66,6 +72,9 @@ final class PeerRequestGuard implements ServerInterceptor {
 
     /** Returns the index of a group's last fsynced entry, and fails if the group has stopped. */
     long durableIndex(RaftGroupId group) throws IOException;
+
+    /** Returns a group's term after any vote in progress, and fails if the group has stopped. */
+    long term(RaftGroupId group) throws IOException;
 
     /** Reports that a leader asks a group's replica to install a snapshot. */
     void onSnapshotNotification(RaftGroupId group, long leadersTerm, long leadersFirstIndex);
@@ -93,6 +102,9 @@ final class PeerRequestGuard implements ServerInterceptor {
       public void onMessage(Q request) {
         if (refused) {
           return;
+        }
+        if (request instanceof AppendEntriesRequestProto first && guarded.leadersTerm == NO_TERM) {
+          guarded.leadersTerm = first.getLeaderTerm();
         }
         Status verdict = check(headerOf(request));
         if (!verdict.isOk()) {
@@ -129,6 +141,13 @@ final class PeerRequestGuard implements ServerInterceptor {
   /** A call that both this class and Ratis's threads may close. */
   private final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     volatile @Nullable AppendEntriesRequestProto lastHeartbeat;
+
+    /**
+     * The term of the stream's first request; a leader opens new streams in each term. A reply has
+     * only the replica's term from before the request, which is lower if the leader is new.
+     */
+    volatile long leadersTerm = NO_TERM;
+
     private boolean closed;
 
     GuardedCall(ServerCall<Q, R> call) {
@@ -151,10 +170,13 @@ final class PeerRequestGuard implements ServerInterceptor {
         sent = (R) vote.toBuilder().clearLastEntry().build();
       } else if (reply instanceof AppendEntriesReplyProto append
           && append.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
-        if (append.getIsHearbeat()) {
-          sent = (R) withMatchIndex(append);
-        } else {
-          awaitFlush(append);
+        try {
+          sent =
+              (R)
+                  unlessDeposed(
+                      append.getIsHearbeat() ? withMatchIndex(append) : awaitFlush(append));
+        } catch (IOException e) {
+          close(Status.UNAVAILABLE.withDescription(e.getMessage()), new Metadata());
         }
       }
       synchronized (this) {
@@ -181,19 +203,33 @@ final class PeerRequestGuard implements ServerInterceptor {
       }
     }
 
-    /** Returns once the entries are durable or the call is closed. */
-    private void awaitFlush(AppendEntriesReplyProto reply) {
+    /** Returns the reply once its entries are durable. */
+    private AppendEntriesReplyProto awaitFlush(AppendEntriesReplyProto reply) throws IOException {
       RaftGroupId group = ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId());
-      try {
-        while (replicas.durableIndex(group) < reply.getMatchIndex()) {
-          if (isCancelled()) {
-            throw new IOException("the leader has cancelled the call");
-          }
-          LockSupport.parkNanos(FLUSH_POLL_NANOS);
+      while (replicas.durableIndex(group) < reply.getMatchIndex()) {
+        if (isCancelled()) {
+          throw new IOException("the leader has cancelled the call");
         }
-      } catch (IOException e) {
-        close(Status.UNAVAILABLE.withDescription(e.getMessage()), new Metadata());
+        LockSupport.parkNanos(FLUSH_POLL_NANOS);
       }
+      return reply;
+    }
+
+    /**
+     * Turns an acknowledgement into a refusal if the term has changed. This check comes last,
+     * because in a later term the durable index may count another leader's entries.
+     */
+    private AppendEntriesReplyProto unlessDeposed(AppendEntriesReplyProto reply)
+        throws IOException {
+      long term = replicas.term(ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId()));
+      return term == leadersTerm
+          ? reply
+          : reply.toBuilder()
+              .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
+              .setResult(AppendEntriesReplyProto.AppendResult.NOT_LEADER)
+              .setTerm(term)
+              .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+              .build();
     }
 
     @Override

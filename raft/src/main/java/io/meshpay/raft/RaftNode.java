@@ -112,6 +112,11 @@ public final class RaftNode implements AutoCloseable {
     }
 
     @Override
+    public long term(RaftGroupId group) throws IOException {
+      return adapterOf(group).term();
+    }
+
+    @Override
     public void onSnapshotNotification(
         RaftGroupId group, long leadersTerm, long leadersFirstIndex) {
       ListenerAdapter adapter = adapters.get(group);
@@ -235,7 +240,11 @@ public final class RaftNode implements AutoCloseable {
     DurableFiles.forceFolderOf(storage);
     DurableFiles.forceFolder(directory);
     startedGroups.add(group.getGroupId());
-    return server.getDivision(group.getGroupId());
+    return division(group.getGroupId());
+  }
+
+  RaftServer.Division division(RaftGroupId group) throws IOException {
+    return server.getDivision(group);
   }
 
   void removeGroup(RaftGroupId group) throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.meshpay.raft.testing.RecordingListener;
 import io.meshpay.testing.Await;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -14,8 +15,9 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 final class CacheEvictionTest {
@@ -24,8 +26,9 @@ final class CacheEvictionTest {
 
   @TempDir Path root;
 
-  @Test
-  void aReplicaStopsWhileAnEvictionIsDue() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaStopsWhileAnEvictionIsDue(boolean isClosedUnderTheLock) throws Exception {
     Peer peer = new Peer(PEER, TestMachine.peers(1).getFirst().address());
     try (TestMachine machine = new TestMachine(root, peer, List.of(peer), TestMachine.TLS);
         HighWaterMark mark = new HighWaterMark(root.resolve("mark"))) {
@@ -45,6 +48,13 @@ final class CacheEvictionTest {
 
       var stop =
           new FutureTask<>(() -> {
+            if (isClosedUnderTheLock) {
+              // As SegmentedRaftLogWorker.addIOTask does after a failure.
+              try (var _ = log.writeLock()) {
+                requestEviction(log, eviction);
+                division.close();
+              }
+            }
             machine.node.removeGroup(group);
             return true;
           });
@@ -52,15 +62,22 @@ final class CacheEvictionTest {
       try (var _ = log.readLock()) {
         Thread stopping = Thread.ofPlatform().daemon().start(stop);
         Await.until(() -> isIn(stopping, "WriteLock"));
-        for (int index = 1; index < SEGMENTS; index++) {
-          log.get(index);
+        if (!isClosedUnderTheLock) {
+          requestEviction(log, eviction);
         }
-        Await.until(() -> !eviction.isAlive() || isIn(eviction, "WriteLock"));
       }
 
       stop.get(60, SECONDS);
       assertFalse(division.getInfo().isAlive());
+      Await.until(() -> !eviction.isAlive());
     }
+  }
+
+  private static void requestEviction(SegmentedRaftLog log, Thread eviction) throws IOException {
+    for (int index = 1; index < SEGMENTS; index++) {
+      log.get(index);
+    }
+    Await.until(() -> !eviction.isAlive() || isIn(eviction, "WriteLock"));
   }
 
   private static Thread findEvictionThread() {

@@ -31,7 +31,20 @@ final class PeerRequestGuardTest {
   private static final RaftPeerId SELF = RaftPeerId.valueOf("self");
   private static final long NO_INDEX = -1;
 
+  private static final long LEADERS_TERM = 3;
+
   private final List<String> events = new ArrayList<>();
+
+  /** The replica's term once it has reported a flush index. */
+  private long termAfterFlush = LEADERS_TERM;
+
+  @Test
+  void nothingIsAcknowledgedOnceTheTermHasChanged() {
+    termAfterFlush = LEADERS_TERM + 1;
+    acknowledge(7, List.of(7L));
+    assertEquals(List.of("flushed 7", "NOT_LEADER in term 4"), events);
+    assertEquals(NO_INDEX, new Stream(guard(List.of(9L))).beat(7, SUCCESS));
+  }
 
   @Test
   void anAcknowledgementWaitsForTheFsync() {
@@ -63,7 +76,9 @@ final class PeerRequestGuardTest {
   }
 
   private void acknowledge(long index, List<Long> flushIndexes) {
-    new Stream(guard(flushIndexes)).reply(0, SUCCESS, index);
+    Stream appends = new Stream(guard(flushIndexes));
+    appends.listener.onMessage(request(0, index - 1).build());
+    appends.reply(0, SUCCESS, index);
   }
 
   /** The group stops after it has reported the given flush indexes. */
@@ -85,6 +100,11 @@ final class PeerRequestGuardTest {
           }
 
           @Override
+          public long term(RaftGroupId group) {
+            return events.isEmpty() ? LEADERS_TERM : termAfterFlush;
+          }
+
+          @Override
           public void onSnapshotNotification(RaftGroupId group, long term, long firstIndex) {}
         };
     return new PeerRequestGuard(SELF, Set.of(GROUP), replicas);
@@ -97,6 +117,7 @@ final class PeerRequestGuardTest {
                 .setReplyId(SELF.toByteString())
                 .setRaftGroupId(GROUP_ID)
                 .setCallId(callId))
+        .setLeaderTerm(LEADERS_TERM)
         .setPreviousLog(TermIndexProto.newBuilder().setIndex(previousIndex));
   }
 
@@ -147,8 +168,12 @@ final class PeerRequestGuardTest {
 
     @Override
     public void sendMessage(Object message) {
-      events.add("sent");
-      matchIndex = ((AppendEntriesReplyProto) message).getMatchIndex();
+      var reply = (AppendEntriesReplyProto) message;
+      events.add(
+          reply.getResult() == SUCCESS
+              ? "sent"
+              : reply.getResult() + " in term " + reply.getTerm());
+      matchIndex = reply.getMatchIndex();
     }
 
     @Override

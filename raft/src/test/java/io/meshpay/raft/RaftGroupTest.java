@@ -14,10 +14,12 @@ import io.meshpay.raft.RaftStatus.PeerStatus;
 import io.meshpay.raft.RaftStatus.Role;
 import io.meshpay.testing.Await;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,9 +30,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,14 +195,8 @@ final class RaftGroupTest {
   void anEntryCommitsAlthoughItsOnlyAcknowledgementIsLost() throws Exception {
     third.replica.stop();
     long term = leader.replica.status().term();
-    AtomicReference<@Nullable Thread> appender = new AtomicReference<>();
+    AtomicReference<@Nullable Thread> appender = findAppender();
     CompletableFuture<Void> lost = new CompletableFuture<>();
-    CodeInjectionForTesting.put(
-        BEFORE_APPEND,
-        (_, _, arguments) ->
-            arguments[1] instanceof AppendEntriesRequestProto request
-                && request.getEntriesCount() > 0
-                && appender.compareAndSet(null, Thread.currentThread()));
     CodeInjectionForTesting.put(
         BEFORE_REPLY,
         (_, _, _) -> {
@@ -210,6 +215,87 @@ final class RaftGroupTest {
       CodeInjectionForTesting.remove(BEFORE_REPLY);
     }
     assertEquals(term, leader.replica.status().term());
+  }
+
+  @Test
+  void aFollowerThatVotesDuringAnAppendDoesNotAcknowledgeIt() throws Exception {
+    third.replica.stop();
+    RaftServer.Division follower = second.division();
+    long term = leader.replica.status().term();
+    long nextIndex = follower.getRaftLog().getNextIndex();
+    RequestVoteRequestProto candidacy =
+        RequestVoteRequestProto.newBuilder()
+            .setServerRequest(
+                RaftRpcRequestProto.newBuilder()
+                    .setRequestorId(RaftPeerId.valueOf(third.peer.id()).toByteString())
+                    .setRaftGroupId(
+                        RaftGroupIdProto.newBuilder()
+                            .setId(follower.getGroup().getGroupId().toByteString())))
+            .setCandidateTerm(term + 1)
+            .setCandidateLastEntry(TermIndex.valueOf(term, nextIndex).toProto())
+            .build();
+    AtomicReference<@Nullable Thread> appender = findAppender();
+    CompletableFuture<Boolean> vote = new CompletableFuture<>();
+    CodeInjectionForTesting.put(
+        BEFORE_REPLY,
+        (_, _, _) ->
+            Thread.currentThread().equals(appender.get())
+                && !vote.isDone()
+                && vote.complete(
+                    JavaUtils.callAsUnchecked(() -> follower.getRaftServer().requestVote(candidacy))
+                        .getServerReply()
+                        .getSuccess()));
+    try {
+      leader.propose(2, 8);
+      assertTrue(vote.get(60, SECONDS));
+      Await.until(() -> leader.failedProposals.get() > 0 || leader.listener.numbers().contains(2));
+    } finally {
+      CodeInjectionForTesting.remove(BEFORE_APPEND);
+      CodeInjectionForTesting.remove(BEFORE_REPLY);
+    }
+    assertEquals(1, leader.failedProposals.get(), "the deposed leader has committed the entry");
+  }
+
+  /** Records the thread on which a follower next appends entries. */
+  private static AtomicReference<@Nullable Thread> findAppender() {
+    AtomicReference<@Nullable Thread> appender = new AtomicReference<>();
+    CodeInjectionForTesting.put(
+        BEFORE_APPEND,
+        (_, _, arguments) ->
+            arguments[1] instanceof AppendEntriesRequestProto request
+                && request.getEntriesCount() > 0
+                && appender.compareAndSet(null, Thread.currentThread()));
+    return appender;
+  }
+
+  @Test
+  void theGroupCommitsAfterAHandoverHasFailedAtOnce() throws Exception {
+    // As in the middle of LeaderStateImpl.restart, the leader has no appender for the follower.
+    Object role = call(leader.division(), "getRole");
+    Object leadership = call(role, "getLeaderStateNonNull");
+    Method remove =
+        leadership.getClass().getDeclaredMethod("stopAndRemoveSenders", Predicate.class);
+    remove.setAccessible(true);
+    Predicate<LogAppender> isSecond =
+        appender -> appender.getFollowerId().toString().equals(second.peer.id());
+    remove.invoke(leadership, isSecond);
+    long term = leader.replica.status().term();
+
+    String refusal =
+        assertThrows(
+                ExecutionException.class,
+                () -> leader.replica.transferLeadership(second.peer.id()).get(60, SECONDS))
+            .toString();
+    assertTrue(refusal.endsWith("has stepped down"), refusal);
+
+    Await.until(() -> leader.replica.status().term() > term);
+    awaitLeader(machines).commit(2, 2, 8);
+  }
+
+  private static Object call(Object target, String name) throws ReflectiveOperationException {
+    Method method = target.getClass().getDeclaredMethod(name);
+    method.setAccessible(true);
+    return Objects.requireNonNull(method.invoke(target));
   }
 
   @Test

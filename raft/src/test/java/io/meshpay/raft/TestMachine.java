@@ -19,6 +19,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 
@@ -134,6 +136,10 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
 
   GroupFiles groupFiles() {
     return GroupFiles.of(directory, "test", 0);
+  }
+
+  RaftServer.Division division() throws IOException {
+    return node.division(RaftGroupId.valueOf(groupFiles().group()));
   }
 
   void propose(int number, int length) {

@@ -424,7 +424,7 @@ public final class Replica implements TransferService.Source {
     }
   }
 
-  /** Makes another peer the leader. If that fails, this replica remains the leader. */
+  /** Makes another peer the leader. If that fails, this replica leads on or steps down. */
   public CompletableFuture<Void> handOver(String peerId) {
     GroupMember member = group;
     return member == null
