@@ -4,7 +4,9 @@ import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.FileDisk;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -26,30 +28,52 @@ import org.jspecify.annotations.Nullable;
  *   <li>the segments, under their original names.
  * </ul>
  */
-public final class ArchiveDirectory implements AutoCloseable {
+public final class ArchiveDirectory implements Closeable {
   private static final String WHAT = "archive";
   private static final String SEGMENTS = "[0-9]{20}\\.journal";
   private static final int ID_BYTES = 16;
 
-  private final DirectoryLock lock;
-  private final FileDisk segments;
+  private final ArchiveMount mount;
+  private final Locked locked;
 
-  private ArchiveDirectory(DirectoryLock lock, FileDisk segments) {
-    this.lock = lock;
-    this.segments = segments;
+  private record Locked(DirectoryLock lock, FileDisk segments, ArchiveIdentity identity)
+      implements Closeable {
+    @Override
+    public void close() {
+      lock.close();
+    }
+  }
+
+  private ArchiveDirectory(ArchiveMount mount, Locked locked) {
+    this.mount = mount;
+    this.locked = locked;
   }
 
   /**
    * Opens the archive of a data directory. If the data has no archive yet, a directory without
    * segments is initialised as one. Nothing is written if the directory is rejected.
    *
-   * @throws ArchiveUnavailableException if the directory is missing, or is not the archive used
-   *     before
+   * @throws ArchiveUnavailableException if the directory is missing, hangs, or is not the archive
+   *     used before
    * @throws OperatorException if the directory is inside the data directory, belongs to another
    *     authority, is in use, or never existed
    * @throws IOException if its disk fails
    */
-  public static ArchiveDirectory open(Path wanted, DataDirectory data, DataIdentity owner)
+  public static ArchiveDirectory open(ArchiveMount mount, DataDirectory data, DataIdentity owner)
+      throws OperatorException, IOException {
+    Locked locked = mount.<Locked, OperatorException>call(() -> lock(mount.folder(), data, owner));
+    try {
+      if (data.archive() == null) {
+        data.markers().write(ArchiveIdentity.FILE, locked.identity().toToml());
+      }
+    } catch (OperatorException | IOException | RuntimeException e) {
+      mount.release(locked);
+      throw e;
+    }
+    return new ArchiveDirectory(mount, locked);
+  }
+
+  private static Locked lock(Path wanted, DataDirectory data, DataIdentity owner)
       throws OperatorException, IOException {
     try {
       if (isStillToCreate(wanted, data)) {
@@ -58,28 +82,24 @@ public final class ArchiveDirectory implements AutoCloseable {
       Path folder = realPath(wanted, data);
       var _ = find(folder, data.archive(), owner);
       return DirectoryLock.exclusive(folder, WHAT)
-          .openOrRelease(lock -> open(folder, lock, data, owner));
+          .openOrRelease(lock -> identify(folder, lock, data, owner));
     } catch (AccessDeniedException e) {
       throw new ArchiveUnavailableException(
           "archive " + wanted + ": permission denied: " + e.getMessage());
     }
   }
 
-  private static ArchiveDirectory open(
+  private static Locked identify(
       Path folder, DirectoryLock lock, DataDirectory data, DataIdentity owner)
       throws OperatorException, IOException {
     // A killed process may have left a directory entry that was never fsynced.
     DurableFiles.forceFolder(folder);
-    ArchiveIdentity known = data.archive();
-    ArchiveIdentity found = find(folder, known, owner);
+    ArchiveIdentity found = find(folder, data.archive(), owner);
     if (found == null) {
       found = new ArchiveIdentity(owner, newId());
       DurableFiles.replace(folder.resolve(ArchiveIdentity.FILE), found.toToml());
     }
-    if (known == null) {
-      data.markers().write(ArchiveIdentity.FILE, found.toToml());
-    }
-    return new ArchiveDirectory(lock, FileDisk.existing(folder));
+    return new Locked(lock, FileDisk.existing(folder), found);
   }
 
   /**
@@ -200,12 +220,12 @@ public final class ArchiveDirectory implements AutoCloseable {
     return HexFormat.of().formatHex(id);
   }
 
-  public FileDisk segments() {
-    return segments;
+  public Disk segments() {
+    return new ArchiveDisk(mount, locked.segments());
   }
 
   @Override
-  public void close() {
-    lock.close();
+  public void close() throws IOException {
+    mount.release(locked);
   }
 }

@@ -65,22 +65,26 @@ public record ReplicaArchive(Path root, Path data, Path folder) {
   public static @Nullable Path find(Path root, Path replica, Path beforeConversion)
       throws IOException {
     Path folder = named(root, replica);
-    return folder == null && Files.exists(beforeConversion.resolve(ArchiveIdentity.FILE))
-        ? beforeConversion
-        : folder;
+    return folder == null && hasIdentity(beforeConversion) ? beforeConversion : folder;
   }
 
   /** Refuses an archive that has never existed. One that is only unmounted is accepted. */
-  public static void requireCreated(Path root, Path data) throws OperatorException {
-    if (!Files.isDirectory(root) && !Files.exists(data.resolve(USED_FILE))) {
+  public static void requireCreated(Path root, Path data) throws OperatorException, IOException {
+    if (!Files.exists(data.resolve(USED_FILE))
+        && !ArchiveMount.foreground(root).call(() -> Files.isDirectory(root))) {
       throw OperatorException.configuration(
           "archive %s does not exist: create the directory on the intended disk".formatted(root));
     }
   }
 
   /** Returns whether the replica's directory names its owner, as it must before it has segments. */
-  public boolean isInitialised() {
-    return Files.exists(folder.resolve(ArchiveIdentity.FILE));
+  public boolean isInitialised() throws IOException {
+    return hasIdentity(folder);
+  }
+
+  private static boolean hasIdentity(Path folder) throws IOException {
+    return ArchiveMount.foreground(folder)
+        .call(() -> Files.exists(folder.resolve(ArchiveIdentity.FILE)));
   }
 
   /**
@@ -91,6 +95,14 @@ public record ReplicaArchive(Path root, Path data, Path folder) {
   public void create() throws IOException {
     Path used = data.resolve(USED_FILE);
     Path required = Files.exists(used) ? root.resolve(REPLICAS) : root;
+    ArchiveMount.foreground(root).run(() -> createIn(required));
+    if (!Files.exists(used)) {
+      Files.write(used, new byte[0]);
+      DurableFiles.forceFolder(data);
+    }
+  }
+
+  private void createIn(Path required) throws IOException {
     if (!Files.isDirectory(required)) {
       throw new ArchiveUnavailableException("archive " + required + " is missing: is it mounted?");
     }
@@ -99,10 +111,6 @@ public record ReplicaArchive(Path root, Path data, Path folder) {
       Files.createDirectories(folder);
       DurableFiles.forceFolderOf(folder);
       DurableFiles.forceFolder(root);
-    }
-    if (!Files.exists(used)) {
-      Files.write(used, new byte[0]);
-      DurableFiles.forceFolder(data);
     }
   }
 }

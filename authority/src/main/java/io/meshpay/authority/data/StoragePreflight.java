@@ -160,7 +160,8 @@ public final class StoragePreflight {
     Path archive = config.journal().segments().archive();
     if (archive != null && !directory.isReadOnly()) {
       try {
-        ArchiveDirectory.preflight(archive, directory, identity);
+        ArchiveMount.foreground(archive)
+            .<OperatorException>run(() -> ArchiveDirectory.preflight(archive, directory, identity));
       } catch (ArchiveUnavailableException e) {
         warnings.accept(
             e.getMessage()

@@ -1,8 +1,8 @@
 package io.meshpay.authority.history;
 
 import io.meshpay.authority.archive.FallbackDisk;
+import io.meshpay.authority.data.ArchiveMount;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.ArchiveReader;
@@ -11,7 +11,6 @@ import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.journal.read.SegmentsMissingException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,10 +67,12 @@ final class HistorySource implements Closeable {
 
   /** Opens an independent reader over the journal and the archive. */
   JournalReader openReader() throws IOException {
-    ReadableDisk both =
-        archive != null && Files.isDirectory(archive)
-            ? new FallbackDisk(journal, FileDisk.existing(archive))
-            : journal;
+    ReadableDisk both;
+    try {
+      both = new FallbackDisk(journal, openArchive());
+    } catch (IOException unavailable) {
+      both = journal;
+    }
     return JournalReader.open(both, identity);
   }
 
@@ -96,8 +97,7 @@ final class HistorySource implements Closeable {
       return;
     }
     try {
-      JournalReader both =
-          JournalReader.open(new FallbackDisk(journal, FileDisk.existing(archive)), identity);
+      JournalReader both = JournalReader.open(new FallbackDisk(journal, openArchive()), identity);
       indexingReader.close();
       indexingReader = both;
     } catch (IOException e) {
@@ -127,7 +127,7 @@ final class HistorySource implements Closeable {
     ArchiveReader from = archived;
     try {
       if (from == null) {
-        from = openArchive();
+        from = new ArchiveReader(openArchive(), identity);
         archived = from;
       }
       JournalRecord record = from.read(position, offset);
@@ -142,11 +142,11 @@ final class HistorySource implements Closeable {
     }
   }
 
-  private ArchiveReader openArchive() throws IOException {
+  private ReadableDisk openArchive() throws IOException {
     if (archive == null) {
       throw new IOException("no archive is configured");
     }
-    return new ArchiveReader(FileDisk.existing(archive), identity);
+    return ArchiveMount.foreground(archive).disk();
   }
 
   /** Closes any open archive file, so that the archive's disk can be unmounted. */

@@ -4,6 +4,7 @@ import io.meshpay.authority.archive.PrunableSegment;
 import io.meshpay.authority.archive.SegmentArchive;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.ArchiveDirectory;
+import io.meshpay.authority.data.ArchiveMount;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.node.run.OperatorException;
@@ -76,8 +77,8 @@ public final class SegmentRetention {
   }
 
   /**
-   * Checks at startup that the policy can be applied, and logs its consequences. An unmounted
-   * archive does not prevent startup.
+   * Checks at startup that the policy can be applied, and logs its consequences. An unmounted or
+   * hung archive does not prevent startup.
    *
    * @throws OperatorException if the archive cannot belong to this authority
    */
@@ -86,8 +87,8 @@ public final class SegmentRetention {
       throws OperatorException {
     Path archive = policy.archive();
     if (archive != null) {
-      try (ArchiveDirectory opened = ArchiveDirectory.open(archive, directory, owner)) {
-        LOG.info("old journal segments will be archived to {}", opened.segments());
+      try (var _ = ArchiveDirectory.open(ArchiveMount.foreground(archive), directory, owner)) {
+        LOG.info("old journal segments will be archived to {}", archive);
       } catch (IOException e) {
         stats.addFailure();
         LOG.error(
@@ -208,7 +209,8 @@ public final class SegmentRetention {
         stats.addDeleted();
       }
     } else {
-      try (ArchiveDirectory opened = ArchiveDirectory.open(archive, directory, owner)) {
+      try (ArchiveDirectory opened =
+          ArchiveDirectory.open(ArchiveMount.background(archive), directory, owner)) {
         SegmentArchive moving =
             new SegmentArchive(source.journal(), opened.segments(), source.identity());
         for (PrunableSegment segment : old) {

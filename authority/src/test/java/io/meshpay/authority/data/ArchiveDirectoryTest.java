@@ -47,7 +47,7 @@ final class ArchiveDirectoryTest {
   }
 
   private void use(Path folder) throws Exception {
-    ArchiveDirectory.open(folder, data, OURS).close();
+    ArchiveDirectory.open(ArchiveMount.background(folder), data, OURS).close();
   }
 
   /** Asserts a configuration error, which fails startup. */
@@ -121,7 +121,7 @@ final class ArchiveDirectoryTest {
   @Test
   void rejectsArchiveOfAnotherAuthority() throws Exception {
     try (DataDirectory theirs = DataDirectory.open(temporary.resolve("theirs"), OTHERS)) {
-      ArchiveDirectory.open(archive, theirs, OTHERS).close();
+      ArchiveDirectory.open(ArchiveMount.background(archive), theirs, OTHERS).close();
     }
     refused(archive, "it is the data of authority authority-2");
     use(Files.createDirectory(temporary.resolve("own")));
@@ -145,7 +145,8 @@ final class ArchiveDirectoryTest {
 
   @Test
   void rejectsArchiveLockedByThisOrAnotherProcess() throws Exception {
-    try (ArchiveDirectory held = ArchiveDirectory.open(archive, data, OURS)) {
+    try (ArchiveDirectory held =
+        ArchiveDirectory.open(ArchiveMount.background(archive), data, OURS)) {
       assertTrue(held.segments().list().contains("archive.toml"));
       refused(archive, "archive " + archive.toRealPath() + " is in use by process");
     }

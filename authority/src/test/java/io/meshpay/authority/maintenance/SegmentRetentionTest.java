@@ -2,6 +2,7 @@ package io.meshpay.authority.maintenance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture;
@@ -9,6 +10,7 @@ import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.DirectoryContents;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.ArchiveDirectory;
+import io.meshpay.authority.data.ArchiveMount;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.authority.peer.sync.TestReplicas;
@@ -21,11 +23,15 @@ import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -309,11 +315,40 @@ final class SegmentRetentionTest {
   }
 
   @Test
+  void aHungArchiveBlocksNeitherTheStartNorTheSnapshotThread() throws Exception {
+    var _ = retention("archive", archive, 0);
+    Path file = archive.resolve("archive.toml");
+    Path intact = Files.move(file, temporary.resolve("intact"));
+    // Opening a FIFO without a writer blocks and ignores interrupts, as a hung mount does.
+    assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+
+    SegmentRetention retention =
+        assertTimeoutPreemptively(
+            Duration.ofSeconds(60),
+            () -> {
+              SegmentRetention started = retention("archive", archive, 0);
+              runRetention(started, 3, 5);
+              return started;
+            });
+    assertEquals(2, stats.failures());
+    assertEquals(5, segments(data.journal()).size());
+
+    try (var _ = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      Files.delete(file);
+      Files.move(intact, file);
+    }
+    Await.until(() -> {
+      runRetention(retention, 3, 5);
+      return stats.archived() == 3;
+    });
+  }
+
+  @Test
   void archiveOfAnotherAuthorityFailsStartup() throws Exception {
     DataIdentity other =
         new DataIdentity(owner.committeeId(), "b", TestCommittee.key(9).publicKey());
     try (DataDirectory theirs = DataDirectory.open(temporary.resolve("theirs"), other)) {
-      ArchiveDirectory.open(archive, theirs, other).close();
+      ArchiveDirectory.open(ArchiveMount.background(archive), theirs, other).close();
     }
     Map<String, ByteBuffer> before = DirectoryContents.of(temporary);
     OperatorException thrown =

@@ -153,6 +153,7 @@ final class ArchiveBackfill {
 
   void close(long millis) throws InterruptedException, TimeoutException {
     closing.countDown();
+    thread.interrupt(); // It may be waiting for a hung mount.
     thread.join(millis);
     if (thread.isAlive()) {
       throw new TimeoutException("an archived segment is still being copied");

@@ -1,7 +1,9 @@
 package io.meshpay.cluster.transfer;
 
+import io.meshpay.authority.data.ArchiveMount;
 import io.meshpay.cluster.transfer.ReplicaFileRequest.Area;
 import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.disk.ReadableFile;
 import io.meshpay.state.journal.format.JournalIdentity;
@@ -31,8 +33,8 @@ public final class ArchiveCopier {
     }
   }
 
-  private final Path journal;
-  private final Path archive;
+  private final Disk journal;
+  private final Disk archive;
   private final JournalIdentity identity;
   private final SourceFiles source;
   private SegmentHeader oldest;
@@ -44,8 +46,8 @@ public final class ArchiveCopier {
       JournalIdentity identity,
       ReplicaCopier.Connection source)
       throws IOException {
-    journal = directory.journal();
-    this.archive = archive;
+    journal = FileDisk.existing(directory.journal());
+    this.archive = ArchiveMount.background(archive).disk();
     this.identity = identity;
     this.source = new SourceFiles(directory.shard(), identity, source);
     oldest = findOldest();
@@ -56,14 +58,13 @@ public final class ArchiveCopier {
     long inJournal = firstPosition(journal);
     long archived = firstPosition(archive);
     String name = SegmentName.of(Math.min(inJournal, archived));
-    try (ReadableFile file =
-        FileDisk.existing(archived <= inJournal ? archive : journal).openToRead(name)) {
+    try (ReadableFile file = (archived <= inJournal ? archive : journal).openToRead(name)) {
       return SegmentHeader.read(file, name, identity);
     }
   }
 
-  private static long firstPosition(Path folder) throws IOException {
-    return JournalReader.segmentAfter(FileDisk.existing(folder), 0).orElse(Long.MAX_VALUE);
+  private static long firstPosition(Disk folder) throws IOException {
+    return JournalReader.segmentAfter(folder, 0).orElse(Long.MAX_VALUE);
   }
 
   /** Returns the first position that this replica has. */
@@ -78,17 +79,16 @@ public final class ArchiveCopier {
    */
   public void copyPrevious() throws IOException, InterruptedException {
     String name = SegmentName.of(oldest.previousFirstPosition());
-    FileDisk to = FileDisk.existing(archive);
-    to.delete(TEMP_FILE);
+    archive.delete(TEMP_FILE);
     try {
       SegmentScan copied =
-          source.copySegment(Area.ARCHIVE, name, oldest.firstPosition(), to, TEMP_FILE);
-      to.rename(TEMP_FILE, name);
+          source.copySegment(Area.ARCHIVE, name, oldest.firstPosition(), archive, TEMP_FILE);
+      archive.rename(TEMP_FILE, name);
       oldest = copied.header();
     } catch (InvalidChangeException e) {
       throw new IOException(e.getMessage(), e);
     } finally {
-      to.delete(TEMP_FILE);
+      archive.delete(TEMP_FILE);
     }
   }
 }

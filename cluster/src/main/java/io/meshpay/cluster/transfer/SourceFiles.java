@@ -4,8 +4,8 @@ import io.meshpay.cluster.transfer.ReplicaFileRequest.Area;
 import io.meshpay.cluster.transfer.ReplicaFileRequest.Kind;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.DiskFile;
-import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.SegmentPageCache;
 import io.meshpay.state.journal.write.GroupCommitBuffer;
@@ -53,7 +53,7 @@ final class SourceFiles {
    * @param next the first position of the next segment, or 0 for the last segment
    * @param copyName the name of the new file
    */
-  SegmentScan copySegment(Area area, String name, long next, FileDisk to, String copyName)
+  SegmentScan copySegment(Area area, String name, long next, Disk to, String copyName)
       throws IOException, InterruptedException, InvalidChangeException {
     ReplicaFileRequest request = new ReplicaFileRequest(Kind.SEGMENT_END, shard, area, name, 0);
     byte[] response = source.call(request.toBytes());
