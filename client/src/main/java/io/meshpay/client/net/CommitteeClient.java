@@ -10,6 +10,7 @@ import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.mesh.link.AuthorityLink;
 import io.meshpay.mesh.link.LinkConnector;
+import io.meshpay.mesh.link.MachineList;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
@@ -184,7 +185,12 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
    */
   public void saveCommitteesTo(CommitteeStore store) {
     onCommitteeChange(store::save);
-    execute(() -> links.addListener(store::saveMachines));
+    onMachineList(store::saveMachines);
+  }
+
+  /** Reports each cluster's machines once per epoch after the first, on the event loop. */
+  public void onMachineList(Consumer<MachineList> listener) {
+    execute(() -> links.addListener(listener));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.meshpay.authority.change.coordinator.Preflight;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
+import io.meshpay.client.net.ClientOptions;
 import io.meshpay.command.Confirmation;
 import io.meshpay.committee.setup.ChangeDirectory;
 import io.meshpay.core.change.InvalidChangeException;
@@ -195,11 +196,9 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     } catch (InvalidLinkException e) {
       throw CommandFailure.refused(e.reason().name(), FailureText.describe(e));
     }
-    int unpaid =
-        CarriedPayments.finish(
-            next,
-            outcome.opening().loneOrders(),
-            CoordinatorNetwork.options(directory.committee(), interfaceName));
+    ClientOptions options = CoordinatorNetwork.options(directory.committee(), interfaceName);
+    int unpaid = CarriedPayments.finish(next, outcome.opening().loneOrders(), options);
+    List<String> unlisted = MachineLists.refresh(directory.committee(), options);
     int carried = outcome.opening().carried().size();
     json.put("epoch", Long.toString(next.epoch())).put("committeeId", next.id().toHex());
     json.put("carriedOrders", carried).put("unfinishedOrders", unpaid);
@@ -220,6 +219,11 @@ final class ChangeApplyCommand extends ChangeSubcommand {
                       + (interfaceName == null
                           ? ""
                           : " " + Launcher.line("--interface", interfaceName))));
+    }
+    if (!unlisted.isEmpty()) {
+      output.note(
+          "meshpay: the file lists the previous machines of %s, which did not report its new ones. Run this command again once it votes; if it is no longer a cluster, delete its \"machines\" from the file"
+              .formatted(String.join(", ", unlisted)));
     }
     if (unpaid > 0) {
       lines.add(

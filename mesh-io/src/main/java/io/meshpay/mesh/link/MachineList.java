@@ -101,7 +101,8 @@ public record MachineList(Digest committeeId, int authority, List<Endpoint> mach
 
   /**
    * Returns a copy of the committee with this list. A copy of another epoch is returned unchanged.
-   * So is one that reaches the cluster only at addresses of its own, for example through NAT.
+   * So is one that reaches the cluster only at addresses of its own, for example through NAT. A
+   * floating address is the cluster's own, although it is in no list.
    */
   public Committee applyTo(Committee local) {
     if (!local.id().equals(committeeId)) {
@@ -112,7 +113,7 @@ public record MachineList(Digest committeeId, int authority, List<Endpoint> mach
     boolean isSameNetwork =
         machines.contains(member.endpoint())
             || !Collections.disjoint(known, machines)
-            || (known.isEmpty() && member.endpoint().equals(local.originalEndpoint(member.key())));
+            || member.endpoint().equals(local.originalEndpoint(member.key()));
     return isSameNetwork ? local.withMachines(authority, machines) : local;
   }
 

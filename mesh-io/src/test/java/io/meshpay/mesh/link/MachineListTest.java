@@ -85,6 +85,13 @@ final class MachineListTest {
   }
 
   @Test
+  void replacesADeadListBehindAFloatingAddress() {
+    MachineList moved = new MachineList(COMMITTEE.id(), 0, List.of(at("d"), at("e")));
+    Committee outdated = COMMITTEE.withMachines(0, List.of(at("b"), at("c")));
+    assertEquals(moved.machines(), moved.applyTo(outdated).machines(0));
+  }
+
+  @Test
   void aFileIsUpdatedOnlyInTheListsEpoch(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("committee.json");
     LIST.saveTo(file);

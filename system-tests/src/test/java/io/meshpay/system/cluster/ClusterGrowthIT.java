@@ -82,6 +82,9 @@ final class ClusterGrowthIT {
               0, change, "--add-machines=machine-4", "--remove-machines=machine-2", "--shards=3");
       assertEquals("machine-4", approved.at("/machines/2/name").asString());
       apply(change, List.of(machines.get(1)));
+      assertEquals(
+          machines.stream().map(Server::endpoint).toList(),
+          CommitteeFile.read(change.resolve("committee.json")).machines(0));
       awaitMachinesIn(GatewayConfig.read(site.gateway().config()).committee());
       awaitMachinesIn(WebConfig.read(site.web().config()).committee());
     });
