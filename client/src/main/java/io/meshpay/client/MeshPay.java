@@ -364,7 +364,7 @@ public final class MeshPay implements AutoCloseable {
     PaymentArguments wanted = arguments(address(), amount);
     var _ =
         results.payment(
-            session.withdrawPrivately(
+            session.withdraw(
                 key, recipient, wanted.token().id(), wanted.units(), WITHDRAWAL_VALID_MICROS));
     return Objects.requireNonNull(paidOut(), "a certified withdrawal must be open");
   }

@@ -161,7 +161,7 @@ final class WalletWithdrawCommand extends WalletFileSubcommand {
       throws CommandFailure, IOException, WalletException {
     return isCancelling
         ? session.resume()
-        : session.withdrawPrivately(
+        : session.withdraw(
             key,
             recipient(),
             tokenOption.of(committee).id(),

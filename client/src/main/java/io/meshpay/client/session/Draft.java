@@ -2,12 +2,10 @@ package io.meshpay.client.session;
 
 import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** An unsigned order, to be signed once the account's next sequence number is known. */
 sealed interface Draft {
@@ -41,26 +39,15 @@ sealed interface Draft {
    *
    * @param recipient the payout destination, in the gateway's format
    * @param validMicros the time until the withdrawal expires
-   * @param details what the order commits to; null to put the recipient into the order
-   * @param known the details of earlier withdrawals; null if there are none
+   * @param known the details of earlier withdrawals
    */
   record Withdrawal(
-      String recipient,
-      int token,
-      long amount,
-      long validMicros,
-      @Nullable PayoutDetails details,
-      @Nullable PaymentReferences known)
+      String recipient, int token, long amount, long validMicros, PaymentReferences known)
       implements Draft {
-    /** Creates a withdrawal whose order contains the recipient. */
-    public Withdrawal(String recipient, int token, long amount, long validMicros) {
-      this(recipient, token, amount, validMicros, null, null);
-    }
-
     @Override
     public boolean isSame(Order signed) {
       return signed instanceof WithdrawalOrder order
-          && (known == null ? order.externalRecipient() : known.recipient(order)).equals(recipient)
+          && known.recipient(order).equals(recipient)
           && order.token() == token
           && (amount == EVERYTHING || order.amount() == amount);
     }

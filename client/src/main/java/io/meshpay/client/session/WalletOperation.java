@@ -19,7 +19,6 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -283,22 +282,12 @@ final class WalletOperation {
               calls.committee(),
               next,
               orderIds.get(),
-              externalRecipient(withdrawal),
+              withdrawal.recipient(),
               withdrawal.token(),
               amount,
               nowMicros,
               nowMicros + withdrawal.validMicros());
     };
-  }
-
-  /** Returns what the order names as its recipient, after storing the details behind a hash. */
-  private String externalRecipient(Draft.Withdrawal withdrawal) throws IOException {
-    PayoutDetails details = withdrawal.details();
-    if (details == null) {
-      return withdrawal.recipient();
-    }
-    wallet.notePayoutDetails(details);
-    return details.commitment();
   }
 
   /**

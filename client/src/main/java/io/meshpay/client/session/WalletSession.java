@@ -12,7 +12,6 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
-import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.util.UUID;
@@ -145,8 +144,8 @@ public final class WalletSession {
    * Resumes the pending withdrawal if it is the same.
    *
    * @param signer the wallet's key
-   * @param recipient the payout destination, in the gateway's format. It enters the ledger; see
-   *     {@link #withdrawPrivately}
+   * @param recipient the payout destination, in the gateway's format. Only the gateway learns it;
+   *     the ledger gets a salted hash
    * @param amount the amount in the token's smallest unit, or {@link #EVERYTHING}
    * @param validMicros how long a gateway may accept the withdrawal
    */
@@ -154,21 +153,14 @@ public final class WalletSession {
       Signer signer, String recipient, int token, long amount, long validMicros)
       throws IOException, WalletException {
     PaymentReferences known = wallet.view().references();
-    return begin()
-        .pay(signer, new Draft.Withdrawal(recipient, token, amount, validMicros, null, known));
+    return begin().pay(signer, new Draft.Withdrawal(recipient, token, amount, validMicros, known));
   }
 
-  /**
-   * Like {@link #withdraw}, but keeps the recipient off the ledger: the order has a salted hash of
-   * it, and only the gateway gets the text. Use this for anything that identifies a person.
-   */
+  /** The same as {@link #withdraw}. */
   public PaymentResult withdrawPrivately(
       Signer signer, String recipient, int token, long amount, long validMicros)
       throws IOException, WalletException {
-    PayoutDetails details = PayoutDetails.conceal(recipient);
-    PaymentReferences known = wallet.view().references();
-    return begin()
-        .pay(signer, new Draft.Withdrawal(recipient, token, amount, validMicros, details, known));
+    return withdraw(signer, recipient, token, amount, validMicros);
   }
 
   /**

@@ -210,7 +210,8 @@ public final class Wallet implements AutoCloseable {
    * may be {@linkplain #openWithdrawal open}.
    *
    * @param leastSequenceNumber as for {@link #sign}
-   * @param recipient the payout destination, in the gateway's format
+   * @param recipient the payout destination, in the gateway's format. The order gets only a salted
+   *     hash of it; {@link PaymentReferences#payoutDetails} returns what the gateway needs
    * @param expiryMicros the time after which anyone may have the withdrawal voided
    */
   public WithdrawalOrder signWithdrawal(
@@ -228,6 +229,10 @@ public final class Wallet implements AutoCloseable {
       throw new IllegalStateException("a withdrawal is already open");
     }
     long number = nextNumber(committee, leastSequenceNumber);
+    PayoutDetails details = PayoutDetails.conceal(recipient);
+    if (details != null) {
+      notePayoutDetails(details);
+    }
     WithdrawalOrder order =
         WithdrawalOrder.sign(
             signer,
@@ -238,7 +243,7 @@ public final class Wallet implements AutoCloseable {
             number,
             timestampMicros,
             expiryMicros,
-            recipient);
+            details == null ? recipient : details.commitment());
     sent.markPending(committee, order);
     return order;
   }

@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * interrupted operations, and unfreeze a shared account. What they plan survives a crash.
  */
 final class WalletOwner {
+  /**
+   * A pickup code's hash. Any other recipient gets a random salt, which no seed would reproduce.
+   */
+  private static final String RECIPIENT = "cash:" + "1".repeat(32);
+
   private static final long PATIENCE_MICROS = TimeUnit.MINUTES.toMicros(1);
 
   private static final long THINK_TIME_MICROS = TimeUnit.MILLISECONDS.toMicros(1);
@@ -292,7 +297,7 @@ final class WalletOwner {
     Token token = wanted.token();
     long startedMicros = world.scheduler().nowMicros();
     PaymentResult result =
-        session.withdraw(signer, "bank", token.id(), wanted.amount(), wanted.validMicros());
+        session.withdraw(signer, RECIPIENT, token.id(), wanted.amount(), wanted.validMicros());
     onResult("withdraws " + wanted.amount() + " " + token.symbol(), result);
     if (wallet.pendingOrder() != null && world.refusesWithdrawalsSince(startedMicros)) {
       throw Invariant.WALLET_USABLE.violation(
