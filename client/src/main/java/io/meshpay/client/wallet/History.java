@@ -3,6 +3,8 @@ package io.meshpay.client.wallet;
 import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ public final class History {
   public static final String MAGIC = HistoryFormat.MAGIC;
 
   private final WalletStorage storage;
+  private final PublicKey account;
   private final long knownBytes;
 
   /**
@@ -31,7 +34,8 @@ public final class History {
    * @param knownBytes the length known to be durable; an incomplete entry within it is corruption,
    *     not a torn write
    */
-  History(WalletStorage storage, long knownBytes) {
+  History(WalletStorage storage, PublicKey account, long knownBytes) {
+    this.account = account;
     this.storage = storage;
     this.knownBytes = knownBytes;
   }
@@ -39,7 +43,7 @@ public final class History {
   /**
    * Returns a reader positioned before the first entry.
    *
-   * @throws WalletException if the file is not a wallet history
+   * @throws WalletException if the file is not this wallet's history
    */
   public Reader read() throws IOException, WalletException {
     return new Reader(scan());
@@ -138,6 +142,40 @@ public final class History {
 
   /** Returns a scanner over the raw entries. */
   HistoryScanner scan() throws IOException, WalletException {
+    requireOwn();
+    return scanFromStart();
+  }
+
+  /**
+   * Refuses a file whose payments are all another account's. They would count as this wallet's
+   * takings, and its used receipts would be forgotten. The first payment normally decides.
+   */
+  void requireOwn() throws IOException, WalletException {
+    boolean isForeign = false;
+    Reader reader = new Reader(scanFromStart());
+    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
+      PublicKey owner =
+          switch (entry) {
+            case HistoryEntry.Sent sent -> sent.certificate().order().payer();
+            case HistoryEntry.Received(Certificate certificate, _)
+                when certificate.order() instanceof TransferOrder order ->
+                order.recipient();
+            default -> null;
+          };
+      if (account.equals(owner)) {
+        return;
+      }
+      isForeign |= owner != null;
+    }
+    if (isForeign) {
+      throw new WalletException(
+          Reason.UNSUITABLE,
+          "the history file of %s belongs to another wallet; move it away, and put back this wallet's own if you have it"
+              .formatted(storage.name()));
+    }
+  }
+
+  private HistoryScanner scanFromStart() throws IOException, WalletException {
     byte[] expected = HistoryFormat.magic();
     byte[] magic = new byte[expected.length];
     int bytes = storage.readHistory(0, magic, magic.length);

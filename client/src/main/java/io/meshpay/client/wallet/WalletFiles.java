@@ -81,14 +81,16 @@ final class WalletFiles implements AutoCloseable {
     long bytes = storage.historyBytes();
     boolean isShort = bytes < known;
     long durableBytes = Math.min(known, bytes);
+    History durable = new History(storage, document.account(), durableBytes);
+    durable.requireOwn(); // Before anything is cut off.
     HistoryScanner scan =
         isShort || durableBytes == 0
-            ? new History(storage, durableBytes).scan()
+            ? durable.scan()
             : new HistoryScanner(storage, durableBytes, durableBytes);
     while (scan.next()) {
       if (HistoryFormat.entry(scan.kind(), scan.buffer(), scan.offset(), scan.length())
               instanceof HistoryEntry.Sent sent
-          // The history file may belong to another wallet.
+          // An earlier release may have appended to another wallet's file.
           && sent.certificate().order().payer().equals(document.account())) {
         sentInTail = Math.max(sentInTail, sent.certificate().order().sequenceNumber());
       }
@@ -154,7 +156,7 @@ final class WalletFiles implements AutoCloseable {
   }
 
   History history() {
-    return new History(storage, historyEnd);
+    return new History(storage, document.account(), historyEnd);
   }
 
   /**

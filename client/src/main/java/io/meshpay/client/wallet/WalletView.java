@@ -109,6 +109,6 @@ public final class WalletView {
 
   /** Returns the history, which can be read while the storage is open. */
   public History history() {
-    return new History(storage, document.historyBytes());
+    return new History(storage, account(), document.historyBytes());
   }
 }

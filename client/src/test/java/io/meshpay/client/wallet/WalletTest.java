@@ -110,6 +110,8 @@ final class WalletTest {
               10,
               1,
               2);
+      assertTrue(order.externalRecipient().matches("bank:[0-9a-f]{32}"));
+      assertEquals("cash desk", wallet.view().references().recipient(order));
       assertNull(wallet.pending(), "it is no payment on the mesh");
       assertThrows(IllegalStateException.class, () -> sign(wallet, 0));
     }
@@ -312,7 +314,7 @@ final class WalletTest {
   }
 
   @Test
-  void foreignHistoryDoesNotHideOwnPayment() throws Exception {
+  void anotherWalletsHistoryIsRefusedAndKept() throws Exception {
     try (Wallet wallet = create()) {
       wallet.certified(certificate(sign(wallet, 0)));
       wallet.finish(true);
@@ -325,21 +327,16 @@ final class WalletTest {
         directory.resolve("a.wallet.history"),
         directory.resolve("b.wallet.history"),
         StandardCopyOption.REPLACE_EXISTING);
-    try (Wallet wallet = Wallet.open(new DiskWalletStorage(other))) {
-      TransferOrder order =
-          wallet.sign(
-              BOB,
-              committee.committee(),
-              0,
-              UUID.randomUUID(),
-              ALICE.publicKey(),
-              TestCommittee.USD,
-              10,
-              1);
-      wallet.certified(certificate(order));
-      wallet.finish(true);
-      assertEquals(certificate(order), wallet.evidence().sent(BOB.publicKey(), 0));
+    assertMessage(
+        assertThrows(WalletException.class, () -> Wallet.open(new DiskWalletStorage(other))),
+        "belongs to another wallet");
+    try (DiskWalletStorage storage = new DiskWalletStorage(other)) {
+      assertThrows(WalletException.class, () -> Wallet.view(storage).history().read());
     }
+    assertEquals(
+        -1,
+        Files.mismatch(
+            directory.resolve("a.wallet.history"), directory.resolve("b.wallet.history")));
   }
 
   @Test
