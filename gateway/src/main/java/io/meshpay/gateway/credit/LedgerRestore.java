@@ -75,18 +75,42 @@ public record LedgerRestore(
         LedgerRebuild.run(ledger, mesh, wallet.history(Integer.MAX_VALUE), isGapAccepted);
     CreditIssuer creditIssuer =
         new CreditIssuer(ledger, IssuerAccount.of(wallet), wallet::committee);
-    if (isGapAccepted) {
-      creditIssuer.recordRedemptionsIfAvailable();
-    } else {
-      creditIssuer.recordRedemptions();
-    }
-    WithdrawalRebuild.Result withdrawals = WithdrawalRebuild.run(ledger, mesh, self, payers);
+    WithdrawalRebuild.Result withdrawals =
+        rebuildReturns(creditIssuer, ledger, mesh, self, payers, isGapAccepted);
     if (detailsLog != null) {
       detailsLog.restoreTo(ledger.withdrawals());
     }
     Result result = new Result(held, payments, withdrawals, recovery.unmatched());
     marker.reset(ledger);
     return result;
+  }
+
+  /**
+   * Adds the money that has come back: redemptions and withdrawals. The authorities need not serve
+   * the redemptions if the gateway's signed balance shows that the ledger lacks nothing.
+   */
+  static WithdrawalRebuild.Result rebuildReturns(
+      CreditIssuer issuer,
+      PrimaryLedger ledger,
+      MeshAccountReader mesh,
+      PublicKey self,
+      List<PublicKey> payers,
+      boolean isGapAccepted)
+      throws LedgerException, NotPaidException, IOException, WalletException {
+    NotPaidException unserved = null;
+    try {
+      issuer.recordRedemptions();
+    } catch (NotPaidException e) {
+      if (!e.code().equals(NotPaidException.NO_ANSWER)) {
+        throw e;
+      }
+      unserved = e;
+    }
+    WithdrawalRebuild.Result withdrawals = WithdrawalRebuild.run(ledger, mesh, self, payers);
+    if (unserved != null && !isGapAccepted && !withdrawals.missing().isEmpty()) {
+      throw unserved;
+    }
+    return withdrawals;
   }
 
   /** Completes the wallet's pending payment, or gives it up if the authorities refuse it. */

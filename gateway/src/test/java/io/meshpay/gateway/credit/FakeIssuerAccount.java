@@ -3,6 +3,8 @@ package io.meshpay.gateway.credit;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.gateway.ledger.Redemption;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.testing.TestCommittee;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashSet;
@@ -111,7 +113,8 @@ public final class FakeIssuerAccount implements IssuerAccount {
 
   @Override
   public List<Redemption> storedRedemptions() {
-    return List.of(new Redemption("stored", "mp1guest", "USD", 100));
+    String payer = Address.format(TestCommittee.key(1).publicKey());
+    return List.of(new Redemption("stored", payer, "USD", 100));
   }
 
   @Override
