@@ -19,6 +19,7 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
@@ -39,6 +40,15 @@ import org.sqlite.SQLiteErrorCode;
 public final class LedgerDatabase {
   private static final String MIGRATIONS = "classpath:io/meshpay/gateway/ledger/migration";
   private static final String POSTGRESQL = "jdbc:postgresql:";
+
+  /** A URL whose only host is this machine, or that says how to use TLS. */
+  private static final Pattern LOCAL_OR_EXPLICIT =
+      Pattern.compile(
+          POSTGRESQL
+              + "(?!//)|"
+              + POSTGRESQL
+              + "//(localhost|127(\\.\\d+){3}|\\[::1])?(:\\d+)?(/|$)|.*[?&]ssl(mode)?(=|&|$)");
+
   private static final String OWNER_ONLY = "rw-------";
   private static final int CONNECTIONS_MAX = 4;
   private static final long CONNECT_MILLIS = 10_000;
@@ -90,6 +100,17 @@ public final class LedgerDatabase {
   /** Whether a location is a PostgreSQL URL rather than a file. */
   public static boolean isServer(String location) {
     return location.startsWith(POSTGRESQL);
+  }
+
+  /**
+   * Makes a URL require TLS with a verified certificate, unless it is local or has its own setting.
+   * The default of pgJDBC and libpq, "prefer", accepts any certificate or none, and would give the
+   * password and the bank details to whoever answers.
+   */
+  static String withVerifiedTls(String url) {
+    return LOCAL_OR_EXPLICIT.matcher(url).lookingAt()
+        ? url
+        : url + (url.contains("?") ? "&" : "?") + "sslmode=verify-full";
   }
 
   /**
@@ -223,7 +244,7 @@ public final class LedgerDatabase {
       IntFunction<MigrationVersion> target)
       throws LedgerException {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url);
+    config.setJdbcUrl(withVerifiedTls(url));
     config.setUsername(user);
     config.setPassword(password);
     config.setMaximumPoolSize(CONNECTIONS_MAX);
@@ -279,7 +300,8 @@ public final class LedgerDatabase {
   /** Like {@link #finalizeFile}, for a PostgreSQL database. */
   public static boolean finalizeServer(String url, @Nullable String user, @Nullable String password)
       throws LedgerException, InterruptedException {
-    try (Connection connection = DriverManager.getConnection(url, user, password)) {
+    try (Connection connection =
+        DriverManager.getConnection(withVerifiedTls(url), user, password)) {
       for (int waited = 0;
           !Sql.query(connection, OTHER_SESSIONS, _ -> true).isEmpty();
           waited += POLL_MILLIS) {
