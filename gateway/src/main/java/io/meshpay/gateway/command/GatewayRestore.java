@@ -13,6 +13,7 @@ import io.meshpay.gateway.credit.MeshAccountReader;
 import io.meshpay.gateway.ledger.CreditIds;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LedgerOwner;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -32,7 +33,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,9 +73,8 @@ final class GatewayRestore extends GatewaySubcommand {
       names = "--shared-with",
       paramLabel = "GATEWAY",
       description =
-          "The name of another gateway that used this ledger. Needed only if that"
-              + " gateway is recorded in neither the backup nor the .ledger-marker file next"
-              + " to the wallet.")
+          "The name of a gateway that used this ledger. Needed only if the .ledger-marker"
+              + " file next to the wallet is lost, or if the backup names no gateway.")
   List<String> sharedWith = new ArrayList<>();
 
   @Option(
@@ -125,8 +127,6 @@ final class GatewayRestore extends GatewaySubcommand {
     if (isFinishing) {
       return finish(output);
     }
-    LogWriter writer = keptSeparate.isEmpty() ? ledgerOptions.logWriter() : null;
-    boolean isFromLog = writer != null && takeOver(writer);
     Committee committee = mesh.newestCommittee();
     if (!keptSeparate.isEmpty()) {
       return keepSeparate(output, committee);
@@ -135,8 +135,20 @@ final class GatewayRestore extends GatewaySubcommand {
     gateways.addAll(named(committee, takenOver, true));
     PublicKey self = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     List<PublicKey> payerAccounts = payerAccounts();
-    GatewaySite site = ledgerOptions.site();
     RollbackMarker marker = RollbackMarker.beside(ledgerOptions.wallet);
+    Set<String> expected = new HashSet<>(gateways);
+    expected.addAll(marker.gateways());
+    expected.add(Address.format(self));
+    if (backup != null) {
+      requireOwn(LedgerBackup.ownerOf(backup), backup.toString(), committee, expected);
+    }
+    // A successor continues with the ledger of a revoked gateway simply by configuring it.
+    for (int revoked : committee.retiredGateways()) {
+      expected.add(Address.format(committee.issuers().get(revoked)));
+    }
+    LogWriter writer = ledgerOptions.logWriter();
+    boolean isFromLog = writer != null && takeOver(writer);
+    GatewaySite site = ledgerOptions.site(); // The log may have supplied its files.
     RestoreReport report = new RestoreReport(committee, site != null);
     try (MeshPay wallet = mesh.open(ledgerOptions.wallet, committee);
         Connection connection = mesh.network.connect(committee)) {
@@ -148,6 +160,7 @@ final class GatewayRestore extends GatewaySubcommand {
         isFromLog = writer != null && writer.takeOver();
       }
       try (PrimaryLedger plain = ledgerOptions.openToRestore()) {
+        requireOwn(LedgerOwner.of(plain), "the ledger", committee, expected);
         if (isFromLog && !hasSearchOptions()) {
           // An interrupted rebuild may already have adopted all that the mesh shows.
           RecoveryRepository recovery = new RecoveryRepository(plain);
@@ -189,6 +202,33 @@ final class GatewayRestore extends GatewaySubcommand {
     }
     report.show(output);
     return ExitCode.DONE;
+  }
+
+  /**
+   * Refuses a ledger unless one of the expected gateways has used it.
+   *
+   * @param expected their addresses
+   */
+  private void requireOwn(LedgerOwner owner, String name, Committee committee, Set<String> expected)
+      throws CommandFailure {
+    LedgerDatabaseOptions.requireCommittee(owner, name, committee);
+    List<GatewayMember> users = owner.gatewaysIn(committee);
+    if (users.isEmpty() && owner.hasCredits() && sharedWith.isEmpty() && takenOver.isEmpty()) {
+      throw CommandFailure.refused(
+          LedgerDatabaseOptions.LEDGER_FOREIGN,
+          name
+              + " has unpaid credits, and does not show whose they are, so it was not used. If you"
+              + " are sure that it is this committee's, name its gateway with --shared-with");
+    }
+    if (!users.isEmpty()
+        && users.stream().noneMatch(each -> expected.contains(Address.format(each.key())))) {
+      throw CommandFailure.refused(
+          LedgerDatabaseOptions.LEDGER_FOREIGN,
+          ("%1$s belongs to %2$s, so it was not used: both gateways would pay its credits and withdrawals."
+                  + " Choose this gateway's own backup. If the two share one ledger, add \"--shared-with"
+                  + " %2$s\"; if that gateway is revoked, add \"--take-over %2$s\"")
+              .formatted(name, users.getFirst().name()));
+    }
   }
 
   /** Returns whether the site's log has supplied the whole ledger. */

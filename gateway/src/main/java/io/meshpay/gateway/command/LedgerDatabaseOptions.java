@@ -11,10 +11,12 @@ import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LedgerOwner;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.replication.LogWriter;
 import io.meshpay.node.file.FormatLevel;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -32,6 +34,9 @@ import picocli.CommandLine.Option;
 class LedgerDatabaseOptions {
   /** The environment variable that may hold the database password. */
   private static final String PASSWORD_VARIABLE = "MESHPAY_BOOKS_PASSWORD";
+
+  /** The error code of a ledger or backup that is not known to be this gateway's. */
+  static final String LEDGER_FOREIGN = "LEDGER_FOREIGN";
 
   @Option(
       names = {"--database", "--books"},
@@ -87,6 +92,24 @@ class LedgerDatabaseOptions {
     } catch (IOException | CommandFailure | LedgerException | RuntimeException e) {
       ledger.close();
       throw e;
+    }
+  }
+
+  /** Closes and refuses the ledger of another committee. */
+  static PrimaryLedger requireCommittee(PrimaryLedger opened, Committee committee)
+      throws IOException, CommandFailure, LedgerException {
+    return checked(opened, each -> requireCommittee(LedgerOwner.of(each), "the ledger", committee));
+  }
+
+  /** Refuses another committee's data, whose unpaid credits would be issued as this one's money. */
+  static void requireCommittee(LedgerOwner owner, String name, Committee committee)
+      throws CommandFailure {
+    if (owner.isForeignTo(committee)) {
+      throw CommandFailure.refused(
+          LEDGER_FOREIGN,
+          name
+              + " belongs to another committee, such as that of a rehearsal, so it was not used. Choose"
+              + " this gateway's own ledger or backup, and check that the committee file is the current one");
     }
   }
 

@@ -1,8 +1,10 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.CommitteeOption;
 import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Launcher;
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.credit.LedgerGuard;
 import io.meshpay.gateway.credit.MeshAccountReader;
@@ -17,6 +19,7 @@ import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -77,7 +81,7 @@ final class LedgerOptions extends LedgerDatabaseOptions {
    */
   PrimaryLedger open() throws IOException, CommandFailure, LedgerException {
     LogWriter writer = logWriter();
-    PrimaryLedger plain = connect(wallet, settings(), null);
+    PrimaryLedger plain = connectToOwn();
     if (writer == null) {
       return requireNewest(checked(plain, LedgerDatabaseOptions::requireNoLog), wallet);
     }
@@ -87,6 +91,19 @@ final class LedgerOptions extends LedgerDatabaseOptions {
       plain.close();
       throw e;
     }
+  }
+
+  /**
+   * Opens the ledger, and refuses that of another committee if the command has a committee file.
+   */
+  private PrimaryLedger connectToOwn() throws IOException, CommandFailure, LedgerException {
+    OptionSpec option = command.findOption("--committee");
+    if (option == null) {
+      return connect(wallet, settings(), null);
+    }
+    Path file = option.getValue();
+    Committee committee = new CommitteeStore(file, wallet).merge(CommitteeOption.read(file));
+    return requireCommittee(connect(wallet, settings(), null), committee);
   }
 
   /** Returns null unless the ledger is a file at a site that has a log. */
@@ -126,7 +143,7 @@ final class LedgerOptions extends LedgerDatabaseOptions {
   /** Like {@link #open}, but only warns about a rolled-back ledger. */
   PrimaryLedger openToRead() throws IOException, CommandFailure, LedgerException {
     return checked(
-        connect(wallet, settings(), null),
+        connectToOwn(),
         ledger -> {
           if (RollbackMarker.beside(wallet).isAheadOf(ledger)) {
             note(LedgerGuard.ROLLED_BACK);

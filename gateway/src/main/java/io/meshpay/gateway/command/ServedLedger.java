@@ -2,6 +2,7 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.config.GatewayConfig;
@@ -17,6 +18,7 @@ import io.meshpay.gateway.replication.SiteLog;
 import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.gateway.service.ReplicationWorker;
 import io.meshpay.node.run.StopSignal;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.DurableFiles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -83,7 +85,10 @@ record ServedLedger(PrimaryLedger ledger, @Nullable ReplicationWorker replicatio
       throws IOException, CommandFailure, LedgerException {
     Path wallet = config.wallet();
     Path file = LedgerDatabaseOptions.file(wallet, config.books().place());
-    PrimaryLedger plain = LedgerDatabaseOptions.connect(wallet, config.books(), registry);
+    Committee committee = new CommitteeStore(config.committee(), wallet).read();
+    PrimaryLedger plain =
+        LedgerDatabaseOptions.requireCommittee(
+            LedgerDatabaseOptions.connect(wallet, config.books(), registry), committee);
     if (log == null || file == null) {
       return new ServedLedger(
           LedgerDatabaseOptions.requireNewest(

@@ -50,12 +50,31 @@ public final class LedgerBackup {
   public static void ofServer(
       String url, @Nullable String user, @Nullable String password, Path backup)
       throws IOException, LedgerException {
-    create(backup, temporary -> dump(url, user, password, temporary));
+    create(
+        backup, temporary -> dump(LedgerDatabase.withVerifiedTls(url), user, password, temporary));
   }
 
   /** Copies a secret that belongs with a backup to a new file that only its owner can read. */
   public static void ofSecret(Path secret, Path backup) throws IOException, LedgerException {
     create(backup, temporary -> Files.write(temporary, Files.readAllBytes(secret)));
+  }
+
+  /** Reads whose ledger a backup file is, without changing it. */
+  public static LedgerOwner ownerOf(Path backup) throws IOException, LedgerException {
+    try (Connection connection = connect(backup)) {
+      return LedgerOwner.read(connection);
+    } catch (SQLException e) {
+      throw new LedgerException(
+          "cannot read " + backup + " as a ledger: " + FailureText.describe(e), e);
+    }
+  }
+
+  /** SQLite would create a missing file. */
+  private static Connection connect(Path file) throws IOException, SQLException {
+    if (!Files.isRegularFile(file)) {
+      throw new NoSuchFileException(file.toString());
+    }
+    return StatementCachingDriver.connectUncached(file);
   }
 
   /**
@@ -124,10 +143,7 @@ public final class LedgerBackup {
 
   /** See https://www.sqlite.org/lang_vacuum.html#vacuuminto; the target must be empty. */
   private static void snapshot(Path source, Path target) throws IOException, LedgerException {
-    if (!Files.isRegularFile(source)) {
-      throw new NoSuchFileException(source.toString());
-    }
-    try (Connection connection = StatementCachingDriver.connectUncached(source)) {
+    try (Connection connection = connect(source)) {
       var _ = Sql.query(connection, "SELECT 1 FROM credit LIMIT 1", _ -> true);
       Sql.update(connection, "VACUUM INTO ?", target.toString());
     } catch (SQLException e) {

@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
@@ -32,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the gateway commands that import bank statements and write bank payment orders. */
 final class BankFilesTest {
+  private static final PublicKey GATEWAY = TestCommittee.key(50).publicKey();
   private static final String IBAN = "DE02 1203 0000 0000 2020 51";
   private static final String ANNA = Address.format(TestCommittee.key(1).publicKey());
 
@@ -41,7 +43,7 @@ final class BankFilesTest {
   void setUp() throws Exception {
     Files.writeString(
         directory.resolve("committee.json"),
-        CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee()));
+        CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).withGateways(GATEWAY).committee()));
   }
 
   private PrimaryLedger ledger() throws Exception {
@@ -61,7 +63,7 @@ final class BankFilesTest {
                       amount,
                       to,
                       false,
-                      "mp1gate",
+                      Address.format(GATEWAY),
                       "of " + number,
                       "receipt"));
       ledger.withdrawals().markAcknowledged(ended.id());

@@ -14,8 +14,10 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.order.PayoutDetails;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.io.PrintWriter;
@@ -41,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("slow")
 final class GatewayWithdrawalsTest {
+  private static final PublicKey GATEWAY = TestCommittee.key(50).publicKey();
   private static final String IBAN = "DE02120300000000202051";
 
   @TempDir private Path folder;
@@ -49,14 +52,22 @@ final class GatewayWithdrawalsTest {
   void book() throws Exception {
     Files.writeString(
         folder.resolve("committee.json"),
-        CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee()));
+        CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).withGateways(GATEWAY).committee()));
     try (PrimaryLedger ledger = LedgerTemplate.openFile(folder.resolve("gateway.books"), () -> 1)) {
       WithdrawalRepository books = ledger.withdrawals();
       // The command would deliver a pending receipt, and these tests have no authorities.
       var _ =
           books.adopt(
               new WithdrawalRecord(
-                  "mp1anna", 0, "USD", 500, IBAN + " Anna", true, "mp1gate", "c0", "r"));
+                  "mp1anna",
+                  0,
+                  "USD",
+                  500,
+                  IBAN + " Anna",
+                  true,
+                  Address.format(GATEWAY),
+                  "c0",
+                  "r"));
       var _ = books.adopt(withdrawal(1));
       long id = books.recordOutcome(withdrawal(2)).id();
       books.markAcknowledged(id);
@@ -66,7 +77,15 @@ final class GatewayWithdrawalsTest {
 
   private static WithdrawalRecord withdrawal(long number) {
     return new WithdrawalRecord(
-        "mp1anna", number, "USD", 500, IBAN + " Anna", false, "mp1gate", "c" + number, "r");
+        "mp1anna",
+        number,
+        "USD",
+        500,
+        IBAN + " Anna",
+        false,
+        Address.format(GATEWAY),
+        "c" + number,
+        "r");
   }
 
   private JsonNode run(int exitCode, String... more) {
@@ -107,7 +126,15 @@ final class GatewayWithdrawalsTest {
       for (long number = 3; number < 5; number++) {
         WithdrawalRecord cash =
             new WithdrawalRecord(
-                "mp1anna", number, "USD", 500, "cash:00", false, "mp1gate", "c" + number, "r");
+                "mp1anna",
+                number,
+                "USD",
+                500,
+                "cash:00",
+                false,
+                Address.format(GATEWAY),
+                "c" + number,
+                "r");
         ledger.withdrawals().markAcknowledged(ledger.withdrawals().recordOutcome(cash).id());
       }
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.client.MeshPay;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
@@ -36,8 +37,8 @@ final class GatewayRestoreIT {
   static void start() throws Exception {
     site =
         TestSite.committee(folder.resolve("committee"))
-            .wallets(7)
-            .gateways(9)
+            .wallets(8)
+            .gateways(11)
             .start(TestSite::authorities);
   }
 
@@ -98,6 +99,33 @@ final class GatewayRestoreIT {
     assertEquals(1, credit(6, 0, 1, "tuesday").path("creditedBefore").asInt());
     assertGain(1, 30);
     gateway(6, 0, "status");
+  }
+
+  @Test
+  void aLedgerOfAnotherCommitteeOrGatewayIsRefusedBeforeAnythingChanges() throws Exception {
+    Path rehearsal = folder.resolve("rehearsal.backup");
+    Path unnamed = folder.resolve("unnamed.backup");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(rehearsal, () -> 0)) {
+      ledger.book(List.of(new Credit("test", site.address(8), "USD", 500, "")));
+      LedgerBackup.ofFile(rehearsal, unnamed);
+      new RecoveryRepository(ledger).register(site.address(1));
+    }
+    Path neighbour = folder.resolve("neighbour.backup");
+    credit(11, 0, 8, "neighbour");
+    gateway(11, 0, "backup", "--to", neighbour);
+    assertRefused("LEDGER_FOREIGN", credit(10, 1, 8, "own", "--books=" + rehearsal));
+    assertRefused("LEDGER_FOREIGN", gateway(10, 1, "run", "--port=0", "--books=" + rehearsal));
+    credit(10, 0, 8, "own");
+
+    for (Path foreign : List.of(rehearsal, unnamed, neighbour)) {
+      assertRefused("LEDGER_FOREIGN", gateway(10, 1, "restore", "--from", foreign));
+      assertRefused("LEDGER_FOREIGN", gateway(10, 1, "restore", "--books=" + foreign));
+    }
+    assertEquals(1, credit(10, 0, 8, "own").path("creditedBefore").asInt());
+    assertGain(8, 20);
+
+    gateway(10, 0, "restore", "--from", neighbour, "--shared-with=gateway-11");
+    assertEquals(1, credit(10, 0, 8, "neighbour").path("creditedBefore").asInt());
   }
 
   @Test
