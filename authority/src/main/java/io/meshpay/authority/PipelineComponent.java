@@ -84,6 +84,9 @@ public final class PipelineComponent {
     AuthorityConfig.Limits limits = config.limits();
     if (limits.accountQuotas()) {
       enforceQuotas(state.ledger(), limits);
+    } else if (state.ledger().shard().index() == 0) {
+      Authority.LOG.warn(
+          "account quotas are off, so one wallet can fill the account map and stop payments to new accounts; except in a load test, remove limits.accountQuotas = false");
     }
     return new Pipeline(
         new AuthorityIdentity(files.committee(), files.index(), files.key()),

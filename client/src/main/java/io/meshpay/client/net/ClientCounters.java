@@ -12,6 +12,7 @@ public final class ClientCounters {
   private final LongAdder unasked = new LongAdder();
   private final LongAdder unsent = new LongAdder();
   private final LongAdder heldBack = new LongAdder();
+  private final LongAdder deferred = new LongAdder();
   private final LongAdder refusedFlows = new LongAdder();
   private final LongAdder batched = new LongAdder();
   private final LongAdder orderedInBatch = new LongAdder();
@@ -46,6 +47,11 @@ public final class ClientCounters {
    */
   public long heldBack() {
     return heldBack.sum();
+  }
+
+  /** Returns the number of requests for votes that were deferred because of the payer's quota. */
+  public long deferred() {
+    return deferred.sum();
   }
 
   /** Returns the number of flows rejected because too many were in flight. */
@@ -103,6 +109,10 @@ public final class ClientCounters {
 
   void countHeldBack() {
     heldBack.increment();
+  }
+
+  void countDeferred() {
+    deferred.increment();
   }
 
   void countRefusedFlow() {

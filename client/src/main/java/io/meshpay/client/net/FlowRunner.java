@@ -435,6 +435,11 @@ public final class FlowRunner implements CommitteeFlows {
       onFrameWithoutFlow(authority, response);
       return;
     }
+    if (response instanceof ErrorMessage error
+        && error.code() == ErrorCode.OVERLOADED
+        && error.detail() > 0) {
+      counters.countDeferred();
+    }
     long now = microClock.getAsLong();
     boolean isBack = retryBudgets.get(authority).onResponse(now);
     if (health != null && active.measuresLatency()) {

@@ -1,5 +1,6 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.mesh.link.FrameChannel;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.certificate.CertificateCheck;

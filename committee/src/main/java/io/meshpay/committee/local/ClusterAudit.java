@@ -33,6 +33,7 @@ public record ClusterAudit(
     List<AuthorityTotals> authorities, List<String> ended, BigInteger supply) {
   private static final long CONVERGENCE_TIMEOUT_MILLIS = 30_000;
   private static final long POLL_MILLIS = 100;
+  private static final String UNKNOWN = "unknown";
 
   /**
    * The state of one authority.
@@ -65,9 +66,11 @@ public record ClusterAudit(
     }
   }
 
-  /** Returns whether all authorities have the same state. */
+  /** Returns whether all authorities have reported the same state. */
   public boolean areDigestsEqual() {
-    return authorities.stream().map(AuthorityTotals::stateDigest).distinct().count() == 1;
+    List<String> digests =
+        authorities.stream().map(AuthorityTotals::stateDigest).distinct().toList();
+    return digests.size() == 1 && !digests.contains(UNKNOWN);
   }
 
   /** Returns whether the supply is conserved at every authority. */
@@ -144,8 +147,8 @@ public record ClusterAudit(
       findings.add(
           new AuthorityTotals(
               member.name(),
-              status.path("transport").asString("unknown"),
-              status.path("stateDigest").asString("unknown"),
+              status.path("transport").asString(UNKNOWN),
+              status.path("stateDigest").asString(UNKNOWN),
               status.path("accounts").asLong(-1),
               status.path("executions").asLong(-1),
               holdings.balances,

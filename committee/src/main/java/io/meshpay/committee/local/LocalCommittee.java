@@ -67,8 +67,8 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
       List<String> jvmOptions,
       int gateways,
       @Nullable ClusterShape cluster) {
-    /** A small committee for interactive use, not for measurements. */
-    public static final Size DEMO = new Size(4, 100, 100_000);
+    /** A small committee under an endless load, which account quotas would throttle. */
+    public static final Size DEMO = new Size(4, 100, 100_000, AuthorityTuning.FOR_LOAD, List.of());
 
     public Size {
       jvmOptions = List.copyOf(jvmOptions);

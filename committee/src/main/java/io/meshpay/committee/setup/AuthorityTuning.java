@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param verifierName one of {@link AuthorityConfig.Verifier#NAMES}
  * @param accountsOnDisk whether the account map is backed by a file
  * @param segmentBytes the length of a journal segment
+ * @param accountQuotas false only for a load test that pays often from each account
  */
 public record AuthorityTuning(
     String journalSync,
@@ -22,7 +23,8 @@ public record AuthorityTuning(
     boolean timings,
     String verifierName,
     boolean accountsOnDisk,
-    int segmentBytes) {
+    int segmentBytes,
+    boolean accountQuotas) {
   /** Enough for 2.8 million payers. */
   private static final long TABLE_BYTES_MAX = 1L << 32;
 
@@ -36,9 +38,6 @@ public record AuthorityTuning(
    */
   private static final int HEARTBEAT_MILLIS_ON_MESH = 1_000;
 
-  /** A committee that starts with more funded balances than this is taken for a load test. */
-  private static final int OPENING_BALANCES_WITH_QUOTAS_MAX = 16;
-
   /** The default configuration. */
   public static final AuthorityTuning DEFAULT =
       new AuthorityTuning(
@@ -48,16 +47,18 @@ public record AuthorityTuning(
           true,
           AuthorityConfig.Verifier.DEFAULT.name(),
           true,
-          JournalConfig.DEFAULT.segmentBytes());
+          JournalConfig.DEFAULT.segmentBytes(),
+          /* accountQuotas= */ true);
 
-  /** The defaults with a long idle timeout, for load tests with many rarely used connections. */
+  /** For load tests: a long idle timeout for rarely used connections, and no account quotas. */
   public static final AuthorityTuning FOR_LOAD =
       forLoad(
           DEFAULT.journalSync(),
           DEFAULT.leavesMax(),
           DEFAULT.timings(),
           DEFAULT.verifierName(),
-          true);
+          /* accountsOnDisk= */ true,
+          /* accountQuotas= */ false);
 
   /** Returns the configuration for a load test with the given options. */
   public static AuthorityTuning forLoad(
@@ -65,7 +66,8 @@ public record AuthorityTuning(
       int leavesMax,
       boolean timings,
       String verifierName,
-      boolean accountsOnDisk) {
+      boolean accountsOnDisk,
+      boolean accountQuotas) {
     return new AuthorityTuning(
         journalSync,
         leavesMax,
@@ -73,7 +75,8 @@ public record AuthorityTuning(
         timings,
         verifierName,
         accountsOnDisk,
-        DEFAULT.segmentBytes());
+        DEFAULT.segmentBytes(),
+        accountQuotas);
   }
 
   /**
@@ -89,7 +92,8 @@ public record AuthorityTuning(
         timings,
         verifierName,
         accountsOnDisk,
-        segmentBytes / divisor);
+        segmentBytes / divisor,
+        accountQuotas);
   }
 
   /** Returns the network settings for the given address. */
@@ -158,12 +162,8 @@ public record AuthorityTuning(
         leavesMax,
         defaults.shutdownMillis(),
         accountsOnDisk,
-        !isForLoad() && entries <= OPENING_BALANCES_WITH_QUOTAS_MAX,
+        accountQuotas,
         defaults.sharedOrdersPerSecond(),
         defaults.batches());
-  }
-
-  private boolean isForLoad() {
-    return idleSeconds == AuthorityConfig.Mesh.IDLE_SECONDS_HIGH;
   }
 }

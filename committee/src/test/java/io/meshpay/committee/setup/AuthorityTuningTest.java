@@ -3,20 +3,14 @@ package io.meshpay.committee.setup;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.config.AuthorityConfig;
 import org.junit.jupiter.api.Test;
 
 final class AuthorityTuningTest {
   @Test
-  void newCommitteesHaveAccountQuotasUnlessTheyAreForLoadTests() {
+  void newCommitteesHaveAccountQuotasWhateverTheirOpeningBalances() {
     assertTrue(AuthorityTuning.DEFAULT.limits(0).accountQuotas());
-    assertTrue(AuthorityTuning.DEFAULT.limits(16).accountQuotas());
-    assertFalse(AuthorityTuning.DEFAULT.limits(17).accountQuotas());
+    assertTrue(AuthorityTuning.DEFAULT.limits(17).accountQuotas());
+    assertTrue(AuthorityTuning.DEFAULT.forShards(4).limits(1_000_000).accountQuotas());
     assertFalse(AuthorityTuning.FOR_LOAD.limits(2).accountQuotas());
-  }
-
-  @Test
-  void aConfigurationWithoutTheSettingHasNoAccountQuotas() {
-    assertFalse(AuthorityConfig.Limits.DEFAULT.accountQuotas());
   }
 }

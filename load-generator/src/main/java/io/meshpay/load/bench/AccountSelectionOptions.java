@@ -70,6 +70,10 @@ final class AccountSelectionOptions {
       description = "Random seed for all keys and selections (default: ${DEFAULT-VALUE}).")
   private long seed;
 
+  boolean hasBusyPayers() {
+    return isForPayers || chains > 0;
+  }
+
   long seed() {
     return seed;
   }

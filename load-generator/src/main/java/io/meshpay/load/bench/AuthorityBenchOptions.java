@@ -2,6 +2,7 @@ package io.meshpay.load.bench;
 
 import io.meshpay.load.corpus.CorpusPlan;
 import io.meshpay.load.hostile.HostileTrafficMix;
+import io.meshpay.load.report.Protections;
 import io.meshpay.load.target.LoadTransport;
 import java.nio.file.Path;
 import java.util.SequencedMap;
@@ -64,7 +65,7 @@ final class AuthorityBenchOptions {
   }
 
   TargetSettings target(TemporaryCommitteeOptions throwaway, ClusterOptions cluster) {
-    return throwaway.target(picks.seed(), throwaway.cluster(cluster));
+    return throwaway.target(picks.seed(), throwaway.cluster(cluster), picks.hasBusyPayers());
   }
 
   /**
@@ -92,8 +93,9 @@ final class AuthorityBenchOptions {
     settings.put("threads", Math.max(1, load.threads()));
     settings.put("transport", LoadTransport.best().text());
     settings.put("seed", target.seed());
+    settings.put(Protections.MESH_KEY, true);
     if (remote == null) {
-      throwaway.putSettings(settings, cluster);
+      throwaway.putSettings(settings, target.tuning(), cluster);
     } else {
       settings.put("remote", remote);
     }

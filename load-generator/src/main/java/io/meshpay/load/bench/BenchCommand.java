@@ -216,7 +216,7 @@ public final class BenchCommand extends BaseCommand {
     if (running != null) {
       return measure(bench, running);
     }
-    throwaway.putSettings(plan.settings(), cluster);
+    throwaway.putSettings(plan.settings(), size.tuning(), cluster);
     return measure(bench, size);
   }
 

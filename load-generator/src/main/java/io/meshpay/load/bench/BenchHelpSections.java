@@ -68,6 +68,7 @@ final class BenchHelpSections {
               "replicas",
               "machines",
               "journal-sync",
+              "quotas",
               "leaves",
               "verifier",
               "no-timings",

@@ -16,6 +16,7 @@ import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.report.Protections;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
@@ -106,6 +107,7 @@ final class ChangeBenchCommand extends BaseCommand {
       PrintWriter out = out();
       MachineInfo machine = MachineInfo.current();
       out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
+      out.print(Protections.WITHOUT_QUOTAS.line());
       payers.prepare(rate * WARMUP.toSeconds());
       var _ = payers.run(model(), WARMUP.toNanos(), (_, _) -> {});
       LocalCommittee committee = first;

@@ -19,6 +19,7 @@ import io.meshpay.load.machine.OpenSslSpeed;
 import io.meshpay.load.machine.VerificationSpeed;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
+import io.meshpay.load.report.Protections;
 import io.meshpay.load.report.Threshold;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.mesh.security.MeshKeys;
@@ -218,7 +219,6 @@ public final class CommitteeBench {
       }
       return result(
           committee,
-          token,
           payers,
           measured,
           shortage == EarlyStopReason.NONE
@@ -227,7 +227,7 @@ public final class CommitteeBench {
           check != null ? check : LoadResult.StateCheck.skipped(payers.confirmed(), differences),
           verification,
           openSsl,
-          relay != null,
+          settings(committee, token, payers, relay != null, meshKeys != null),
           group);
     } finally {
       progress.clear();
@@ -365,14 +365,13 @@ public final class CommitteeBench {
 
   private LoadResult result(
       Committee committee,
-      Token token,
       PaymentFlowLoad payers,
       LoadPhaseRunner.Measurement measured,
       @Nullable String shortage,
       LoadResult.StateCheck check,
       VerificationSpeed verification,
       OpenSslSpeed openSsl,
-      boolean isRelayed,
+      SequencedMap<String, Object> settings,
       GeneratorGroup group) {
     LoadPhaseResult phaseResult = measured.stretch();
     LoadAggregator reading = phaseResult.reading();
@@ -383,7 +382,7 @@ public final class CommitteeBench {
                 committee.members().size(),
                 committee.quorum()),
         plan.load().load().name(),
-        settings(committee, token, payers, isRelayed),
+        settings,
         phaseResult.nanos(),
         phaseResult.payments(),
         reading.done(),
@@ -413,7 +412,11 @@ public final class CommitteeBench {
   }
 
   private SequencedMap<String, Object> settings(
-      Committee committee, Token token, PaymentFlowLoad payers, boolean isRelayed) {
+      Committee committee,
+      Token token,
+      PaymentFlowLoad payers,
+      boolean isRelayed,
+      boolean hasMeshKey) {
     SequencedMap<String, Object> settings = new LinkedHashMap<>(plan.settings());
     if (plan.load().load() instanceof LoadSpec.Closed closedLoop) {
       settings.put("inFlight", Math.min(closedLoop.inFlight(), payers.accounts()));
@@ -428,6 +431,7 @@ public final class CommitteeBench {
     if (plan.network().isThrifty()) {
       settings.put("thrift", "on");
     }
+    settings.put(Protections.MESH_KEY, hasMeshKey);
     settings.put("network", payers.transport());
     settings.put("clients", plan.clients());
     int linksPerSocket = isRelayed ? committee.members().size() : 1;

@@ -125,6 +125,7 @@ final class LoadPhaseRunner {
           warmUp,
           stretch.reading().mainUnbatchedCause(),
           Math.max(0, failedInAllPhases - failed(stretch)),
+          stretch.reading().deferred(),
           discarded);
     }
   }

@@ -16,6 +16,7 @@ import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.flow.WalletRing;
 import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.report.Protections;
 import io.meshpay.protocol.console.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +30,7 @@ import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code meshpay bench recovery}: measures the latency impact of an authority's crash, and its time
@@ -211,7 +213,7 @@ final class RecoveryBenchCommand extends BaseCommand {
         WalletRing.read(committee.files().wallets(), progress),
         1,
         1,
-        ClientOptions.ofThisMachine(),
+        ClientOptions.ofThisMachine().withMeshKeys(committee.meshKeys()),
         /* relay= */ null,
         CommitteeBench.COLD_COMMITTEE_TIMEOUT,
         progress,
@@ -255,10 +257,8 @@ final class RecoveryBenchCommand extends BaseCommand {
 
   private static boolean areInSync(AuthorityProcess one, AuthorityProcess other)
       throws IOException, InterruptedException {
-    return one.http()
-        .status()
-        .path("stateDigest")
-        .equals(other.http().status().path("stateDigest"));
+    JsonNode digest = one.http().status().path("stateDigest");
+    return digest.isString() && digest.equals(other.http().status().path("stateDigest"));
   }
 
   private static void await(LocalCommittee committee, String timeoutMessage, Condition condition)
@@ -278,6 +278,7 @@ final class RecoveryBenchCommand extends BaseCommand {
     PrintWriter out = out();
     MachineInfo machine = MachineInfo.current();
     out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
+    out.print(Protections.WITHOUT_QUOTAS.line());
     out.printf("%d kills at %,d payments/s; %,d payments failed%n%n", done.size(), rate, failed);
     long limit = (long) (DEGRADATION_FACTOR * median(done, round -> round.control().worstMicros()));
     out.printf("%-44s %17s %17s%n", "", "kill", "control");

@@ -18,6 +18,7 @@ import io.meshpay.load.hostile.HostileTrafficMix;
 import io.meshpay.load.machine.CpuQuota;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
+import io.meshpay.load.report.Protections;
 import io.meshpay.load.report.TerminalSummary;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
@@ -146,6 +147,7 @@ final class ScalingCommand extends BaseCommand {
         interruption.expectReport();
       }
       out().print(table.text());
+      out().print(Protections.WITHOUT_QUOTAS.line());
       out().flush();
       if (chart != null) {
         Files.writeString(chart, ScalingChart.svg(table.rows(), quotaCores));

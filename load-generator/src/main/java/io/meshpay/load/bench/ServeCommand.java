@@ -6,7 +6,9 @@ import io.meshpay.client.command.Output;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.committee.setup.AuthorityPorts;
+import io.meshpay.committee.setup.AuthorityTuning;
 import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.report.Protections;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.console.Progress;
 import java.io.IOException;
@@ -53,7 +55,7 @@ final class ServeCommand extends BaseCommand {
     TargetSettings settings;
     try {
       address = TargetAuthority.parseAddress(listen);
-      settings = throwaway.target(seed, null);
+      settings = throwaway.target(seed, null, /* hasBusyPayers= */ false);
     } catch (IllegalArgumentException e) {
       throw usageError(e.getMessage());
     }
@@ -72,6 +74,8 @@ final class ServeCommand extends BaseCommand {
               new AuthorityPorts(address.port(), address.port() + 1),
               progress)) {
         MachineInfo machine = MachineInfo.current();
+        AuthorityTuning tuning = settings.tuning();
+        out().print(Protections.ofTemporary(tuning.journalSync(), tuning.accountQuotas()).line());
         out()
             .printf(
                 "%s, %d cores, %s%nReady. On the generator's machine, run:%n",

@@ -50,7 +50,9 @@ public final class SteadyLoad implements AutoCloseable {
 
   private Void run() throws IOException, CommandFailure, InterruptedException {
     ClientOptions options =
-        ClientOptions.ofThisMachine().withMetrics(new ClientMetrics(statistics.meters()));
+        ClientOptions.ofThisMachine()
+            .withMeshKeys(local.meshKeys())
+            .withMetrics(new ClientMetrics(statistics.meters()));
     WalletRing wallets = WalletRing.read(local.files().wallets(), silent);
     while (true) {
       // Opening reads the accounts, which brings back wallets that failed or ran out of money.

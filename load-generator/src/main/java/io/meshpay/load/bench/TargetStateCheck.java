@@ -1,10 +1,10 @@
 package io.meshpay.load.bench;
 
-import io.meshpay.committee.local.FrameChannel;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusCursor;
 import io.meshpay.load.target.AccountProgress;
 import io.meshpay.load.target.ThrowawayCommittee;
+import io.meshpay.mesh.link.FrameChannel;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.AccountInfo;
@@ -27,13 +27,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * @param executions the number of payments that the authority reports as executed
  * @param acknowledged the number of acknowledged payments
- * @param accountsRead the number of accounts checked: all, or none if there are too many
+ * @param accountsRead the number of accounts checked: all, or a sample if there are many; none
+ *     after a failed payment
  * @param differences the discrepancies; empty if the state is correct
  */
 public record TargetStateCheck(
     long executions, long acknowledged, int accountsRead, List<String> differences) {
   /** Reading more accounts would take longer than most runs. */
   public static final int ACCOUNTS_READ_MAX = 200_000;
+
+  private static final int ACCOUNTS_SAMPLED = 20_000;
 
   private static final int TIMEOUT_MILLIS = (int) StatusClient.UNDER_LOAD_TIMEOUT.toMillis();
   private static final int WINDOW = 128;
@@ -69,13 +72,13 @@ public record TargetStateCheck(
           "the target executed %,d payments, but %,d were acknowledged"
               .formatted(executions, acknowledged));
     }
-    if (hasStopped || accountProgress.accounts() > ACCOUNTS_READ_MAX) {
-      return new TargetStateCheck(executions, acknowledged, 0, List.copyOf(differences));
+    int accounts = accountProgress.accounts();
+    int count = hasStopped ? 0 : accounts > ACCOUNTS_READ_MAX ? ACCOUNTS_SAMPLED : accounts;
+    if (count > 0) {
+      differences.addAll(
+          accountDifferences(target.throwaway(), target.address(), corpus, accountProgress, count));
     }
-    differences.addAll(
-        accountDifferences(target.throwaway(), target.address(), corpus, accountProgress));
-    return new TargetStateCheck(
-        executions, acknowledged, accountProgress.accounts(), List.copyOf(differences));
+    return new TargetStateCheck(executions, acknowledged, count, List.copyOf(differences));
   }
 
   /** Reads all accounts, and returns how they differ from the acknowledged payments. */
@@ -85,8 +88,19 @@ public record TargetStateCheck(
       Corpus corpus,
       AccountProgress accountProgress)
       throws IOException {
+    return accountDifferences(
+        throwaway, address, corpus, accountProgress, accountProgress.accounts());
+  }
+
+  private static List<String> accountDifferences(
+      ThrowawayCommittee throwaway,
+      InetSocketAddress address,
+      Corpus corpus,
+      AccountProgress accountProgress,
+      int count)
+      throws IOException {
     List<String> differences = new ArrayList<>();
-    BigInteger[] read = readBalances(throwaway, address, accountProgress, differences);
+    BigInteger[] read = readBalances(throwaway, address, accountProgress, count, differences);
     compare(throwaway, read, expected(corpus, accountProgress), differences);
     return differences;
   }
@@ -103,7 +117,7 @@ public record TargetStateCheck(
                 .formatted(account, read[account], expected[account]));
       }
     }
-    if (!sum.equals(BigInteger.valueOf(throwaway.supply()))) {
+    if (read.length == expected.length && !sum.equals(BigInteger.valueOf(throwaway.supply()))) {
       differences.add(
           "the accounts hold %s in total, but the genesis supply is %d"
               .formatted(sum, throwaway.supply()));
@@ -139,9 +153,9 @@ public record TargetStateCheck(
       ThrowawayCommittee throwaway,
       InetSocketAddress address,
       AccountProgress accountProgress,
+      int accounts,
       List<String> differences)
       throws IOException {
-    int accounts = accountProgress.accounts();
     BigInteger[] balances = new BigInteger[accounts];
     try (Socket socket = new Socket()) {
       socket.connect(address, TIMEOUT_MILLIS);

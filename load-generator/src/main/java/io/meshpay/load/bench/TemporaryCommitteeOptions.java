@@ -5,6 +5,7 @@ import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.committee.local.ClusterShape;
 import io.meshpay.committee.local.LocalCommittee;
 import io.meshpay.committee.setup.AuthorityTuning;
+import io.meshpay.load.report.Protections;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -18,6 +19,16 @@ final class TemporaryCommitteeOptions {
   static final int DEFAULT_AUTHORITY_ACCOUNTS = 10_000;
   private static final int DEFAULT_COMMITTEE_ACCOUNTS = 200;
 
+  /** With fewer accounts, a long run uses up the orders that the quotas allow them. */
+  private static final int ACCOUNTS_WITH_QUOTAS_MIN = 1_000_000;
+
+  /** Lower case, as typed on the command line. */
+  private enum Quotas {
+    on,
+    off,
+    auto
+  }
+
   @Mixin private CommitteeSizeOptions size = new CommitteeSizeOptions();
 
   @Option(
@@ -30,6 +41,16 @@ final class TemporaryCommitteeOptions {
               + " lose votes in a crash and are for comparison only (default:"
               + " ${DEFAULT-VALUE}).")
   private String journalSync = "commit";
+
+  @Option(
+      names = "--quotas",
+      paramLabel = "MODE",
+      defaultValue = "auto",
+      description =
+          "Account quotas: on, off or auto. They throttle accounts that pay often, so auto turns"
+              + " them on only for a single machine with at least 1,000,000 accounts that pay"
+              + " equally often (default: ${DEFAULT-VALUE}).")
+  private Quotas quotas = Quotas.auto;
 
   @Option(
       names = "--leaves",
@@ -86,13 +107,18 @@ final class TemporaryCommitteeOptions {
     return shape;
   }
 
-  /** Returns the settings of a single authority under test. */
-  TargetSettings target(long seed, @Nullable ClusterShape cluster) {
+  /**
+   * Returns the settings of a single authority under test.
+   *
+   * @param hasBusyPayers whether some accounts pay far more often than others
+   */
+  TargetSettings target(long seed, @Nullable ClusterShape cluster, boolean hasBusyPayers) {
+    int accounts = size.accounts(DEFAULT_AUTHORITY_ACCOUNTS);
     return new TargetSettings(
         size.authorities(),
-        size.accounts(DEFAULT_AUTHORITY_ACCOUNTS),
+        accounts,
         seed,
-        tuning(),
+        tuning(accounts >= ACCOUNTS_WITH_QUOTAS_MIN && cluster == null && !hasBusyPayers),
         jvmOptions,
         folder,
         cluster);
@@ -108,7 +134,7 @@ final class TemporaryCommitteeOptions {
    *
    * @throws IllegalArgumentException naming the invalid option
    */
-  AuthorityTuning tuning() {
+  private AuthorityTuning tuning(boolean fitsQuotas) {
     if (!JournalConfig.SYNCS.contains(journalSync)) {
       throw new IllegalArgumentException(
           "--journal-sync must be one of " + String.join(", ", JournalConfig.SYNCS));
@@ -122,7 +148,9 @@ final class TemporaryCommitteeOptions {
       throw new IllegalArgumentException(
           "--verifier must be one of " + String.join(", ", AuthorityConfig.Verifier.NAMES));
     }
-    return AuthorityTuning.forLoad(journalSync, votes, !isUntimed, verifier, !isInMemory);
+    boolean hasQuotas = quotas == Quotas.auto ? fitsQuotas : quotas == Quotas.on;
+    return AuthorityTuning.forLoad(
+        journalSync, votes, !isUntimed, verifier, !isInMemory, hasQuotas);
   }
 
   /**
@@ -141,13 +169,19 @@ final class TemporaryCommitteeOptions {
               .formatted(LocalCommittee.ACCOUNTS_MAX));
     }
     return new LocalCommittee.Size(
-            size.authorities(), accounts, TargetAuthority.BALANCE, tuning(), jvmOptions)
+            size.authorities(),
+            accounts,
+            TargetAuthority.BALANCE,
+            tuning(/* fitsQuotas= */ false),
+            jvmOptions)
         .withCluster(cluster(cluster));
   }
 
-  void putSettings(SequencedMap<String, Object> settings, ClusterOptions cluster) {
-    settings.put("journalSync", tuning().journalSync());
-    settings.put("leaves", tuning().leavesMax());
+  void putSettings(
+      SequencedMap<String, Object> settings, AuthorityTuning tuning, ClusterOptions cluster) {
+    settings.put(Protections.JOURNAL_SYNC, tuning.journalSync());
+    settings.put(Protections.ACCOUNT_QUOTAS, tuning.accountQuotas());
+    settings.put("leaves", tuning.leavesMax());
     settings.put("timings", !isUntimed);
     settings.put("verifier", verifier);
     settings.put("accountsOnDisk", !isInMemory);

@@ -99,6 +99,10 @@ public final class LoadAggregator {
     return recorders.stream().mapToLong(recorder -> recorder.outcomes(outcome)).sum();
   }
 
+  public long deferred() {
+    return recorders.stream().mapToLong(LoadRecorder::deferred).sum();
+  }
+
   public List<LoadRecorder> recorders() {
     return recorders;
   }

@@ -28,7 +28,8 @@ public final class LoadRecorder {
   private static final int DROPPED = OUTCOMES + 2;
   private static final int BATCHED = OUTCOMES + 3;
   private static final int DONE_IN_TIME = OUTCOMES + 4;
-  private static final int UNBATCHED = OUTCOMES + 5;
+  private static final int DEFERRED = OUTCOMES + 5;
+  private static final int UNBATCHED = OUTCOMES + 6;
 
   private final AtomicLongArray counts =
       new AtomicLongArray(UNBATCHED + UnbatchedCause.values().length);
@@ -69,6 +70,15 @@ public final class LoadRecorder {
   /** Counts payments that were not confirmed in a batch. */
   public void countUnbatched(UnbatchedCause cause, long payments) {
     add(UNBATCHED + cause.ordinal(), payments);
+  }
+
+  /** Counts requests for votes that an authority deferred because of the payer's quota. */
+  public void countDeferred(long requests) {
+    add(DEFERRED, requests);
+  }
+
+  long deferred() {
+    return counts.get(DEFERRED);
   }
 
   /** Counts an outcome: {@link #DONE}, or a code of the work below {@link #OUTCOMES}. */

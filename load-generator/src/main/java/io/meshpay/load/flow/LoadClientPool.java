@@ -266,6 +266,11 @@ final class LoadClientPool implements AutoCloseable {
         started - ordered - unsupported);
   }
 
+  /** Returns the requests for votes that were deferred so far because of a quota. */
+  long deferred() {
+    return sum(ClientCounters::deferred);
+  }
+
   private long sum(ToLongFunction<ClientCounters> counter) {
     return groups.stream()
         .flatMap(group -> group.clients.stream())

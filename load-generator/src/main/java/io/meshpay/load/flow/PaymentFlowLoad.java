@@ -218,6 +218,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       throws CommandFailure, InterruptedException {
     requirePayers();
     LoadClientPool.BatchCounts before = clients.batchCounts();
+    long deferredBefore = clients.deferred();
     long begin = nanoClock.getAsLong() + LoadPhaseMonitor.START_DELAY_NANOS;
     List<FlowWorkload> running = new ArrayList<>();
     List<LoadPhaseMonitor.ThreadPhase> parts = new ArrayList<>();
@@ -253,6 +254,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
             .await(FlowWorkload.ROUNDS, listener);
     // The clients count for all threads, which have stopped writing to their recorders.
     clients.countBatches(before, result.reading().started(), parts.getFirst().recorder());
+    parts.getFirst().recorder().countDeferred(clients.deferred() - deferredBefore);
     shortage =
         running.stream()
             .map(FlowWorkload::shortage)

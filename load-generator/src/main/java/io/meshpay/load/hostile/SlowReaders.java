@@ -1,6 +1,6 @@
 package io.meshpay.load.hostile;
 
-import io.meshpay.committee.local.FrameChannel;
+import io.meshpay.mesh.link.FrameChannel;
 import io.meshpay.mesh.security.MeshSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Bottleneck(Resource resource, String text) {
   enum Resource {
+    QUOTAS,
     STALL,
     STEAL,
     OTHER_PROCESSES,
@@ -29,6 +30,9 @@ record Bottleneck(Resource resource, String text) {
   /** Losing less than this share of the machine does not explain a result. */
   private static final double LOST_SHARE_MIN = 0.2;
 
+  /** Fewer deferred requests per payment than this do not explain a result. */
+  private static final double DEFERRED_SHARE_MIN = 0.01;
+
   /** An open loop that completes less than this share in time has fallen behind. */
   private static final double RATE_KEPT_SHARE = 0.99;
 
@@ -43,6 +47,12 @@ record Bottleneck(Resource resource, String text) {
             || !result.verdicts().stream().allMatch(Threshold.Verdict::isMet);
     if (!isLimited || result.conditions().isInterrupted() || result.hasRunOut()) {
       return null;
+    }
+    if (result.deferred() > DEFERRED_SHARE_MIN * result.payments()) {
+      return found(
+          Resource.QUOTAS,
+          "account quotas deferred %,d requests for votes; pay from more accounts, or set limits.accountQuotas = false (--quotas off) for the test",
+          result.deferred());
     }
     int threads = result.settings().get("threads") instanceof Integer count ? count : 1;
     Bottleneck saturated = of(result.cost(), result.machine().cores(), threads);

@@ -83,6 +83,7 @@ public final class LoadJson {
     root.putObject("standstills")
         .put("count", result.cost().hiccups().count())
         .put("longestMillis", rounded(result.cost().hiccups().longestMillis()));
+    Protections.of(result.settings()::get).putInto(root);
     root.set("settings", JSON.valueToTree(result.settings()));
     if (result.generator() != null) {
       putShare(root, result.latencies(), result.generator());

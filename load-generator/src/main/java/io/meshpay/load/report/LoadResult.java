@@ -77,6 +77,7 @@ public record LoadResult(
    * @param warmUp null if it lasted for a fixed time
    * @param unbatchedCause the most frequent reason why a payment was not batched
    * @param unmeasuredFailures the payments that failed in the warm-up, or in other steps of a ramp
+   * @param deferred the requests for votes that the clients saw deferred because of a quota
    * @param discarded the measurements that were repeated because their orders ran out
    */
   public record Conditions(
@@ -84,6 +85,7 @@ public record LoadResult(
       @Nullable WarmUp warmUp,
       @Nullable UnbatchedCause unbatchedCause,
       long unmeasuredFailures,
+      long deferred,
       List<LoadTotals> discarded) {}
 
   /**
@@ -158,6 +160,14 @@ public record LoadResult(
         List<String> differences) {
       this(executions, acknowledged, accountsRead, signaturesVerified, null, differences);
     }
+  }
+
+  /**
+   * Returns the requests for votes that account quotas deferred, by the clients' or the target's
+   * count.
+   */
+  long deferred() {
+    return Math.max(conditions.deferred(), Math.round(cost.metric("meshpay_votes_deferred_total")));
   }
 
   /** Whether the run ended early because a resource ran out. */

@@ -253,7 +253,12 @@ public final class MergedRun {
             settings.set(name, value);
           }
         });
+    protections().putInto(root);
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
+  }
+
+  private Protections protections() {
+    return Protections.of(parts.getFirst().path("settings")::get);
   }
 
   private static void copy(JsonNode from, ObjectNode to, String... fields) {
@@ -289,8 +294,10 @@ public final class MergedRun {
     }
     failures.forEach((code, count) -> text.format("failed       %,d with %s%n", count, code));
     text.format(
-        "target       %s%n%s",
-        parts.getFirst().path("target").asString(""), Threshold.Verdict.lines(verdicts));
+        "target       %s%n%s%s",
+        parts.getFirst().path("target").asString(""),
+        protections().line(),
+        Threshold.Verdict.lines(verdicts));
     return text.toString();
   }
 }

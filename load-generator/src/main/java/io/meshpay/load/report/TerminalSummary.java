@@ -99,6 +99,7 @@ public final class TerminalSummary {
     text.format("             Java %s%n", result.machine().java());
     disturbances(text, result.cost());
     text.format("target       %s%n", result.target());
+    text.format("%s", Protections.of(result.settings()::get).line());
     settings(text, result);
     text.format("%s", Threshold.Verdict.lines(result.verdicts()));
     Bottleneck bottleneck = Bottleneck.of(result);
@@ -340,6 +341,9 @@ public final class TerminalSummary {
     }
     if (isInterrupted) {
       return "state not checked";
+    }
+    if (check.accountsRead() == 0) {
+      return "accounts not compared";
     }
     return Boolean.FALSE.equals(check.isDelivered()) ? "consistent so far" : "all consistent";
   }

@@ -66,11 +66,26 @@ function invalidReasons(run) {
   return found.concat((run.check && run.check.differences) || []);
 }
 
+function checked(check) {
+  if (!check || !check.accountsRead) {
+    return " The responses were correct. No account was compared.";
+  }
+  const compared = " The responses and the " + formatted(check.accountsRead) + " compared accounts were correct";
+  return compared + (check.delivered === false ? ", but not every authority has every certificate." : ".");
+}
+
 function verdict(run) {
   const errors = invalidReasons(run);
   const warnings = [];
   if (run.bottleneck) {
     warnings.push("Bottleneck: " + run.bottleneck.text + ".");
+  }
+  const protections = { meshKey: "mesh key", fsync: "fsync", accountQuotas: "account quotas" };
+  for (const state of ["off", "unknown"]) {
+    const names = Object.keys(protections).filter((key) => run.protections && run.protections[key] === state);
+    if (names.length) {
+      warnings.push("Protections that were " + state + ": " + names.map((key) => protections[key]).join(", ") + ".");
+    }
   }
   if (run.warmup && !run.warmup.steady) {
     warnings.push("The rate was not steady after " + Math.round(run.warmup.seconds) + " s of warm-up.");
@@ -107,7 +122,7 @@ function verdict(run) {
   const [title, meaning] = run.interrupted
     ? ["Interrupted.", " These results cover only the part that ran."]
     : run.valid
-      ? ["Valid.", " The responses and the final state were correct."]
+      ? ["Valid.", checked(run.check)]
       : ["Invalid.", " Do not rely on these results."];
   box.append(element("p", {}, element("strong", {}, title), meaning));
   const list = errors.concat(warnings);
@@ -322,7 +337,7 @@ function checkTable(run) {
     ["accounts compared", formatted(check.accountsRead)],
     ["response signatures verified", "signaturesVerified" in check ? formatted(check.signaturesVerified) : "all, by the clients"],
     ["all certificates delivered to all authorities", "delivered" in check ? (check.delivered ? "yes" : "no") : ""],
-    ["differences", check.differences.length ? check.differences.join("; ") : run.interrupted ? "not checked" : "none"],
+    ["differences", check.differences.length ? check.differences.join("; ") : run.interrupted || !check.accountsRead ? "not checked" : "none"],
   ]);
 }
 

@@ -65,6 +65,18 @@ final class LoadReportTest {
       SequencedMap<String, ProcessCost> authorities,
       LoadResult.StateCheck check,
       LoadTotals... discarded) {
+    return result(payments, failures, shortage, series, authorities, check, 0, discarded);
+  }
+
+  private static LoadResult result(
+      long payments,
+      Map<String, Long> failures,
+      String shortage,
+      List<PerSecondSample> series,
+      SequencedMap<String, ProcessCost> authorities,
+      LoadResult.StateCheck check,
+      long deferred,
+      LoadTotals... discarded) {
     SequencedMap<String, Object> settings = new LinkedHashMap<>();
     settings.put("inFlight", 64);
     settings.put("wallets", 200);
@@ -103,7 +115,7 @@ final class LoadReportTest {
         MachineInfo.current(),
         discarded.length == 0 ? List.of() : List.of(Threshold.parse("max<1s")),
         null,
-        new LoadResult.Conditions(false, null, null, 0, List.of(discarded)));
+        new LoadResult.Conditions(false, null, null, 0, deferred, List.of(discarded)));
   }
 
   private static LoadResult result(long payments, Map<String, Long> failures) {
@@ -230,6 +242,28 @@ final class LoadReportTest {
     assertTrue(result.isValid(), "a quorum has all of them");
     String text = TerminalSummary.write(result);
     assertTrue(text.contains("NOT all certificates delivered: consistent so far"), text);
+  }
+
+  @Test
+  void claimsNoConsistencyWithoutReadingAnAccount() {
+    LoadResult.StateCheck skipped = LoadResult.StateCheck.skipped(92, List.of());
+    String text = TerminalSummary.write(result(92, Map.of(), "", authorities(1), skipped));
+    assertTrue(text.contains(": accounts not compared"), text);
+  }
+
+  @Test
+  void namesProtectionsThatAreOffOrUnknown() {
+    LoadResult result = result(92, Map.of());
+    result.settings().putAll(Map.of("meshKey", true, "accountQuotas", false));
+    String text = TerminalSummary.write(result);
+    assertTrue(text.contains("mesh key on, fsync unknown, account quotas OFF"), text);
+    assertEquals("off", json(result).at("/protections/accountQuotas").asString());
+  }
+
+  @Test
+  void blamesQuotasBeforeAnyOtherResource() {
+    LoadResult result = result(92, Map.of(), "", List.of(), authorities(1), RIGHT, 50);
+    assertEquals("QUOTAS", json(result).at("/bottleneck/resource").asString());
   }
 
   @Test

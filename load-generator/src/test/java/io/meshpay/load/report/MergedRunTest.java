@@ -72,7 +72,7 @@ final class MergedRunTest {
             sample.machine(),
             List.of(Threshold.parse("rate>=2500.5"), Threshold.parse("p99.9<1ms")),
             new GeneratorShare(run, number, 2, List.of(LatencyJson.encode(latency))),
-            new LoadResult.Conditions(false, null, null, 0, List.of()));
+            new LoadResult.Conditions(false, null, null, 0, 0, List.of()));
     RunMetadata note = new RunMetadata("night", Instant.EPOCH.plus(Duration.ofDays(number)), "1");
     ObjectNode json = (ObjectNode) RunDocument.parse(LoadJson.write(result, note)).json();
     edit.accept(json);

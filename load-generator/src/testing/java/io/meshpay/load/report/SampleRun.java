@@ -112,7 +112,12 @@ public final class SampleRun {
         List.of(Threshold.ofSlo("p99=50ms"), Threshold.parse("completed>=98%")),
         null,
         new LoadResult.Conditions(
-            false, new LoadResult.WarmUp(35, true, 0, 0), UnbatchedCause.DISABLED, 0, List.of()));
+            false,
+            new LoadResult.WarmUp(35, true, 0, 0),
+            UnbatchedCause.DISABLED,
+            0,
+            0,
+            List.of()));
   }
 
   private static List<PerSecondSample> series(Random random) {

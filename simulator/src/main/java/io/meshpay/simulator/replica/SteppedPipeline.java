@@ -1,5 +1,6 @@
 package io.meshpay.simulator.replica;
 
+import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.AuthorityIdentity;
@@ -16,6 +17,7 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.QuotaSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -26,7 +28,7 @@ public record SteppedPipeline(Pipeline pipeline, SteppingDriver driver, OpenedSt
     implements Lifecycle.Voter {
   private static final PipelineTimings UNTIMED = new PipelineTimings(() -> 0, false);
 
-  /** Starts a pipeline, which does not vote yet, on a recovered state. */
+  /** Starts a pipeline, which does not vote yet, with the default account quotas. */
   public static SteppedPipeline open(
       OpenedStorage state,
       AuthorityIdentity self,
@@ -35,6 +37,14 @@ public record SteppedPipeline(Pipeline pipeline, SteppingDriver driver, OpenedSt
       LongSupplier epochMicros,
       FailureListeners listeners,
       Function<Journal, CommitPort> ports) {
+    AuthorityConfig.Limits defaults = AuthorityConfig.Limits.DEFAULT;
+    QuotaSettings quotas =
+        QuotaSettings.of(
+            defaults.accountsMax(),
+            defaults.sharedOrdersPerSecond(),
+            state.ledger().shard().count());
+    // The smallest table of buckets, and a fixed salt, keep a run cheap and repeatable.
+    state.ledger().limiter().enforce(quotas, 0, epochMicros, () -> 0);
     Journal journal = state.journal();
     List<SteppingDriver> drivers = new ArrayList<>();
     Pipeline pipeline =

@@ -44,7 +44,7 @@ final class BenchIT {
 
   @BeforeAll
   static void start() throws Exception {
-    site = TestSite.committee(folder).wallets(20).asProcesses(true).start();
+    site = TestSite.committee(folder).wallets(20).withoutQuotas().asProcesses(true).start();
   }
 
   private static List<String> arguments(String... more) {

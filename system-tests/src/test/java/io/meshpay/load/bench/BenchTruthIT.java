@@ -137,6 +137,7 @@ final class BenchTruthIT {
   private static Server start(String name, Path config) throws Exception {
     Server server = site.add(name, config);
     server.set("accountsMax", 5 * ACCOUNTS);
+    server.set("accountQuotas", false);
     site.start(List.of(server));
     return server;
   }

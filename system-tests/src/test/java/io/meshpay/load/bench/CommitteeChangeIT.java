@@ -8,6 +8,7 @@ import io.meshpay.cli.MeshPayCommand;
 import io.meshpay.committee.local.ClusterAudit;
 import io.meshpay.committee.local.LocalChange;
 import io.meshpay.committee.local.LocalCommittee;
+import io.meshpay.committee.setup.AuthorityTuning;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.system.harness.Commands;
@@ -38,7 +39,9 @@ final class CommitteeChangeIT {
     Launcher.emulate();
     try (LocalCommittee first =
             LocalCommittee.start(
-                folder.resolve("c"), new LocalCommittee.Size(4, PAYERS, BALANCE), Commands.SILENT);
+                folder.resolve("c"),
+                new LocalCommittee.Size(4, PAYERS, BALANCE, AuthorityTuning.FOR_LOAD, List.of()),
+                Commands.SILENT);
         PaymentFlowLoad payers = RecoveryBenchCommand.payers(first, Commands.SILENT)) {
       Path oldFile = Files.copy(first.files().committee(), folder.resolve("old-committee.json"));
       payers.setPaymentTimeout(Duration.ofMinutes(2));

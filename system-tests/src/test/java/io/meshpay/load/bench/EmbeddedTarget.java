@@ -28,7 +28,8 @@ final class EmbeddedTarget implements AutoCloseable {
           CommitteeBuilder.TUNING.leavesMax(),
           /* timings= */ true,
           CommitteeBuilder.TUNING.verifierName(),
-          /* accountsOnDisk= */ true);
+          /* accountsOnDisk= */ true,
+          /* accountQuotas= */ false);
 
   private final TargetSettings settings;
   private final Endpoint address;

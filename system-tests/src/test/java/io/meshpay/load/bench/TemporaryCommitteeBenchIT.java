@@ -79,6 +79,9 @@ final class TemporaryCommitteeBenchIT {
     assertTrue(json.at("/check/differences").isEmpty(), json.toString());
     assertTrue(json.at("/journal/recordsPerSecond").asDouble() > 0);
     assertEquals("none", json.at("/settings/journalSync").asString());
+    assertEquals(
+        "{\"meshKey\":\"on\",\"fsync\":\"off\",\"accountQuotas\":\"off\"}",
+        json.path("protections").toString());
     assertTrue(Files.exists(data.resolve("wallets/0001.wallet")));
     assertTrue(Files.exists(data.resolve("logs/authority-4.log")));
 

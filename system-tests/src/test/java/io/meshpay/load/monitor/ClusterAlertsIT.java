@@ -29,6 +29,7 @@ final class ClusterAlertsIT {
     try (TestSite site =
             TestSite.committee(folder.resolve("committee"))
                 .wallets(WALLETS)
+                .withoutQuotas()
                 .clusters(SHAPE)
                 .start();
         TestPrometheus prometheus =

@@ -69,6 +69,7 @@ final class MonitoredSite implements AutoCloseable {
     TestSite created =
         TestSite.committee(folder.resolve("committee"))
             .wallets(LOAD_WALLETS + Visitors.WALLETS)
+            .withoutQuotas()
             .webNode()
             .create();
     if (LongRun.IS_ON) {

@@ -189,6 +189,7 @@ final class MonitoringTruthIT {
     site =
         TestSite.committee(folder.resolve("committee"))
             .wallets(20)
+            .withoutQuotas()
             .set("accountsMax", 10_000)
             .set("segmentBytes", 1 << 20)
             .on(network)

@@ -22,6 +22,7 @@ final class WebNodeBenchIT {
     try (TestSite site =
         TestSite.committee(folder.resolve("c"))
             .wallets(20)
+            .withoutQuotas()
             .webNode()
             .start(TestSite::authorities)) {
       for (WebConfig.Reads reads : List.of(WebConfig.Reads.OWNER, WebConfig.Reads.PUBLIC)) {

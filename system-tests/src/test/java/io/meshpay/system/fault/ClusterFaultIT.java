@@ -114,6 +114,7 @@ final class ClusterFaultIT {
     TestSite site =
         TestSite.committee(folder)
             .wallets(WALLETS)
+            .withoutQuotas()
             .openingCents(OPENING)
             .on(network)
             .clusters(new ClusterShape(MACHINES.size(), SHARDS, MACHINES.size()))

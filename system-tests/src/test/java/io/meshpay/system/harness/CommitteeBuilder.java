@@ -37,7 +37,8 @@ public final class CommitteeBuilder {
           AuthorityTuning.DEFAULT.timings(),
           SignatureVerifiers.best().name(),
           AuthorityTuning.DEFAULT.accountsOnDisk(),
-          AuthorityTuning.DEFAULT.segmentBytes());
+          AuthorityTuning.DEFAULT.segmentBytes(),
+          AuthorityTuning.DEFAULT.accountQuotas());
 
   /** The option of {@code meshpay bench} that corresponds to {@link #TUNING}. */
   public static final String BENCH_TUNING = "--verifier=" + TUNING.verifierName();
@@ -105,6 +106,11 @@ public final class CommitteeBuilder {
   public CommitteeBuilder set(String key, Object value) {
     settings.put(key, value);
     return this;
+  }
+
+  /** Lets a load generator pay without limit from few wallets. */
+  public CommitteeBuilder withoutQuotas() {
+    return set("accountQuotas", false);
   }
 
   /** Runs every server as a process, if the condition holds. */

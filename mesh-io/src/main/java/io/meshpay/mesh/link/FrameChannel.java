@@ -1,4 +1,4 @@
-package io.meshpay.committee.local;
+package io.meshpay.mesh.link;
 
 import io.meshpay.mesh.security.ClientSession;
 import io.meshpay.mesh.security.MeshSecurity;
