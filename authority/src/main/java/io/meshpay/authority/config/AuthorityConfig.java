@@ -262,7 +262,17 @@ public record AuthorityConfig(
     }
 
     public static final Limits DEFAULT =
-        new Limits(1_000_000, WriteBackAccountStore.CACHE_CELLS_DEFAULT, 300_000, 4096, 64, 10_000);
+        new Limits(
+            1_000_000,
+            WriteBackAccountStore.CACHE_CELLS_DEFAULT,
+            300_000,
+            4096,
+            64,
+            10_000,
+            /* accountsOnDisk= */ true,
+            /* accountQuotas= */ true,
+            SHARED_ORDERS_DEFAULT,
+            /* batches= */ true);
   }
 
   /**

@@ -103,6 +103,7 @@ final class ClusterGrowthIT {
         TestSite.committee(folder.resolve("c"))
             .wallets(WALLETS)
             .idleAccounts(100_000)
+            .withoutQuotas()
             .set("accountsMax", 200_000)
             .create();
     machines.addAll(site.convertToCluster(1, new ClusterShape(1, 1, 1)));
