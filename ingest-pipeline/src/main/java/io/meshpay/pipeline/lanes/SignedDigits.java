@@ -3,6 +3,8 @@ package io.meshpay.pipeline.lanes;
 import static io.meshpay.pipeline.lanes.LaneConversions.setWord;
 import static io.meshpay.pipeline.lanes.LaneConversions.word;
 
+import java.util.stream.LongStream;
+
 /**
  * Recodes eight scalars, one per SIMD lane, into binary digits that are all +1 or −1. Each scalar
  * is written as Σ ± 2^i over all i below n, a form that every odd number below 2^n has. Because no
@@ -18,7 +20,13 @@ final class SignedDigits {
   static final int PARTS = 5;
 
   private static final int LANES = LaneField.LANES;
-  private static final long EVERY_BYTE = 0x0101010101010101L;
+
+  /**
+   * The bits of each byte value, one per byte. {@link Long#expand} is one instruction only on x86,
+   * and AMD processors before Zen 3 run it in microcode.
+   */
+  private static final long[] SPREAD_BITS =
+      LongStream.range(0, 256).map(bits -> Long.expand(bits, 0x0101010101010101L)).toArray();
 
   private final int columns;
 
@@ -93,7 +101,7 @@ final class SignedDigits {
       for (int part = 0; part < PARTS; part++) {
         int bit = part * columns + first;
         long here = word(signs, bit / Byte.SIZE, 0) >>> (bit % Byte.SIZE);
-        word |= Long.expand(here, EVERY_BYTE << part);
+        word |= SPREAD_BITS[(int) here & 0xff] << part;
       }
       setWord(bits, lane * laneBytes + first, 0, word);
     }
