@@ -17,9 +17,10 @@ import java.util.zip.CRC32C;
  * (SegmentedRaftLogReader.readEntry), and its file with the term and vote has no checksum
  * (RaftStorageMetadataFileImpl), so neither shows its own loss.
  *
- * <p>The mark never claims more than is durable. A higher index is written without an fsync, which
- * would double the latency of a commit. It survives the end of the process, but after a power cut
- * it may be lower, and the replica's data is then the better evidence. Thread-safe.
+ * <p>Every write is synchronous. It follows the fsync of what it records, and precedes the
+ * acknowledgement or delivery of an entry. So the mark never claims more than is durable, and after
+ * a power cut it still covers all that a vote may depend on. A lagging mark would let a corrupt
+ * last entry pass for a torn write. Thread-safe.
  */
 final class HighWaterMark implements Closeable {
   private static final int BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
@@ -47,8 +48,8 @@ final class HighWaterMark implements Closeable {
     term = stored.term();
     vote = stored.vote();
     DurableFiles.createFolders(path.resolveSibling(""));
-    DurableFiles.replace(path, encode());
-    file = new RandomAccessFile(path.toFile(), "rw");
+    DurableFiles.replace(path, encode(index, term, vote));
+    file = new RandomAccessFile(path.toFile(), "rwd");
   }
 
   /** Returns {@link Value#NONE} for a file that is missing or damaged, which proves nothing. */
@@ -69,40 +70,38 @@ final class HighWaterMark implements Closeable {
     return (int) hash.getValue();
   }
 
-  /** Records that the entries up to an index are durable. */
+  /** Durably records that the entries up to an index are durable. */
   synchronized void raise(long durableIndex) throws IOException {
     if (durableIndex > index) {
-      index = durableIndex;
-      write();
+      write(durableIndex, term, vote);
     }
   }
 
   /** Durably gives up the entries after an index. Call it before they are removed. */
   synchronized void lower(long keptIndex) throws IOException {
     if (keptIndex < index) {
-      index = keptIndex;
-      write();
-      file.getFD().sync();
+      write(keptIndex, term, vote);
     }
   }
 
   /** Durably records a term and a vote, which must be durable themselves. */
   synchronized void recordVote(long durableTerm, String votedFor) throws IOException {
     if (durableTerm > term || (durableTerm == term && vote == 0 && !votedFor.isEmpty())) {
-      term = durableTerm;
-      vote = voteFor(votedFor);
-      write();
-      file.getFD().sync();
+      write(index, durableTerm, voteFor(votedFor));
     }
   }
 
-  private void write() throws IOException {
+  /** Changes the fields last, so that no caller relies on a write that has failed. */
+  private void write(long newIndex, long newTerm, int newVote) throws IOException {
     file.seek(0);
-    file.write(encode());
+    file.write(encode(newIndex, newTerm, newVote));
+    index = newIndex;
+    term = newTerm;
+    vote = newVote;
   }
 
-  private byte[] encode() {
-    record.clear().putLong(index).putLong(term).putInt(vote);
+  private byte[] encode(long newIndex, long newTerm, int newVote) {
+    record.clear().putLong(newIndex).putLong(newTerm).putInt(newVote);
     checksum.reset();
     checksum.update(record.array(), 0, record.position());
     return record.putInt((int) checksum.getValue()).array();
