@@ -204,7 +204,7 @@ final class AuthorityAssembly extends Assembly {
     MaintenanceComponent upkeep = new MaintenanceComponent(storage, background, telemetry);
     upkeep.startMonitors(mesh.vertx(), context);
     SegmentRetention segments = upkeep.segments(history, files, peers.replicas());
-    JournalScrubber check = upkeep.journalCheck();
+    JournalScrubber check = upkeep.journalCheck(earlierEpochs(storage));
     steps.add("journal check", check::close);
     check.start();
     if (!storage.isReadOnly()) {

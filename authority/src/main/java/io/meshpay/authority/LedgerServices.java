@@ -6,6 +6,7 @@ import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryReader;
 import io.meshpay.authority.history.HistoryService;
+import io.meshpay.authority.maintenance.HistoryScrubber;
 import io.meshpay.authority.maintenance.JournalScrubber;
 import io.meshpay.authority.maintenance.RemovalGuard;
 import io.meshpay.authority.maintenance.SegmentRetention;
@@ -17,6 +18,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.pipeline.Pipeline;
 import java.io.IOException;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the background services of an opened ledger, on a single machine or in a replica. The
@@ -65,13 +67,25 @@ public record LedgerServices(
         config.journal().segments(), directory, owner, stats, source, guard, System::nanoTime);
   }
 
-  public JournalScrubber scrubber() {
+  /**
+   * Creates the scrubber of the journal, the snapshots and the archive.
+   *
+   * @param earlier the earlier epochs if it must scrub them too; an instance of its own
+   */
+  public JournalScrubber scrubber(@Nullable EarlierEpochs earlier) {
     return new JournalScrubber(
         config.name(),
         state.rebuild().journal(),
         state.rebuild().identity(),
         state.journal()::durablePosition,
         config.journal().segments().keepsAll(),
+        new HistoryScrubber(
+            config.name(),
+            directory.folder(),
+            config.journal().segments().archive(),
+            state.rebuild().identity(),
+            state.rebuild().snapshots(),
+            earlier),
         System::nanoTime);
   }
 

@@ -3,6 +3,7 @@ package io.meshpay.authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.maintenance.DiskFullMonitor;
 import io.meshpay.authority.maintenance.JournalScrubber;
@@ -136,8 +137,8 @@ public final class MaintenanceComponent {
   }
 
   /** Creates the background journal scrubber. The caller starts it. */
-  public JournalScrubber journalCheck() {
-    JournalScrubber check = ledger.scrubber();
+  public JournalScrubber journalCheck(EarlierEpochs earlier) {
+    JournalScrubber check = ledger.scrubber(earlier);
     check.onDamage(this::cover);
     telemetry.add(check);
     return check;

@@ -161,6 +161,27 @@ final class DamageSweepTest {
     assertKeepsItsVotes(true);
   }
 
+  @Test
+  void scrubberReportsDecayInTheFilesOfEarlierEpochs() throws Exception {
+    committee.rotate(member);
+    committee.rotate(member);
+    Path data = member.config.data();
+    for (Path file :
+        List.of(JournalFiles.segments(data).getFirst(), data.resolve("epochs/2/state"))) {
+      member.stop();
+      byte[] intact = Files.readAllBytes(file);
+      byte[] corrupt = intact.clone();
+      corrupt[usedBytes(corrupt) - 1] ^= 1;
+      Files.write(file, corrupt);
+      try (HttpProbe http = new HttpProbe(member.start().httpPort())) {
+        Await.until(() -> http.get("/metrics").body().contains("meshpay_journal_checks_total 1.0"));
+        String damage = http.json("/status").path("journalDamage").asString();
+        assertTrue(damage.contains(String.valueOf(file.getFileName())), damage);
+      }
+      Files.write(file, intact);
+    }
+  }
+
   /** Returns a part of the refusal to start. */
   private String advice(String pattern) {
     String refusal =

@@ -3,6 +3,7 @@ package io.meshpay.authority.data;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -11,8 +12,16 @@ import java.nio.file.Path;
  *
  * @param id 32 random hexadecimal digits
  */
-record ArchiveIdentity(DataIdentity owner, String id) {
+public record ArchiveIdentity(DataIdentity owner, String id) {
   static final String FILE = "archive.toml";
+
+  /**
+   * Returns whether a directory has this file: a data directory that has used an archive, or the
+   * archive itself, unlike its empty mount point.
+   */
+  public static boolean existsIn(Path folder) {
+    return Files.exists(folder.resolve(FILE));
+  }
 
   String toToml() {
     return """

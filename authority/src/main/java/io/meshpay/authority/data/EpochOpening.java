@@ -7,15 +7,20 @@ import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.disk.ReadableFile;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.epoch.MalformedStateException;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -82,6 +87,21 @@ public final class EpochOpening implements StateRebuilder.Genesis {
       return store -> state.importInto(store, committee, opening.carried(), shard);
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Verifies the state file without holding it in memory, and bypasses the page cache. */
+  public void verifyState() throws OperatorException, IOException {
+    MessageDigest sha256 = Digest.newSha256();
+    ByteBuffer chunk = ByteBuffer.allocate(1 << 16);
+    try (ReadableFile file = FileDisk.existing(folder).openUncached(EpochDirectories.STATE)) {
+      for (long offset = 0; offset < file.length(); offset += chunk.capacity()) {
+        file.readFully(chunk.clear(), offset);
+        sha256.update(chunk.flip());
+      }
+    }
+    if (!Digest.finish(sha256).equals(opening.stateHash())) {
+      throw corrupt(folder.resolve(EpochDirectories.STATE), committee);
     }
   }
 

@@ -2,11 +2,12 @@ package io.meshpay.authority.history;
 
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authority's stored history of the epochs before its current one. Used by the history thread
- * only.
+ * An authority's stored history of the epochs before its current one. Each thread needs its own
+ * instance.
  */
 public interface EarlierEpochs {
   /** The result of {@link #openingSequenceNumber} for an account that did not exist yet. */
@@ -33,6 +34,18 @@ public interface EarlierEpochs {
    *     opening. Any other journal may lack payments, or contain a thaw that was dropped
    */
   @Nullable HistoryReader open(long index) throws IOException;
+
+  /**
+   * Returns the journals from which {@link #open} serves an earlier epoch, without opening them.
+   */
+  List<StoredJournal> journals(long index) throws IOException;
+
+  /**
+   * Verifies the files behind {@link #openingSequenceNumber}, if this authority has them.
+   *
+   * @throws IOException if they are corrupt or unreadable
+   */
+  void verifyOpening(long index) throws IOException;
 
   /** Returns the shard that had an account in an earlier epoch. */
   default int shardOf(long index, PublicKey account) throws IOException {

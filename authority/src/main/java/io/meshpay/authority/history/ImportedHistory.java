@@ -62,23 +62,29 @@ final class ImportedHistory {
    * @param index the directory of its index, which only one reader may use
    */
   HistoryReader open(Path index) throws IOException {
+    StoredJournal stored = journal();
+    return HistoryReader.openEnded(
+        FileDisk.open(Files.createDirectories(index)),
+        FileDisk.existing(folder.resolve(DataDirectory.JOURNAL)),
+        null,
+        stored.identity(),
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("earlier-history-index").factory()));
+  }
+
+  /** Returns the complete history's journal, and refuses one that has lost its start or its end. */
+  StoredJournal journal() throws IOException {
     FileDisk journal = FileDisk.existing(folder.resolve(DataDirectory.JOURNAL));
     try (JournalReader reader = JournalReader.open(journal, identity())) {
+      long end = reader.findEnd(0).position();
       // A journal that has lost a segment would otherwise pass for a shorter history.
       if (reader.firstPosition() != 1
           || !Arrays.equals(
-              marker(reader.findEnd(0).position()),
-              Files.readAllBytes(folder.resolve(EpochDirectories.COMPLETE)))) {
+              marker(end), Files.readAllBytes(folder.resolve(EpochDirectories.COMPLETE)))) {
         throw new IOException(folder + " is damaged: delete it, and restart the authority");
       }
+      return new StoredJournal(folder, null, identity(), end);
     }
-    return HistoryReader.openEnded(
-        FileDisk.open(Files.createDirectories(index)),
-        journal,
-        null,
-        identity(),
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("earlier-history-index").factory()));
   }
 
   private static byte[] marker(long certificates) {

@@ -2,6 +2,7 @@ package io.meshpay.authority.history;
 
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.authority.data.EpochOpening;
 import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -9,11 +10,13 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.epoch.StateFileIndex;
 import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.state.rules.AccountState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executors;
@@ -71,17 +74,51 @@ public final class StoredEpochs implements EarlierEpochs {
     if (!directories.isComplete(epoch)) {
       return openImported(index, DataDirectory.HISTORY);
     }
-    Path folder = directories.folder(epoch);
-    Committee ended = Objects.requireNonNull(committee.chain().of(epoch));
-    JournalIdentity identity = new JournalIdentity(epoch, ended.id(), key(folder));
-    Path indexDirectory = isReadOnly ? scratchIndex(epoch) : folder.resolve(DataDirectory.HISTORY);
+    StoredJournal own = ownJournal(epoch);
+    Path indexDirectory =
+        isReadOnly ? scratchIndex(epoch) : own.folder().resolve(DataDirectory.HISTORY);
     return HistoryReader.openEnded(
         FileDisk.open(Files.createDirectories(indexDirectory)),
-        FileDisk.existing(folder.resolve(DataDirectory.JOURNAL)),
-        archive == null ? null : directories.archive(archive, epoch),
-        identity,
+        FileDisk.existing(own.folder().resolve(DataDirectory.JOURNAL)),
+        own.archive(),
+        own.identity(),
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("epoch-" + epoch + "-index").factory()));
+  }
+
+  private StoredJournal ownJournal(long epoch) throws IOException {
+    Path folder = directories.folder(epoch);
+    return new StoredJournal(
+        folder,
+        archive == null ? null : directories.archive(archive, epoch),
+        new JournalIdentity(epoch, committeeOf(epoch).id(), key(folder)),
+        DurableMark.read(FileDisk.forInspection(folder)));
+  }
+
+  private Committee committeeOf(long epoch) {
+    return Objects.requireNonNull(committee.chain().of(epoch));
+  }
+
+  @Override
+  public List<StoredJournal> journals(long index) throws IOException {
+    long epoch = committee.genesisEpoch() + index;
+    if (directories.isComplete(epoch)) {
+      return List.of(ownJournal(epoch));
+    }
+    ImportedHistory history = imported(index);
+    return history == null ? List.of() : List.of(history.journal());
+  }
+
+  @Override
+  public void verifyOpening(long index) throws IOException {
+    long epoch = committee.genesisEpoch() + index;
+    if (Files.exists(directories.opening(epoch)) && Files.exists(directories.state(epoch))) {
+      try {
+        EpochOpening.read(directories.folder(epoch), committeeOf(epoch)).verifyState();
+      } catch (OperatorException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
   }
 
   /**

@@ -26,4 +26,13 @@ public final class DescriptorProbe {
     }
     return problem;
   }
+
+  /**
+   * Returns whether a lack of descriptors may have caused a failure. The message, from strerror(3),
+   * may be translated, and the probe succeeds if just one descriptor is free.
+   */
+  boolean explains(IOException failure) {
+    return String.valueOf(failure.getMessage()).contains("Too many open files")
+        || !problem().isEmpty();
+  }
 }

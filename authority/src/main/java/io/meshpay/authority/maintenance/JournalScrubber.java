@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Scrubs the journal: reads all of it again and again on a throttled background thread, to detect
  * corruption while a good copy may still exist. Neither a start nor a snapshot reads old segments.
- * The reads bypass the page cache, which may hold a good copy of a block that has decayed.
+ * The reads bypass the page cache, which may hold a good copy of a block that has decayed. It also
+ * runs the {@link HistoryScrubber}, and reports for both.
  *
  * <p>The first pass does not precede the first vote, because startup time would then grow with the
  * journal's length. This is safe, because no vote depends on records that a snapshot covers.
@@ -46,12 +47,13 @@ public final class JournalScrubber {
   private static final long REST_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
 
   /** A read error counts as corruption when it has occurred this often without any progress. */
-  private static final int READ_ERRORS_MAX = 3;
+  static final int READ_ERRORS_MAX = 3;
 
   private final ReadableDisk journal;
   private final JournalIdentity identity;
   private final LongSupplier durablePosition;
   private final boolean keepsAll;
+  private final HistoryScrubber history;
   private final LongSupplier nanoClock;
   private final RetrySchedule retry;
   private final Thread thread;
@@ -87,21 +89,17 @@ public final class JournalScrubber {
       JournalIdentity identity,
       LongSupplier durablePosition,
       boolean keepsAll,
+      HistoryScrubber history,
       LongSupplier nanoClock) {
     this.journal = new UncachedDisk(journal);
     this.identity = identity;
     this.durablePosition = durablePosition;
     this.keepsAll = keepsAll;
+    this.history = history;
     this.nanoClock = nanoClock;
     restedNanos = nanoClock.getAsLong();
     retry = new RetrySchedule(nanoClock);
     thread = Thread.ofPlatform().name(name + "-check").unstarted(this::run);
-  }
-
-  /** Creates a scrubber whose passes end at a fixed position. */
-  public JournalScrubber(
-      String name, Disk journal, JournalIdentity identity, long to, LongSupplier nanoClock) {
-    this(name, journal, identity, () -> to, false, nanoClock);
   }
 
   /**
@@ -113,6 +111,7 @@ public final class JournalScrubber {
 
   public void start() {
     thread.start();
+    history.start();
   }
 
   /** Returns the highest position that has been checked. */
@@ -120,14 +119,25 @@ public final class JournalScrubber {
     return checkedPosition;
   }
 
-  /** Returns the number of completed passes. */
+  /** Returns how often both the journal and the other files have been checked. */
   public long passes() {
-    return passes.get();
+    return Math.min(passes.get(), history.passes());
+  }
+
+  /** Returns the corruption of the journal, or else that of another file, or null. */
+  public @Nullable String anyCorruption() {
+    String own = corruption;
+    return own == null ? history.corruption() : own;
+  }
+
+  /** Returns the number of parts of the history that the last pass could not check. */
+  public int uncheckedParts() {
+    return history.uncheckedParts();
   }
 
   /**
-   * Returns a description and the location of the corruption, or null if there is none. It is null
-   * again after a pass that finds none.
+   * Returns a description and the location of the journal's corruption, or null if there is none.
+   * It is null again after a pass that finds none.
    */
   public @Nullable String corruption() {
     return corruption;
@@ -185,7 +195,7 @@ public final class JournalScrubber {
             readErrors = 0;
             nextPosition = record.position() + 1;
             checkedPosition = Math.max(checkedPosition, record.position());
-            throttle(record.position() - from, beginNanos);
+            throttle(record.position() - from, beginNanos, nanoClock);
           });
       nextPosition = to + 1;
     } catch (JournalCorruptException damaged) {
@@ -195,7 +205,7 @@ public final class JournalScrubber {
     } catch (SegmentsMissingException pruned) {
       throw pruned;
     } catch (IOException unreadable) {
-      if (isClosing || isShortageOfDescriptors(unreadable) || ++readErrors < READ_ERRORS_MAX) {
+      if (isClosing || descriptors.explains(unreadable) || ++readErrors < READ_ERRORS_MAX) {
         throw unreadable;
       }
       skip(
@@ -204,15 +214,6 @@ public final class JournalScrubber {
           "the journal is damaged: the segment with position %d cannot be read: %s"
               .formatted(nextPosition, FailureText.describe(unreadable)));
     }
-  }
-
-  /**
-   * A process that lacks file descriptors cannot open a sound segment either. The message, from
-   * strerror(3), may be translated, and the probe succeeds if just one descriptor is free.
-   */
-  private boolean isShortageOfDescriptors(IOException failure) {
-    return String.valueOf(failure.getMessage()).contains("Too many open files")
-        || !descriptors.problem().isEmpty();
   }
 
   /** Reports a corrupt segment and continues after it, so that it hides no later damage. */
@@ -247,9 +248,7 @@ public final class JournalScrubber {
       }
       corruption = null;
     }
-    restedNanos =
-        nanoClock.getAsLong()
-            + Math.clamp(durationNanos * REST_FACTOR, REST_NANOS_MIN, REST_NANOS_MAX);
+    restedNanos = nanoClock.getAsLong() + restNanos(durationNanos);
     retry.succeeded();
     firstPosition = keepsAll ? firstPosition : Long.MAX_VALUE;
     nextPosition = 1;
@@ -259,7 +258,11 @@ public final class JournalScrubber {
     passes.add(1);
   }
 
-  private void throttle(long changes, long beginNanos) {
+  static long restNanos(long passNanos) {
+    return Math.clamp(passNanos * REST_FACTOR, REST_NANOS_MIN, REST_NANOS_MAX);
+  }
+
+  static void throttle(long changes, long beginNanos, LongSupplier nanoClock) {
     if (changes % CHANGES_PER_PAUSE == 0) {
       long due = beginNanos + TimeUnit.SECONDS.toNanos(changes) / CHANGES_PER_SECOND;
       LockSupport.parkNanos(due - nanoClock.getAsLong());
@@ -270,6 +273,7 @@ public final class JournalScrubber {
   public void close(long millisLeft) throws InterruptedException, TimeoutException {
     isClosing = true;
     thread.interrupt(); // The interrupt also aborts a read in progress.
+    history.close();
     thread.join(millisLeft);
     if (thread.isAlive()) {
       throw new TimeoutException("the journal check is still running");

@@ -48,10 +48,14 @@ final class StorageMetrics {
             "Position up to which the journal has been checked for corruption since startup.")
         .register(registry);
     FunctionCounters.builder("meshpay.journal.checks", check::passes)
-        .description("Completed checks of the whole journal for corruption.")
+        .description("Completed checks of the journal, snapshots, archives and earlier epochs.")
         .register(registry);
-    Gauge.builder("meshpay.journal.damaged", () -> check.corruption() == null ? 0 : 1)
-        .description("1 if the journal is corrupt; /status has the details.")
+    Gauge.builder("meshpay.journal.damaged", () -> check.anyCorruption() == null ? 0 : 1)
+        .description("1 if a journal, snapshot or archive is corrupt; /status has the details.")
+        .register(registry);
+    Gauge.builder("meshpay.journal.unchecked", check::uncheckedParts)
+        .description(
+            "Parts of the history that the last check skipped, such as an unmounted archive.")
         .register(registry);
   }
 

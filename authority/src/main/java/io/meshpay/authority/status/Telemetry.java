@@ -355,7 +355,7 @@ public final class Telemetry implements AutoCloseable {
     ClockSkewMonitor clockWatch = clock;
     EndpointMonitor reach = endpointWatch;
     return new StatusReport.Warnings(
-        check == null ? null : check.corruption(),
+        check == null ? null : check.anyCorruption(),
         clockWatch == null ? null : clockWatch.check(),
         reach == null ? null : reach.warning());
   }

@@ -57,6 +57,16 @@ final class EpochHistoryTest {
 
   private final class Earlier implements EarlierEpochs {
     @Override
+    public List<StoredJournal> journals(long index) {
+      throw new AssertionError("only the scrubber lists journals");
+    }
+
+    @Override
+    public void verifyOpening(long index) {
+      throw new AssertionError("only the scrubber verifies openings");
+    }
+
+    @Override
     public long count() {
       return committees.size() - 1L;
     }

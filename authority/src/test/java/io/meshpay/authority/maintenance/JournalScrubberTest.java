@@ -24,6 +24,7 @@ import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.DiskFaults;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
@@ -61,6 +62,7 @@ final class JournalScrubberTest {
 
   @TempDir Path temporary;
   private AuthorityFixture folder;
+  private @Nullable HistoryScrubber history;
 
   @BeforeEach
   void write() throws Exception {
@@ -135,7 +137,9 @@ final class JournalScrubberTest {
     DiskFaults faults = new DiskFaults();
     Disk disk = faults.wrap(FileDisk.open(folder.config.data().resolve(DataDirectory.JOURNAL)));
     faults.failAllWith(new OutOfMemoryError("heap"));
-    JournalScrubber check = new JournalScrubber("authority-1", disk, identity, 4, System::nanoTime);
+    JournalScrubber check =
+        new JournalScrubber(
+            "authority-1", disk, identity, () -> 4, false, history(), System::nanoTime);
     check.start();
     Await.until(() -> faults.errors.get() > 0);
     faults.recover();
@@ -143,16 +147,46 @@ final class JournalScrubberTest {
     check.close(TimeUnit.SECONDS.toMillis(30));
   }
 
+  private HistoryScrubber history() throws IOException {
+    if (history == null) {
+      Path data = folder.config.data();
+      JournalIdentity identity = new AuditFixture(folder).identity();
+      SnapshotStore snapshots =
+          new SnapshotStore(FileDisk.open(data.resolve("snapshots")), identity);
+      history = new HistoryScrubber("authority-1", data, null, identity, snapshots, null);
+    }
+    return history;
+  }
+
+  @Test
+  void statusReportsACorruptSnapshot() throws Exception {
+    payAndStop();
+    Path snapshot = folder.config.data().resolve("snapshots/00000000000000000004.snapshot");
+    byte[] bytes = Files.readAllBytes(snapshot);
+    bytes[bytes.length - 20] ^= 1;
+    Files.write(snapshot, bytes);
+
+    Authority authority = folder.start();
+    try (HttpProbe http = new HttpProbe(authority.httpPort())) {
+      String metrics = await(http, body -> body.contains("meshpay_journal_damaged 1.0"));
+      assertTrue(metrics.contains("meshpay_journal_unchecked 0.0"), metrics);
+      String damage = http.json("/status").path("journalDamage").asString();
+      assertTrue(damage.contains("00000000000000000004.snapshot"), damage);
+    }
+    assertTrue(authority.stop());
+  }
+
   /** Returns a scrubber of the stopped authority's journal, whose passes the test runs. */
   private JournalScrubber scrubber(AtomicLong nanos) throws IOException {
     FileDisk disk = FileDisk.open(folder.config.data().resolve(DataDirectory.JOURNAL));
     JournalIdentity identity = new AuditFixture(folder).identity();
-    return new JournalScrubber("authority-1", disk, identity, () -> 4, true, nanos::get);
+    return new JournalScrubber("authority-1", disk, identity, () -> 4, true, history(), nanos::get);
   }
 
-  private static @Nullable String nextPass(JournalScrubber check, AtomicLong nanos) {
+  private @Nullable String nextPass(JournalScrubber check, AtomicLong nanos) throws IOException {
     long passes = check.passes();
     nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    history().runPass();
     check.runIfDue();
     assertEquals(passes + 1, check.passes());
     return check.corruption();
@@ -166,6 +200,7 @@ final class JournalScrubberTest {
     assertNull(nextPass(check, nanos));
 
     flipABit();
+    history().runPass();
     check.runIfDue();
     assertEquals(1, check.passes(), "the scrubber rests between two passes");
     String damage = String.valueOf(nextPass(check, nanos));

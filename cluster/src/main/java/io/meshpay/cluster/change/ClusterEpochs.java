@@ -7,6 +7,7 @@ import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryReader;
 import io.meshpay.authority.history.StoredEpochs;
+import io.meshpay.authority.history.StoredJournal;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.core.data.EpochDirectories;
@@ -15,15 +16,17 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
-import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.read.JournalEnd;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -36,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * has a complete replica of that shard. Not thread-safe.
  */
 public final class ClusterEpochs implements EarlierEpochs {
+  /** No journal reaches this position, so a replica whose epoch has no recorded end is short. */
+  private static final long UNKNOWN_END = Long.MAX_VALUE;
+
   private final Committee committee;
   private final EpochDirectories directories;
   private final @Nullable Path archive;
@@ -127,35 +133,68 @@ public final class ClusterEpochs implements EarlierEpochs {
         || !Files.isDirectory(replica.resolve(DataDirectory.JOURNAL))) {
       return null;
     }
-    ShardMap map = mapOf(epoch);
-    JournalIdentity identity =
-        new JournalIdentity(epoch, committeeOf(epoch).id(), StoredEpochs.key(replica))
-            .ofShard(Shard.of(map, shard));
-    FileDisk journal = FileDisk.existing(replica.resolve(DataDirectory.JOURNAL));
-    if (!reachesEnd(folder, shard, journal, identity)) {
+    StoredJournal stored = journalOf(epoch, shard);
+    if (endOf(stored).position() < stored.knownEnd()) {
       shortReplicas.add(replica);
       return null;
     }
     return HistoryReader.openEnded(
-        FileDisk.open(Files.createDirectories(indexOf(replica, epoch, map))),
-        journal,
-        archive == null
-            ? null
-            : ReplicaArchive.find(archive, replica, directories.archive(archive, epoch)),
-        identity,
+        FileDisk.open(Files.createDirectories(indexOf(replica, epoch, mapOf(epoch)))),
+        FileDisk.existing(replica.resolve(DataDirectory.JOURNAL)),
+        stored.archive(),
+        stored.identity(),
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("epoch-" + epoch + "-index").factory()));
   }
 
-  private static boolean reachesEnd(
-      Path folder, int shard, ReadableDisk journal, JournalIdentity identity) throws IOException {
-    EpochEnd end = EpochEnd.read(FileDisk.forInspection(folder));
-    if (end == null) {
-      // The epoch ended before the conversion, which copied the whole journal to this machine.
-      return !Files.exists(ClusterLayout.raft(folder));
+  @Override
+  public List<StoredJournal> journals(long index) throws IOException {
+    long epoch = committee.genesisEpoch() + index;
+    if (!directories.isComplete(epoch)) {
+      return openings.journals(index);
     }
-    try (JournalReader reader = JournalReader.open(journal, identity)) {
-      return reader.findEnd(0).position() >= end.positions().get(shard);
+    List<StoredJournal> journals = new ArrayList<>();
+    for (int shard = 0; shard < mapOf(epoch).shards(); shard++) {
+      Path replica = ClusterLayout.shard(directories.folder(epoch), shard);
+      if (Files.isDirectory(replica.resolve(DataDirectory.JOURNAL))) {
+        StoredJournal stored = journalOf(epoch, shard);
+        JournalEnd end = endOf(stored);
+        // A replica that was only behind ends cleanly, unlike one whose end has decayed.
+        boolean isDecayed =
+            stored.knownEnd() != UNKNOWN_END && (end.tornBytes() > 0 || end.lacksNext());
+        if (end.position() >= stored.knownEnd() || isDecayed) {
+          journals.add(stored);
+        }
+      }
+    }
+    return journals;
+  }
+
+  @Override
+  public void verifyOpening(long index) throws IOException {
+    openings.verifyOpening(index);
+  }
+
+  private StoredJournal journalOf(long epoch, int shard) throws IOException {
+    Path folder = directories.folder(epoch);
+    Path replica = ClusterLayout.shard(folder, shard);
+    EpochEnd end = EpochEnd.read(FileDisk.forInspection(folder));
+    // An epoch that ended before the conversion was copied whole to this machine.
+    long endWithoutRecord = Files.exists(ClusterLayout.raft(folder)) ? UNKNOWN_END : 0;
+    return new StoredJournal(
+        replica,
+        archive == null
+            ? null
+            : ReplicaArchive.find(archive, replica, directories.archive(archive, epoch)),
+        new JournalIdentity(epoch, committeeOf(epoch).id(), StoredEpochs.key(replica))
+            .ofShard(Shard.of(mapOf(epoch), shard)),
+        end == null ? endWithoutRecord : end.positions().get(shard));
+  }
+
+  private static JournalEnd endOf(StoredJournal stored) throws IOException {
+    FileDisk journal = FileDisk.existing(stored.folder().resolve(DataDirectory.JOURNAL));
+    try (JournalReader reader = JournalReader.open(journal, stored.identity())) {
+      return reader.findEnd(0);
     }
   }
 

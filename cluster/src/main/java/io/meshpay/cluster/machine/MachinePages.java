@@ -106,7 +106,7 @@ final class MachinePages implements Telemetry.Pipelines {
         .status()
         .map(body -> {
           for (ReplicaPipeline replica : opened()) {
-            String damage = replica.scrubber().corruption();
+            String damage = replica.scrubber().anyCorruption();
             if (damage != null) {
               body.put("journalDamage", damage);
             }

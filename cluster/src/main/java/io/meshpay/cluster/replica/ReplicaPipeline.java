@@ -180,7 +180,9 @@ public final class ReplicaPipeline {
             shard,
             context.shards().map().shards(),
             System::nanoTime);
-    scrubber = background.scrubber();
+    // The earlier epochs belong to the machine, so one replica scrubs them.
+    scrubber =
+        background.scrubber(local.getFirst() == shard ? host.earlierEpochs().apply(shard) : null);
     steps.add("journal check of shard " + shard, scrubber::close);
     scrubber.start();
     SnapshotScheduler snapshots =

@@ -14,6 +14,7 @@ import java.nio.ByteOrder;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,6 +28,7 @@ public final class SnapshotStore {
   private static final String SUFFIX = ".snapshot";
   private static final String TEMP_FILE = "draft.part";
   private static final int COPY_BYTES = 1 << 20;
+  private static final int VERIFY_BYTES = 1 << 16;
 
   private final Disk disk;
   private final JournalIdentity identity;
@@ -214,29 +216,52 @@ public final class SnapshotStore {
     to.delete(TEMP_FILE);
     try (ReadableFile file = disk.openToRead(name);
         DiskFile draft = to.create(TEMP_FILE, 0)) {
-      long entriesEnd =
-          SnapshotFormat.fileBytes(header(file, name).entries()) - SnapshotFormat.FOOTER_BYTES;
-      ByteBuffer bytes = ByteBuffer.allocateDirect(COPY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-      CRC32C crc = new CRC32C();
-      long offset = 0;
-      while (offset < entriesEnd) {
-        // The header has its own checksum and is excluded from that of the entries.
-        long end = offset == 0 ? SnapshotFormat.HEADER_BYTES : entriesEnd;
-        read(file, name, bytes.clear().limit((int) Math.min(COPY_BYTES, end - offset)), offset);
-        if (offset > 0) {
-          crc.update(bytes.duplicate());
-        }
-        draft.writeFully(bytes, offset);
-        offset += bytes.limit();
-      }
-      read(file, name, bytes.clear().limit(SnapshotFormat.FOOTER_BYTES), offset);
-      if (bytes.getInt(0) != (int) crc.getValue()) {
-        throw new SnapshotCorruptException(name + ": its entries do not match its checksum");
-      }
-      draft.writeFully(bytes, offset);
+      readVerified(file, name, ByteBuffer.allocateDirect(COPY_BYTES), draft::writeFully);
       draft.force();
     }
     to.rename(TEMP_FILE, name);
+  }
+
+  /**
+   * Verifies a snapshot's checksums, bypassing the page cache.
+   *
+   * @param onRead receives the size of each read, and may pause
+   * @throws SnapshotCorruptException if the file is corrupt
+   */
+  public void verify(long position, IntConsumer onRead) throws IOException {
+    try (ReadableFile file = disk.openUncached(name(position))) {
+      ByteBuffer buffer = ByteBuffer.allocate(VERIFY_BYTES);
+      readVerified(file, name(position), buffer, (bytes, _) -> onRead.accept(bytes.remaining()));
+    }
+  }
+
+  @FunctionalInterface
+  private interface ChunkConsumer {
+    void use(ByteBuffer bytes, long offset) throws IOException;
+  }
+
+  private void readVerified(ReadableFile file, String name, ByteBuffer bytes, ChunkConsumer chunks)
+      throws IOException {
+    long entriesEnd =
+        SnapshotFormat.fileBytes(header(file, name).entries()) - SnapshotFormat.FOOTER_BYTES;
+    bytes.order(ByteOrder.LITTLE_ENDIAN);
+    CRC32C crc = new CRC32C();
+    long offset = 0;
+    while (offset < entriesEnd) {
+      // The header has its own checksum and is excluded from that of the entries.
+      long end = offset == 0 ? SnapshotFormat.HEADER_BYTES : entriesEnd;
+      read(file, name, bytes.clear().limit((int) Math.min(bytes.capacity(), end - offset)), offset);
+      if (offset > 0) {
+        crc.update(bytes.duplicate());
+      }
+      chunks.use(bytes, offset);
+      offset += bytes.limit();
+    }
+    read(file, name, bytes.clear().limit(SnapshotFormat.FOOTER_BYTES), offset);
+    if (bytes.getInt(0) != (int) crc.getValue()) {
+      throw new SnapshotCorruptException(name + ": its entries do not match its checksum");
+    }
+    chunks.use(bytes, offset);
   }
 
   private static void read(ReadableFile file, String name, ByteBuffer into, long offset)
