@@ -2,8 +2,8 @@ package io.meshpay.authority.data;
 
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.state.disk.ReadableDisk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -19,8 +19,8 @@ public record ArchiveIdentity(DataIdentity owner, String id) {
    * Returns whether a directory has this file: a data directory that has used an archive, or the
    * archive itself, unlike its empty mount point.
    */
-  public static boolean existsIn(Path folder) {
-    return Files.exists(folder.resolve(FILE));
+  public static boolean existsIn(ReadableDisk folder) throws IOException {
+    return folder.exists(FILE);
   }
 
   String toToml() {

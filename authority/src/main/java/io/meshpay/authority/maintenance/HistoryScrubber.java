@@ -2,6 +2,7 @@ package io.meshpay.authority.maintenance;
 
 import io.meshpay.authority.archive.FallbackDisk;
 import io.meshpay.authority.data.ArchiveIdentity;
+import io.meshpay.authority.data.ArchiveMount;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.StoredJournal;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <i>unchecked</i>, such as an archive that is not mounted. No part hides another.
  *
  * <p>It does not share the thread of the {@link JournalScrubber}, because a pass can take days and
- * an archive's mount can hang. For the same reason, nothing waits long for it to stop.
+ * must not delay the check of the records that recovery needs.
  */
 public final class HistoryScrubber {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryScrubber.class);
@@ -191,17 +192,18 @@ public final class HistoryScrubber {
 
   /** Reads up to the journal's first segment, so that a gap between the two is found too. */
   private void readArchive() throws IOException {
-    if (isMounted(archive, folder)) {
+    ReadableDisk archived = mounted(archive, folder);
+    if (archived != null) {
       long end = JournalReader.segmentAfter(segments(folder), 0).orElse(1) - 1;
-      try (JournalReader reader = open(folder, archive, identity)) {
+      try (JournalReader reader = open(folder, archived, identity)) {
         readUpTo(reader, end);
       }
     }
   }
 
   private void read(StoredJournal journal) throws IOException {
-    Path mounted = isMounted(journal.archive(), journal.folder()) ? journal.archive() : null;
-    try (JournalReader reader = open(journal.folder(), mounted, journal.identity())) {
+    ReadableDisk archived = mounted(journal.archive(), journal.folder());
+    try (JournalReader reader = open(journal.folder(), archived, journal.identity())) {
       JournalEnd end = reader.findEnd(journal.knownEnd());
       if (end.lacksNext()) {
         throw new JournalCorruptException(
@@ -211,30 +213,36 @@ public final class HistoryScrubber {
     }
   }
 
-  /** Counts an archive as unchecked if the ledger in a directory has used it, and it is absent. */
-  private boolean isMounted(@Nullable Path wanted, Path ledger) {
-    if (wanted == null || ArchiveIdentity.existsIn(wanted)) {
-      return wanted != null;
+  /** Returns null for an absent archive, which is unchecked if the ledger has used one. */
+  private @Nullable ReadableDisk mounted(@Nullable Path wanted, Path ledger) throws IOException {
+    if (wanted == null) {
+      return null;
     }
-    String absence = "the archive " + wanted + " is not mounted";
-    if (ArchiveIdentity.existsIn(ledger) && !passUnchecked.contains(absence)) {
+    try {
+      if (ArchiveIdentity.existsIn(ArchiveMount.foreground(wanted).disk())) {
+        return new UncachedDisk(FileDisk.existing(wanted));
+      }
+    } catch (IOException absent) {
+      LOG.debug("cannot open archive {}", wanted, absent);
+    }
+    String absence = "the archive " + wanted + " is not mounted, or hangs";
+    if (ArchiveIdentity.existsIn(FileDisk.forInspection(ledger))
+        && !passUnchecked.contains(absence)) {
       passUnchecked.add(absence);
     }
-    return false;
+    return null;
   }
 
   private static ReadableDisk segments(Path ledger) throws IOException {
     return new UncachedDisk(FileDisk.existing(ledger.resolve(DataDirectory.JOURNAL)));
   }
 
-  private JournalReader open(Path ledger, @Nullable Path archived, JournalIdentity owner)
+  private JournalReader open(Path ledger, @Nullable ReadableDisk archived, JournalIdentity owner)
       throws IOException {
     // Most authorities have nothing to read, and only a garbage collection frees this memory.
     pages = pages == null ? new SegmentPageCache() : pages;
     return JournalReader.open(
-        archived == null
-            ? segments(ledger)
-            : new FallbackDisk(segments(ledger), new UncachedDisk(FileDisk.existing(archived))),
+        archived == null ? segments(ledger) : new FallbackDisk(segments(ledger), archived),
         owner,
         pages);
   }
@@ -249,6 +257,7 @@ public final class HistoryScrubber {
             JournalScrubber.throttle(record.position() - first, beginNanos, System::nanoTime));
   }
 
+  /** Waits only briefly, because the thread changes nothing, and an archive's mount may hang. */
   void close() throws InterruptedException {
     isClosing = true;
     thread.interrupt(); // The interrupt also aborts a read in progress.

@@ -9,6 +9,7 @@ import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.archive.PrunableSegment;
 import io.meshpay.authority.archive.SegmentArchive;
 import io.meshpay.authority.data.ArchiveDirectory;
+import io.meshpay.authority.data.ArchiveMount;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.history.StoredEpochs;
 import io.meshpay.core.data.EpochDirectories;
@@ -48,7 +49,8 @@ final class HistoryScrubberTest {
     data = folder.config.data();
     archive = Files.createDirectory(temporary.resolve("archive"));
     try (DataDirectory directory = folder.openData();
-        ArchiveDirectory opened = ArchiveDirectory.open(archive, directory, folder.owner());
+        ArchiveDirectory opened =
+            ArchiveDirectory.open(ArchiveMount.background(archive), directory, folder.owner());
         Journal journal =
             Journal.open(
                 new JournalEnvironment(directory.journal(), () -> 0, () -> 42, Runnable::run),
