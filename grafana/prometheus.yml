@@ -16,18 +16,21 @@ rule_files:
 
 scrape_configs:
   - job_name: meshpay-authority
-    # For status ports with TLS and an API token. These settings apply to all targets of the job.
+    # Beyond loopback, each job needs the token from "meshpay mesh key token mesh.key".
+    # authorization: {credentials_file: status-token}
+    # For status ports with TLS. These settings apply to all targets of the job.
     # scheme: https
     # tls_config: {ca_file: status-ca.pem}
-    # authorization: {credentials_file: status-token}
     file_sd_configs:
       - files:
           - targets/*.yml
   - job_name: meshpay-gateway
+    # authorization: {credentials_file: status-token}
     file_sd_configs:
       - files:
           - gateway-targets/*.yml
   - job_name: meshpay-web
+    # authorization: {credentials_file: status-token}
     file_sd_configs:
       - files:
           - web-targets/*.yml

@@ -33,9 +33,11 @@ plug_in() {
 
 # status KIND: prints the /status of each authority, or of the gateway.
 status() {
+  local token
+  token=$(at desk meshpay mesh key token /var/lib/meshpay/gateway-1/mesh.key 2>/dev/null) || token=none # Release 1.3.0 needs none.
   at desk cat /var/lib/meshpay/machine.json |
     jq -r --arg kind "$1" '.machines[].services[] | select(.directory | startswith($kind)).statusUrl' |
-    while read -r url; do at desk curl --silent --fail --max-time 10 "$url/status" || exit; done
+    while read -r url; do at desk curl --silent --fail --max-time 10 --oauth2-bearer "$token" "$url/status" || exit; done
 }
 
 # holds KIND CONDITION: a jq condition on the list of those pages.

@@ -229,7 +229,7 @@ compare_fingerprints Everyone --dry-run
 [ "$fingerprint  -" = "$(sha256sum <"$host$site/committee/committee.json")" ] || fail 'the fingerprint is not the SHA-256 of committee.json'
 run Everyone --fingerprint
 run Bob --fingerprint
-run Alice 'mesh key create'
+run Alice 'authority/mesh.key'
 for name in bob carol dave; do send alice "$name" mesh.key; done
 run Everyone 'install -m 600 mesh.key'
 run Bob 'install -m 600 mesh.key'

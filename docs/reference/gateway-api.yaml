@@ -120,7 +120,7 @@ paths:
   /status:
     get:
       summary: Get the gateway's status
-      description: gateway.md describes all fields
+      description: gateway.md describes all fields. Beyond loopback, this path and /metrics need the status token of status.md
       security: []
       responses:
         "200":

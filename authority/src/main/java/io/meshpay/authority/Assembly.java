@@ -76,7 +76,8 @@ public abstract class Assembly {
     AuthorityConfig.Http http = context.config().http();
     httpPort =
         NodeHttpServer.forStatus(base.mesh().vertx(), pages)
-            .protect(http.access(), base.registry())
+            .protect(
+                http.access(), NetworkComponent.readMeshKeys(context.config()), base.registry())
             .listen(http.host(), http.port());
   }
 

@@ -15,6 +15,7 @@ import io.meshpay.authority.status.ClockSkewMonitor;
 import io.meshpay.authority.status.VerifierSelector;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.mesh.security.NullKey;
 import io.meshpay.node.run.MemoryLimitCheck;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.PinnedTls;
@@ -145,8 +146,10 @@ public final class AuthorityCheck {
       return;
     }
     MeshKeys keys = security.mesh();
-    if (keys != null) {
+    if (keys != null && !NullKey.isAcceptedBy(keys)) {
       findings.ok("mesh key", "required for all mesh traffic; key id " + keys.primaryId());
+    } else if (config.mesh().isLedgerPublic()) {
+      findings.warning("mesh key", "not required, so anyone can read every account");
     }
     boolean isMember = membership.role() == Membership.Role.MEMBER;
     new NetworkCheck(config, committee, isMember, security, key, findings).run(user);

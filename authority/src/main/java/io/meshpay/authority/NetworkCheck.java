@@ -109,7 +109,7 @@ final class NetworkCheck {
           .forEach(each -> findings.warning("machine", each));
       checkEndpoints(mesh, network, checkPorts(mesh, network, lockHolder));
       if (findings.isRunning() && config.http().port() != 0) {
-        ContactProbe.check(config.http(), findings);
+        ContactProbe.check(config, findings);
       }
     } finally {
       close(network.close());
@@ -147,7 +147,7 @@ final class NetworkCheck {
       var _ = NetworkComponent.listen(network, config.mesh(), receiver, messageBytesMax);
       var _ =
           NodeHttpServer.forStatus(mesh.vertx(), placeholderPages())
-              .protect(config.http().access(), new SimpleMeterRegistry())
+              .protect(config.http().access(), security.mesh(), new SimpleMeterRegistry())
               .listen(config.http().host(), config.http().port());
     } catch (OperatorException refused) {
       areTaken = true;

@@ -59,9 +59,8 @@ public final class NetworkComponent {
     return MeshSecurity.of(committee, checkBaseline(config).meshKeys());
   }
 
-  /** Reads the mesh key, and refuses if a protection of an earlier run is missing. */
+  /** Reads the mesh key, and refuses if it or a protection of an earlier run is missing. */
   public static SecurityBaseline checkBaseline(AuthorityConfig config) throws OperatorException {
-
     SecurityBaseline baseline =
         new SecurityBaseline(
             config.data().resolve(SecurityBaseline.FILE),
@@ -70,6 +69,7 @@ public final class NetworkComponent {
             readMeshKeys(config));
     baseline.addStatusPort("http", config.http().access());
     baseline.check();
+    baseline.checkListener(config.mesh().host(), config.mesh().isLedgerPublic());
     return baseline;
   }
 

@@ -64,7 +64,7 @@ final class AuthorityFinalizeCommand extends JsonCommand {
     if (DataDirectory.lockHolder(config.data()) == null) {
       return null;
     }
-    JsonNode status = status(config.http());
+    JsonNode status = status(config);
     if (FormatLevel.LATEST.isReadBy(status)) {
       return null;
     }
@@ -74,14 +74,15 @@ final class AuthorityFinalizeCommand extends JsonCommand {
             .formatted(SavedText.printable(status.path("version").asString("unknown")));
   }
 
-  private static JsonNode status(AuthorityConfig.Http http) {
+  private static JsonNode status(AuthorityConfig config) {
+    AuthorityConfig.Http http = config.http();
     String host =
         switch (http.host()) {
           case "0.0.0.0" -> "127.0.0.1";
           case "::" -> "::1";
           default -> http.host();
         };
-    try (StatusClient client = http.access().client(host, http.port())) {
+    try (StatusClient client = http.access().client(host, http.port(), config.committee())) {
       return client.poll("/status", Duration.ofSeconds(5)).join().json();
     } catch (OperatorException unreadableSecrets) {
       return StatusClient.Page.NONE.json();

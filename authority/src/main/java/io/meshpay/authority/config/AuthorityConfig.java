@@ -99,6 +99,7 @@ public record AuthorityConfig(
    * @param idleSeconds the idle timeout of a TCP connection, 1 to {@value #IDLE_SECONDS_HIGH}
    * @param heartbeatMillis the interval between heartbeats to peers, {@value #HEARTBEAT_MILLIS_LOW}
    *     to {@value #HEARTBEAT_MILLIS_HIGH}
+   * @param isLedgerPublic whether the authority may listen beyond loopback without a mesh key
    */
   public record Mesh(
       String host,
@@ -108,7 +109,8 @@ public record AuthorityConfig(
       int datagramBytesMax,
       int connectionsMax,
       int idleSeconds,
-      int heartbeatMillis) {
+      int heartbeatMillis,
+      boolean isLedgerPublic) {
     public static final List<String> TRANSPORTS = NetworkSettings.TRANSPORTS;
 
     /** The size that every IPv4 host must reassemble, minus the IP and UDP headers. */
@@ -122,6 +124,28 @@ public record AuthorityConfig(
     public static final int HEARTBEAT_MILLIS_LOW = 50;
     public static final int HEARTBEAT_MILLIS_HIGH = 60_000;
     public static final int HEARTBEAT_MILLIS_DEFAULT = 250;
+
+    /** Creates settings for a private ledger. */
+    public Mesh(
+        String host,
+        @Nullable String networkInterface,
+        int port,
+        String transport,
+        int datagramBytesMax,
+        int connectionsMax,
+        int idleSeconds,
+        int heartbeatMillis) {
+      this(
+          host,
+          networkInterface,
+          port,
+          transport,
+          datagramBytesMax,
+          connectionsMax,
+          idleSeconds,
+          heartbeatMillis,
+          false);
+    }
 
     /** Creates settings with the default heartbeat interval. */
     public Mesh(
@@ -337,7 +361,8 @@ public record AuthorityConfig(
             mesh.datagramBytesMax(),
             mesh.connectionsMax(),
             mesh.idleSeconds(),
-            mesh.heartbeatMillis()),
+            mesh.heartbeatMillis(),
+            mesh.isLedgerPublic()),
         new Http(http.host(), httpPort, http.timings(), http.access()),
         journal,
         limits,

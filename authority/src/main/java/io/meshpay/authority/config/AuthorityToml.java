@@ -73,7 +73,8 @@ final class AuthorityToml {
                 "heartbeatMillis",
                 Mesh.HEARTBEAT_MILLIS_LOW,
                 Mesh.HEARTBEAT_MILLIS_HIGH,
-                (long) byDefault.heartbeatMillis())));
+                (long) byDefault.heartbeatMillis())),
+        table.flag("publicLedger", false));
   }
 
   private static Http http(TomlTable table, Path folder) throws OperatorException {
@@ -163,7 +164,7 @@ final class AuthorityToml {
     connectionsMax = %d
     idleSeconds = %d            # idle connections are closed after this time
     heartbeatMillis = %d        # interval between heartbeats to the other authorities
-
+    %s
     [http]                       # /metrics, /health, /ready and /status
     host = %s
     port = %d
@@ -202,6 +203,7 @@ final class AuthorityToml {
                 mesh.connectionsMax(),
                 mesh.idleSeconds(),
                 mesh.heartbeatMillis(),
+                mesh.isLedgerPublic() ? "publicLedger = true\n" : "",
                 TomlText.quoted(config.http().host()),
                 config.http().port(),
                 config.http().timings(),

@@ -18,9 +18,11 @@ public final class ContactProbe {
   private ContactProbe() {}
 
   /** Adds a finding from the authority's {@code /ready} page. */
-  public static void check(AuthorityConfig.Http http, Findings findings) {
+  public static void check(AuthorityConfig config, Findings findings) {
+    AuthorityConfig.Http http = config.http();
     int port = http.port();
-    try (StatusClient client = http.access().client(loopbackIfWildcard(http.host()), port)) {
+    try (StatusClient client =
+        http.access().client(loopbackIfWildcard(http.host()), port, config.committee())) {
       JsonNode page = client.poll("/ready", TIMEOUT).join().json();
       String contact = page.path("contact").asString("");
       if (page.isMissingNode()) {

@@ -6,6 +6,8 @@ import io.meshpay.client.command.Output;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.NullKey;
+import io.meshpay.mesh.security.StatusTokens;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
@@ -30,7 +32,12 @@ import tools.jackson.databind.node.ObjectNode;
           + " key file to every node and restart the authorities and gateways one at a time:",
       "  meshpay mesh key add mesh.key",
       "  meshpay mesh key use mesh.key",
-      "  meshpay mesh key drop mesh.key"
+      "  meshpay mesh key drop mesh.key",
+      "",
+      "Wallets and web nodes need the file only once, after \"use\". Renew the status token of"
+          + " Prometheus then too.",
+      "A running committee without a key gets one by the same steps. Its servers need"
+          + " mesh.publicLedger = true until the last."
     })
 final class MeshKeyCommand extends JsonCommand {
   /** The action to apply to the key file. */
@@ -39,7 +46,8 @@ final class MeshKeyCommand extends JsonCommand {
     SHOW,
     ADD,
     USE,
-    DROP
+    DROP,
+    TOKEN
   }
 
   @Parameters(
@@ -48,9 +56,10 @@ final class MeshKeyCommand extends JsonCommand {
       description = {
         "create: create the key file of a new mesh.",
         "show: list the keys in the file.",
-        "add: add a key that is accepted but not yet used for sending.",
+        "add: add a key that is accepted but not yet used for sending. Without the file, start from no key.",
         "use: send with the newest key.",
-        "drop: remove all keys but the one used for sending."
+        "drop: remove all keys but the one used for sending.",
+        "token: print the token for status ports, which cannot read accounts."
       })
   private Step step;
 
@@ -59,14 +68,23 @@ final class MeshKeyCommand extends JsonCommand {
 
   @Override
   protected int run(Output output) throws CommandFailure, IOException {
+    if (step == Step.TOKEN) {
+      String token = StatusTokens.toSend(read());
+      if (token == null) {
+        throw CommandFailure.usage(file + " has no key; add one with \"mesh key add\"");
+      }
+      output.result(Output.object().put("token", token), token);
+      return ExitCode.DONE;
+    }
     MeshKeys keys = step == Step.CREATE ? create() : change(read());
     ObjectNode json = Output.object().put("used", keys.primaryId());
     keys.ids().forEach(json.putArray("keys")::add);
     output.result(
         json,
         keys.ids().stream()
-            .map(
-                id -> id + (id.equals(keys.primaryId()) ? "  used for sending" : "  accepted only"))
+            .map(id ->
+                (id.equals(NullKey.ID_TEXT) ? "no key  " : id)
+                    + (id.equals(keys.primaryId()) ? "  used for sending" : "  accepted only"))
             .toList());
     return ExitCode.DONE;
   }
@@ -85,7 +103,9 @@ final class MeshKeyCommand extends JsonCommand {
 
   private MeshKeys read() throws CommandFailure {
     try {
-      return MeshKeyFile.read(file);
+      return step == Step.ADD && MeshKeyFile.isAbsent(file)
+          ? NullKey.keyset()
+          : MeshKeyFile.read(file);
     } catch (IOException e) {
       throw CommandFailure.input("IO", FailureText.unreadable(file, "mesh key", e));
     }
@@ -94,7 +114,7 @@ final class MeshKeyCommand extends JsonCommand {
   private MeshKeys change(MeshKeys keys) throws IOException {
     MeshKeys changed =
         switch (step) {
-          case CREATE, SHOW -> keys;
+          case CREATE, SHOW, TOKEN -> keys;
           case ADD -> keys.withNext();
           case USE -> keys.withNewestAsPrimary();
           case DROP -> keys.withOnlyPrimary();

@@ -150,7 +150,7 @@ final class ClusterAssembly extends Assembly {
     httpPort =
         NodeHttpServer.forStatus(mesh.vertx(), pages.pages())
             .route("/status"::equals, pages::serveStatus)
-            .protect(config.http().access(), base.registry())
+            .protect(config.http().access(), security.mesh(), base.registry())
             .listen(config.http().host(), config.http().port());
 
     lifecycle.attach(shards);

@@ -100,7 +100,8 @@ public record MachineDirectory(Path folder) {
             mesh.datagramBytesMax(),
             mesh.connectionsMax(),
             mesh.idleSeconds(),
-            mesh.heartbeatMillis()),
+            mesh.heartbeatMillis(),
+            mesh.isLedgerPublic()),
         new AuthorityConfig.Http(
             place.http().host(),
             place.http().port(),

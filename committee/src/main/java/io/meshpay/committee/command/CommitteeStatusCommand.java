@@ -10,6 +10,7 @@ import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.command.Table;
 import io.meshpay.command.client.AuthorityHealthReport;
 import io.meshpay.mesh.link.Readiness;
+import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.node.http.StatusAccess;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.http.StatusClient.Credentials;
@@ -79,7 +80,7 @@ final class CommitteeStatusCommand extends JsonCommand {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "File with the status token for --from.")
+      description = "File with the status token for --from (default: the token of the mesh key).")
   private @Nullable Path tokenFile;
 
   @Option(
@@ -101,7 +102,14 @@ final class CommitteeStatusCommand extends JsonCommand {
     }
     Committee committee =
         NewestCommittee.fetch(committeeOption.read(), network.clientOptions(), FOLLOW_MILLIS);
-    return report(committee, survey(committee), output);
+    List<AuthorityHealthReport> members = survey(committee);
+    Path meshKey = MeshKeyFile.beside(committeeOption.file());
+    if (MeshKeyFile.isAbsent(meshKey)
+        && members.stream().noneMatch(AuthorityHealthReport::isAnswering)) {
+      output.warn(
+          "the mesh key " + meshKey + " is missing; get it from an operator of the committee");
+    }
+    return report(committee, members, output);
   }
 
   private List<AuthorityHealthReport> viewOf(URI member, Committee committee)
@@ -111,8 +119,9 @@ final class CommitteeStatusCommand extends JsonCommand {
     }
     Credentials credentials =
         new Credentials(
-            tokenFile == null ? null : StatusAccess.readToken(tokenFile),
-            caFile == null ? null : TlsIdentity.trusting(caFile));
+                tokenFile == null ? null : StatusAccess.readToken(tokenFile),
+                caFile == null ? null : TlsIdentity.trusting(caFile))
+            .orTokenBeside(committeeOption.file());
     JsonNode page;
     try (StatusClient client =
         new StatusClient(member.getScheme() + "://" + member.getRawAuthority(), credentials)) {
@@ -171,6 +180,7 @@ final class CommitteeStatusCommand extends JsonCommand {
   private CompletableFuture<JsonNode> statusPage(
       Committee committee, int index, AuthorityMember member) {
     Path config = committeeOption.file().resolveSibling(member.name()).resolve("authority.toml");
+    Credentials ofMesh = Credentials.NONE.orTokenBeside(committeeOption.file());
     try {
       if (Files.exists(config)) {
         AuthorityConfig.Http http = AuthorityConfig.read(config).http();
@@ -182,12 +192,12 @@ final class CommitteeStatusCommand extends JsonCommand {
             index,
             http.port(),
             http.access().scheme(),
-            isOwn ? http.access().credentials() : Credentials.NONE);
+            isOwn ? http.access().credentials().orTokenBeside(committeeOption.file()) : ofMesh);
       }
     } catch (OperatorException _) {
       // The files belong to another user, and the page only adds details.
     }
-    return statusPage(committee, index, member.endpoint().port() + 1, "http", Credentials.NONE);
+    return statusPage(committee, index, member.endpoint().port() + 1, "http", ofMesh);
   }
 
   private static boolean isOnLoopback(Committee committee, int index) {

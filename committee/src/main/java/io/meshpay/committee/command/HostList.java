@@ -204,8 +204,7 @@ public record HostList(List<AuthorityAddresses> places, List<String> warnings) {
     return entry.isLoopback()
         ? new AuthorityAddresses(endpoint, entry.host(), entry.host(), httpPort)
         // Bind the wildcard address, because a machine often resolves its own name to loopback
-        // (127.0.1.1 on Debian). HTTP has no authentication, so it stays on loopback unless the
-        // operator changes it.
+        // (127.0.1.1 on Debian). The status port stays on loopback.
         : new AuthorityAddresses(
             endpoint, entry.address() == null ? ANY_ADDRESS : entry.host(), LOOPBACK, httpPort);
   }

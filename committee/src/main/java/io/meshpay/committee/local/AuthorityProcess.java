@@ -1,5 +1,6 @@
 package io.meshpay.committee.local;
 
+import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
@@ -17,7 +18,13 @@ public final class AuthorityProcess extends ServerProcess {
       throws IOException {
     StatusClient client;
     try {
-      client = authority.access().client(authority.httpHost(), authority.httpPort());
+      client =
+          authority
+              .access()
+              .client(
+                  authority.httpHost(),
+                  authority.httpPort(),
+                  AuthorityConfig.read(authority.config()).committee());
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -36,6 +36,7 @@ import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.value.PublicKey;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -165,7 +166,8 @@ final class GatewayRun extends GatewaySubcommand {
         new GatewayConfig.Mesh(
             withdrawalEndpoint == null ? ofMesh.withdrawals() : withdrawalEndpoint,
             parsed.matchedOptionValue("--transport", ofMesh.transport()),
-            parsed.matchedOptionValue("--interface", ofMesh.networkInterface())),
+            parsed.matchedOptionValue("--interface", ofMesh.networkInterface()),
+            ofMesh.isLedgerPublic()),
         file.site());
   }
 
@@ -222,8 +224,8 @@ final class GatewayRun extends GatewaySubcommand {
       if (committee == null) {
         return ExitCode.DONE;
       }
-      GatewayMeshOptions.requireActive(
-          committee, GatewayMeshOptions.gatewayAccount(committee, config.wallet()));
+      PublicKey account = GatewayMeshOptions.gatewayAccount(committee, config.wallet());
+      GatewayMeshOptions.requireActive(committee, account);
       try (OpenGateway opened =
               GatewayMeshOptions.open(
                   config.wallet(), passphrase(config), committee, config.committee(), options);
@@ -244,14 +246,16 @@ final class GatewayRun extends GatewaySubcommand {
                       registry,
                       site),
                   new Listeners(
-                      http, tokens, current -> place(config, current, opened).endpoint()))) {
+                      http,
+                      tokens,
+                      current -> listenAddress(config, baseline, current, account)))) {
         baseline.record();
         printStartup(
             output,
             gateway,
             http,
             tokens.allow(ApiScope.DESK),
-            place(config, committee, opened).disabledReason());
+            WithdrawalEndpoint.of(config, committee, account).disabledReason());
         CompletableFuture<String> revoked = gateway.revoked().toCompletableFuture();
         var _ = revoked.thenRun(signal::request);
         var _ = refusal.thenRun(signal::request);
@@ -303,9 +307,14 @@ final class GatewayRun extends GatewaySubcommand {
     }
   }
 
-  private static WithdrawalEndpoint place(
-      GatewayConfig config, Committee committee, OpenGateway opened) {
-    return WithdrawalEndpoint.of(config, committee, opened.key().publicKey());
+  private static @Nullable Endpoint listenAddress(
+      GatewayConfig config, SecurityBaseline baseline, Committee committee, PublicKey account)
+      throws OperatorException {
+    Endpoint address = WithdrawalEndpoint.of(config, committee, account).endpoint();
+    if (address != null) {
+      baseline.checkListener(address.host(), config.mesh().isLedgerPublic());
+    }
+    return address;
   }
 
   /**

@@ -103,11 +103,21 @@ public record GatewayConfig(
    * @param withdrawals the listen address for withdrawals; null for this gateway's address in the
    *     committee file
    * @param networkInterface the interface to bind to; null for any
+   * @param isLedgerPublic whether the gateway may listen beyond loopback without a mesh key
    */
   public record Mesh(
       @Nullable Endpoint withdrawals,
       TransportChoice transport,
-      @Nullable String networkInterface) {}
+      @Nullable String networkInterface,
+      boolean isLedgerPublic) {
+    /** Creates settings for a private ledger. */
+    public Mesh(
+        @Nullable Endpoint withdrawals,
+        TransportChoice transport,
+        @Nullable String networkInterface) {
+      this(withdrawals, transport, networkInterface, false);
+    }
+  }
 
   /** Returns a configuration with defaults for all other settings. */
   public static GatewayConfig of(Path wallet, Path committee) {

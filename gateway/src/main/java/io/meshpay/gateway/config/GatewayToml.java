@@ -109,7 +109,8 @@ final class GatewayToml {
     return new Mesh(
         withdrawals(table),
         TransportChoice.parse(NetworkSettings.transport(table)),
-        NetworkSettings.networkInterface(table));
+        NetworkSettings.networkInterface(table),
+        table.flag("publicLedger", false));
   }
 
   private static @Nullable Endpoint withdrawals(TomlTable table) throws OperatorException {
@@ -163,7 +164,7 @@ final class GatewayToml {
     %s    # listen address for withdrawals (default: this gateway's address in the committee file)
     transport = %s                # auto, io_uring, epoll or nio
     %s             # bind to this interface
-
+    %s
     [site]                            # stall accounts that this gateway holds; "meshpay site build" writes both files
     %s
     %s    # keep it secret and back it up: the stalls' keys are derived from it
@@ -187,6 +188,7 @@ final class GatewayToml {
                 line("withdrawals", text(withdrawals), "0.0.0.0:7440"),
                 TomlText.quoted(config.mesh().transport().text()),
                 line("interface", text(config.mesh().networkInterface()), "mesh0"),
+                config.mesh().isLedgerPublic() ? "publicLedger = true\n" : "",
                 line("plan", path(site == null ? null : site.plan(), directory), "site-plan.json"),
                 line(
                     "secretFile",

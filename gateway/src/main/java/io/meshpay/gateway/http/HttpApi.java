@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -108,7 +109,7 @@ public final class HttpApi implements AutoCloseable {
   private final Bulkhead console;
 
   /**
-   * @param pages the status pages, served without authentication
+   * @param pages the status pages, served on loopback and after {@link #admitToPages}
    */
   public HttpApi(
       Vertx vertx,
@@ -121,7 +122,10 @@ public final class HttpApi implements AutoCloseable {
       ApiTokens tokens) {
     this.vertx = vertx;
     this.site = site;
-    server = new NodeHttpServer(vertx, LIMITS, this::serve).route(StatusPages::has, pages::serve);
+    server =
+        new NodeHttpServer(vertx, LIMITS, this::serve)
+            .withPages(pages)
+            .route(StatusPages::has, pages::serve);
     tlsServer = new NodeHttpServer(vertx, TLS_LIMITS, this::serve);
     resources =
         Map.of(
@@ -131,6 +135,15 @@ public final class HttpApi implements AutoCloseable {
     tills = Bulkhead.ofSite(vertx, "tills");
     desk = Bulkhead.ofSite(vertx, "desk");
     console = Bulkhead.ofSite(vertx, "console");
+  }
+
+  /** Serves the status pages to these requests, and to a desk, whose console shows them. */
+  public void admitToPages(Predicate<HttpServerRequest> readers) {
+    server.admit(
+        readers.or(request -> {
+          ApiScope scope = tokens.scopeOf(request.getHeader("Authorization"));
+          return scope != null && scope.includes(ApiScope.DESK);
+        }));
   }
 
   /**

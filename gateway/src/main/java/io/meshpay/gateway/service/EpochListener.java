@@ -16,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,7 @@ final class EpochListener implements AutoCloseable {
 
   private final RunningGateway.Dependencies dependencies;
   private final WithdrawalSubsystem subsystem;
-  private final Function<Committee, @Nullable Endpoint> addresses;
+  private final RunningGateway.WithdrawalAddresses addresses;
   private final CompletableFuture<String> revoked;
 
   /** Reopening blocks, so it cannot run on the client's event loop. */
@@ -49,7 +48,7 @@ final class EpochListener implements AutoCloseable {
   EpochListener(
       RunningGateway.Dependencies dependencies,
       WithdrawalSubsystem subsystem,
-      Function<Committee, @Nullable Endpoint> addresses,
+      RunningGateway.WithdrawalAddresses addresses,
       CompletableFuture<String> revoked) {
     this.dependencies = dependencies;
     this.subsystem = subsystem;
@@ -104,7 +103,7 @@ final class EpochListener implements AutoCloseable {
     Endpoint before = endpoint;
     stopAnnouncing();
     subsystem.stopListening();
-    Endpoint wanted = addresses.apply(committee);
+    Endpoint wanted = addresses.in(committee);
     if (committee.isRetired(dependencies.index())) {
       revoked.complete(RunningGateway.revocation(committee, dependencies.index()));
       endpoint = null;

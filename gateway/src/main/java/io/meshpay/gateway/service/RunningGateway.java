@@ -36,11 +36,13 @@ import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.link.CommitteeReadiness;
 import io.meshpay.mesh.link.ReadinessPoller;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.mesh.transport.TransportUnavailableException;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.file.LastBackup;
 import io.meshpay.node.http.NodeHttpServer;
+import io.meshpay.node.http.StatusAccess;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ProcessMetrics;
@@ -56,7 +58,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -109,8 +110,7 @@ public final class RunningGateway implements AutoCloseable {
    * @param http null to disable HTTP
    * @param withdrawals gives the address for withdrawals in an epoch, or null to accept none
    */
-  public record Listeners(
-      @Nullable Http http, ApiTokens tokens, Function<Committee, @Nullable Endpoint> withdrawals) {}
+  public record Listeners(@Nullable Http http, ApiTokens tokens, WithdrawalAddresses withdrawals) {}
 
   private final Dependencies dependencies;
   private final ShutdownSteps shutdown = new ShutdownSteps();
@@ -247,21 +247,30 @@ public final class RunningGateway implements AutoCloseable {
               metrics,
               listeners.tokens());
       shutdown.add("HTTP", _ -> api.close());
+      GatewayConfig.Status status = http.status();
+      MeshKeys meshKeys = dependencies.options().meshKeys();
+      api.admitToPages((status == null ? StatusAccess.OPEN : status.access()).readers(meshKeys));
       httpPort = api.open(http.host(), http.port());
       if (http.tls() != null) {
         LOG.info("web nodes are served over TLS on port {}", api.openTls(http.tls()));
       }
-      GatewayConfig.Status status = http.status();
       if (status != null) {
         // It stops with Vert.x, so probes get an answer throughout the shutdown.
         int port =
             NodeHttpServer.forStatus(mesh.vertx(), telemetry.pages())
-                .protect(status.access(), registry)
+                .protect(status.access(), meshKeys, registry)
                 .listen(status.host(), status.port());
         LOG.info("the status pages are also served on port {}", port);
       }
     }
     LOG.info("{} has started: MeshPay {}", dependencies.self().name(), BuildVersion.number());
+  }
+
+  /** Chooses where to accept withdrawals in an epoch. */
+  @FunctionalInterface
+  public interface WithdrawalAddresses {
+    /** Returns null to accept none. */
+    @Nullable Endpoint in(Committee committee) throws OperatorException;
   }
 
   private SiteOperations startSite(CommitteeClient client, CreditWorker worker, ApiTokens tokens)

@@ -1,8 +1,11 @@
 package io.meshpay.load.monitor;
 
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.http.StatusAccess;
+import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.TlsIdentity;
 import io.meshpay.protocol.file.DurableFiles;
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public record PrometheusDirectory(Path root) {
   private static final String CONFIG = "prometheus.yml";
   private static final String RULES = "rules";
+  private static final String TOKEN = "status-token";
+  private static final String AUTHORIZATION = "authorization: {credentials_file: " + TOKEN + "}";
   private static final String JOBS = "\nscrape_configs:\n";
 
   /**
@@ -49,10 +54,16 @@ public record PrometheusDirectory(Path root) {
     Path rules = Files.createDirectories(folder.resolve(RULES));
     String jobs =
         protectedJobs(committee, "authority", targets(authorities))
+            + protectedJobs(committee, "gateway", gateways)
             + protectedJobs(committee, "web", webNodes);
-    Files.writeString(
-        folder.resolve(CONFIG),
-        Files.readString(grafana.resolve(CONFIG)).replace(JOBS, JOBS + jobs));
+    String config = Files.readString(grafana.resolve(CONFIG)).replace(JOBS, JOBS + jobs);
+    String token = meshToken(authorities);
+    if (token != null) {
+      Files.deleteIfExists(folder.resolve(TOKEN));
+      OwnerOnlyFiles.writeDurably(folder.resolve(TOKEN), token);
+      config = config.replace("# " + AUTHORIZATION, AUTHORIZATION);
+    }
+    Files.writeString(folder.resolve(CONFIG), config);
     try (Stream<Path> files = Files.list(grafana.resolve(RULES))) {
       for (Path file : files.toList()) {
         Files.writeString(rules.resolve(file.getFileName()), Files.readString(file));
@@ -91,6 +102,19 @@ public record PrometheusDirectory(Path root) {
         openTargets(committee, role, nodes));
   }
 
+  /** Returns the default token of the committee's status ports, or null if it is unknown. */
+  private static @Nullable String meshToken(List<LocalAuthority> authorities) {
+    for (LocalAuthority each : authorities) {
+      try {
+        Path committee = AuthorityConfig.read(each.config()).committee();
+        return StatusClient.Credentials.NONE.orTokenBeside(committee).token();
+      } catch (OperatorException _) {
+        // Another authority's files may be readable.
+      }
+    }
+    return null;
+  }
+
   private static List<ScrapeTarget> targets(List<LocalAuthority> authorities) {
     return authorities.stream()
         .map(each ->
@@ -119,6 +143,8 @@ public record PrometheusDirectory(Path root) {
       if (access.tokenFile() != null) {
         jobs.append(
             "    authorization: {credentials_file: %s}%n".formatted(quoted(access.tokenFile())));
+      } else {
+        jobs.append("    # " + AUTHORIZATION + "\n");
       }
       if (access.tls() != null) {
         Path certificate = access.tls().certificate();

@@ -120,7 +120,10 @@ final class ScrapeTargets {
               .orElse(null);
       GatewayConfig.Http http =
           file == null || committee.isRetired(index) ? null : GatewayConfig.read(file).http();
-      if (http != null && http.port() != 0) {
+      GatewayConfig.Status status = http == null ? null : http.status();
+      if (status != null && status.port() != 0 && status.access().tokenFile() != null) {
+        gateways.add(new ScrapeTarget(name, status.host(), status.port(), status.access()));
+      } else if (http != null && http.port() != 0) {
         gateways.add(new ScrapeTarget(name, http.host(), http.port()));
       }
     }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The server side of encryption: wraps a receiver, manages the sessions of all clients, and passes
- * decrypted frames to that receiver. Plaintext frames are accepted only if no pre-shared mesh key
- * is configured.
+ * decrypted frames to that receiver. Plaintext frames are accepted only if there is no mesh key, or
+ * the keyset still has the {@link NullKey}.
  */
 final class DecryptingReceiver implements FrameReceiver {
   private final FrameReceiver receiver;
@@ -57,7 +57,7 @@ final class DecryptingReceiver implements FrameReceiver {
   @Override
   public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
     if (!EnvelopeType.isAt(buffer, offset)) {
-      if (mesh == null) {
+      if (NullKey.isAcceptedBy(mesh)) {
         receiver.onFrame(link, buffer, offset, length);
       } else {
         refuse(link, FrameRejection.STRANGER);
@@ -136,8 +136,8 @@ final class DecryptingReceiver implements FrameReceiver {
       }
       return;
     }
-    MeshKeys.@Nullable Key key = mesh == null ? null : mesh.find(meshId);
-    if (mesh == null ? meshId != 0 : key == null) {
+    MeshKeys.@Nullable Key key = mesh == null || meshId == NullKey.ID ? null : mesh.find(meshId);
+    if (meshId == NullKey.ID ? !NullKey.isAcceptedBy(mesh) : key == null) {
       refuse(link, FrameRejection.STRANGER);
       return;
     }

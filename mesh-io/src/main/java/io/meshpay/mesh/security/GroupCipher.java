@@ -44,9 +44,12 @@ public final class GroupCipher {
     this.refusals = refusals;
   }
 
-  /** Encrypts a frame. */
+  /** Encrypts a frame, unless the {@link NullKey} is primary. */
   public byte[] encrypt(byte[] frame) {
-    MeshKeys.Key key = keys.primary();
+    MeshKeys.Key key = NullKey.primaryOf(keys);
+    if (key == null) {
+      return frame;
+    }
     byte[] header =
         EnvelopeType.TO_ALL.newBuffer().putInt(key.id()).putLong(prefix).putInt(sent).array();
     byte[] envelope = Arrays.copyOf(header, header.length + frame.length);
@@ -58,14 +61,17 @@ public final class GroupCipher {
 
   /** Decrypts a frame; returns null if it does not belong to this mesh or is a replay. */
   public byte @Nullable [] decrypt(DirectBuffer buffer, int length) {
-    if (length < EnvelopeType.FIELDS_OFFSET + Long.BYTES
-        || !EnvelopeType.isAt(buffer, 0)
-        || EnvelopeType.at(buffer, 0, length) != EnvelopeType.TO_ALL) {
+    byte[] envelope = new byte[length];
+    buffer.getBytes(0, envelope);
+    boolean isEnvelope =
+        length >= EnvelopeType.FIELDS_OFFSET + Long.BYTES && EnvelopeType.isAt(buffer, 0);
+    if (!isEnvelope && NullKey.isAcceptedBy(keys)) {
+      return envelope;
+    }
+    if (!isEnvelope || EnvelopeType.at(buffer, 0, length) != EnvelopeType.TO_ALL) {
       refusals.add(FrameRejection.STRANGER);
       return null;
     }
-    byte[] envelope = new byte[length];
-    buffer.getBytes(0, envelope);
     ByteBuffer head =
         ByteBuffer.wrap(envelope)
             .order(ByteOrder.LITTLE_ENDIAN)

@@ -1,5 +1,6 @@
 package io.meshpay.node.http;
 
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.tls.CertificateReloader;
@@ -24,8 +25,6 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +71,8 @@ public final class NodeHttpServer implements AutoCloseable {
   private final Handler<HttpServerRequest> fallback;
   private boolean isBehindProxy;
   private Predicate<InetSocketAddress> admission = _ -> true;
-  private byte @Nullable [] authorization;
+  private @Nullable StatusPages pages;
+  private Predicate<HttpServerRequest> readers = NodeHttpServer::isOnLoopback;
   private volatile long deadlineTimer;
   private volatile @Nullable HttpServer server;
 
@@ -100,7 +100,24 @@ public final class NodeHttpServer implements AutoCloseable {
 
   /** Returns a server that has only the status pages. */
   public static NodeHttpServer forStatus(Vertx vertx, StatusPages pages) {
-    return new NodeHttpServer(vertx, Limits.STATUS_ONLY, pages::serve);
+    return new NodeHttpServer(vertx, Limits.STATUS_ONLY, pages::serve).withPages(pages);
+  }
+
+  /** Guards the paths of the status pages, whichever route serves them. */
+  public NodeHttpServer withPages(StatusPages guarded) {
+    pages = guarded;
+    return this;
+  }
+
+  /** Replaces the default readers of the status pages, who are those on loopback. */
+  public void admit(Predicate<HttpServerRequest> admitted) {
+    readers = admitted;
+  }
+
+  /** Tests the local address, because a sidecar proxy connects from loopback to the others. */
+  static boolean isOnLoopback(HttpServerRequest request) {
+    return channel(request.connection()).localAddress() instanceof InetSocketAddress local
+        && local.getAddress().isLoopbackAddress();
   }
 
   /**
@@ -109,12 +126,10 @@ public final class NodeHttpServer implements AutoCloseable {
    *
    * @throws OperatorException if a file is unusable
    */
-  public NodeHttpServer protect(StatusAccess access, MeterRegistry registry)
+  public NodeHttpServer protect(
+      StatusAccess access, @Nullable MeshKeys meshKeys, MeterRegistry registry)
       throws OperatorException {
-    if (access.tokenFile() != null) {
-      authorization =
-          ("Bearer " + StatusAccess.readToken(access.tokenFile())).getBytes(StandardCharsets.UTF_8);
-    }
+    admit(access.readers(meshKeys));
     if (access.tls() != null) {
       CertificateReloader certificate =
           new CertificateReloader(access.tls(), null, InstantSource.system());
@@ -135,15 +150,6 @@ public final class NodeHttpServer implements AutoCloseable {
     Thread.startVirtualThread(() ->
         certificate.reload(
             renewed -> VertxFutures.await(renewTls(renewed.options()), RELOAD_MILLIS)));
-  }
-
-  /** The comparison takes constant time. */
-  private boolean isAuthorized(HttpServerRequest request) {
-    return authorization == null
-        || StatusPages.isPublic(request.path())
-        || MessageDigest.isEqual(
-            authorization,
-            String.valueOf(request.getHeader("Authorization")).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Adds a route. All routes must be added before {@link #listen}. */
@@ -309,8 +315,8 @@ public final class NodeHttpServer implements AutoCloseable {
               : null;
       connections.onRequest(tracked, forwarded == null ? tracked.source : forwarded);
     }
-    if (!isAuthorized(request)) {
-      StatusPages.refuse(request);
+    if (pages != null && StatusPages.has(request.path()) && !readers.test(request)) {
+      pages.serveStranger(request);
       return;
     }
     for (Route route : routes) {

@@ -1,5 +1,7 @@
 package io.meshpay.node.http;
 
+import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.StatusTokens;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
@@ -7,17 +9,21 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.tls.PemFiles;
 import io.meshpay.node.tls.TlsIdentity;
 import io.meshpay.protocol.file.InputFile;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The optional protection of a status port. The token guards everything but the probes and the
- * manual.
+ * The settings that protect a status port. Without a token file, the port serves its status on
+ * loopback, and elsewhere only for one of the mesh key's {@link StatusTokens}.
  *
- * @param tokenFile the file with the bearer token; null to require none
+ * @param tokenFile the file with a bearer token that replaces those defaults; may be null
  * @param tls null for plain HTTP
  */
 public record StatusAccess(@Nullable Path tokenFile, @Nullable PemFiles tls) {
@@ -67,6 +73,20 @@ public record StatusAccess(@Nullable Path tokenFile, @Nullable PemFiles tls) {
     return token;
   }
 
+  /** Returns which requests may read the status. The comparison takes constant time. */
+  public Predicate<HttpServerRequest> readers(@Nullable MeshKeys meshKeys)
+      throws OperatorException {
+    List<byte[]> headers =
+        (tokenFile == null ? StatusTokens.accepted(meshKeys) : List.of(readToken(tokenFile)))
+            .stream().map(token -> ("Bearer " + token).getBytes(StandardCharsets.UTF_8)).toList();
+    return request -> {
+      byte[] sent =
+          String.valueOf(request.getHeader("Authorization")).getBytes(StandardCharsets.UTF_8);
+      return (tokenFile == null && NodeHttpServer.isOnLoopback(request))
+          || headers.stream().anyMatch(header -> MessageDigest.isEqual(header, sent));
+    };
+  }
+
   /** Refuses files that the server could not use. */
   public void checkFiles() throws OperatorException {
     if (tokenFile != null) {
@@ -84,6 +104,12 @@ public record StatusAccess(@Nullable Path tokenFile, @Nullable PemFiles tls) {
   /** Returns a client for a server whose own files are readable. */
   public StatusClient client(String host, int port) throws OperatorException {
     return new StatusClient(StatusClient.origin(scheme(), host, port), credentials());
+  }
+
+  /** Like {@link #client(String, int)}, also for a port that needs the mesh key's token. */
+  public StatusClient client(String host, int port, Path committee) throws OperatorException {
+    return new StatusClient(
+        StatusClient.origin(scheme(), host, port), credentials().orTokenBeside(committee));
   }
 
   /** Returns the credentials of a client that can read the server's own files. */

@@ -1,5 +1,8 @@
 package io.meshpay.node.http;
 
+import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.StatusTokens;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +66,20 @@ public final class StatusClient implements AutoCloseable {
    */
   public record Credentials(@Nullable String token, @Nullable SSLContext trust) {
     public static final Credentials NONE = new Credentials(null, null);
+
+    /** Adds the default token of a committee's status ports, unless there is a token already. */
+    public Credentials orTokenOf(@Nullable MeshKeys meshKeys) {
+      return token == null ? new Credentials(StatusTokens.toSend(meshKeys), trust) : this;
+    }
+
+    /** Like {@link #orTokenOf}, with the mesh key beside a committee file if it is readable. */
+    public Credentials orTokenBeside(Path committee) {
+      try {
+        return orTokenOf(MeshKeyFile.readBeside(committee));
+      } catch (IOException _) {
+        return this;
+      }
+    }
 
     private HttpClient newHttpClient() {
       HttpClient.Builder client =

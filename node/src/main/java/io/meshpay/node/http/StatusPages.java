@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The read-only HTTP monitoring endpoints of a node. Unless {@link StatusAccess} protects them,
- * bind them to an address that only operators can reach.
+ * The read-only HTTP monitoring endpoints of a node. {@link StatusAccess} decides who may read
+ * them.
  *
  * <ul>
  *   <li>{@code /health}: 200 while the process is alive and has not failed;
@@ -62,22 +62,30 @@ public final class StatusPages {
     return PATHS.contains(path) || Manual.has(path);
   }
 
-  /** Returns whether the path needs no token, because probes and runbook links cannot send one. */
-  static boolean isPublic(@Nullable String path) {
-    return path != null && (path.equals("/health") || path.equals("/ready") || Manual.has(path));
-  }
-
-  /** Responds to a request without the token (RFC 6750, section 3). */
-  static void refuse(HttpServerRequest request) {
-    request.response().putHeader("WWW-Authenticate", "Bearer").putHeader("Connection", "close");
-    answer(
-        request,
-        401,
-        error("missing or invalid status token; send the header Authorization: Bearer TOKEN"));
+  /**
+   * Responds to a request without the token (RFC 6750, section 3). Probes and runbook links cannot
+   * send one, so they get the verdict without its details, and the manual.
+   */
+  void serveStranger(HttpServerRequest request) {
+    if (request.path().equals("/status") || request.path().equals("/metrics")) {
+      request.response().putHeader("WWW-Authenticate", "Bearer").putHeader("Connection", "close");
+      answer(
+          request,
+          401,
+          error(
+              "missing or invalid status token; send the header Authorization: Bearer TOKEN. Unless"
+                  + " the server has a tokenFile, \"meshpay mesh key token mesh.key\" prints it"));
+    } else {
+      serve(request, false);
+    }
   }
 
   /** Responds to a request, with 404 for unknown paths. Runs on an event loop. */
   public void serve(HttpServerRequest request) {
+    serve(request, true);
+  }
+
+  private void serve(HttpServerRequest request, boolean hasDetails) {
     if (Manual.has(request.path())) {
       manual.serve(request);
       return;
@@ -88,8 +96,8 @@ public final class StatusPages {
       return;
     }
     switch (request.path()) {
-      case "/health" -> health(request);
-      case "/ready" -> ready(request);
+      case "/health" -> health(request, hasDetails);
+      case "/ready" -> ready(request, hasDetails);
       case "/status" ->
           status
               .get()
@@ -108,19 +116,20 @@ public final class StatusPages {
     }
   }
 
-  private void health(HttpServerRequest request) {
+  private void health(HttpServerRequest request, boolean hasDetails) {
     NodeHealth now = health.get();
-    answer(request, now.isHealthy() ? 200 : 503, state(now).put("healthy", now.isHealthy()));
+    ObjectNode body = state(now).put("healthy", now.isHealthy());
+    answer(request, now.isHealthy() ? 200 : 503, hasDetails ? body : body.retain("healthy"));
   }
 
-  private void ready(HttpServerRequest request) {
+  private void ready(HttpServerRequest request, boolean hasDetails) {
     NodeHealth now = health.get();
     ObjectNode body = state(now).put("ready", now.isReady()).setAll(now.surroundings());
     // A probe cannot read the body, so it names a field that must be true as well.
     String query = Objects.requireNonNullElse(request.query(), "");
     boolean isMet =
         !query.startsWith(REQUIRE) || body.path(query.substring(REQUIRE.length())).asBoolean(false);
-    answer(request, now.isReady() && isMet ? 200 : 503, body);
+    answer(request, now.isReady() && isMet ? 200 : 503, hasDetails ? body : body.retain("ready"));
   }
 
   private static ObjectNode state(NodeHealth now) {

@@ -2,6 +2,7 @@ package io.meshpay.node.security;
 
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
+import io.meshpay.mesh.security.NullKey;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.http.StatusAccess;
 import io.meshpay.node.run.OperatorException;
@@ -9,6 +10,7 @@ import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -41,6 +43,7 @@ public final class SecurityBaseline {
 
   private final Path file;
   private final String settingsName;
+  private final Path meshKeyFile;
   private final @Nullable MeshKeys meshKeys;
   private final Set<String> present = new TreeSet<>();
 
@@ -56,7 +59,38 @@ public final class SecurityBaseline {
     this.file = file;
     this.settingsName = settingsName;
     this.meshKeys = meshKeys;
-    declare(MeshKeyFile.NAME, meshKeys != null, "mesh key file " + meshKeyFile + " does not exist");
+    this.meshKeyFile = meshKeyFile;
+    declare(MeshKeyFile.NAME, !NullKey.isAcceptedBy(meshKeys), describeMissingKey());
+  }
+
+  private String describeMissingKey() {
+    return "mesh key file "
+        + meshKeyFile
+        + (meshKeys == null ? " does not exist" : " still admits clients without a key");
+  }
+
+  /**
+   * Refuses to serve accounts beyond loopback to clients without a mesh key.
+   *
+   * @param host the address on which the server would listen
+   * @param isLedgerPublic the setting {@code mesh.publicLedger}
+   */
+  public void checkListener(String host, boolean isLedgerPublic) throws OperatorException {
+    if (isLedgerPublic || !NullKey.isAcceptedBy(meshKeys)) {
+      return;
+    }
+    InetSocketAddress address = new InetSocketAddress(host, 0);
+    if (address.isUnresolved()) {
+      throw OperatorException.configuration(
+          "mesh.host = " + host + " cannot be resolved to an address");
+    }
+    if (!address.getAddress().isLoopbackAddress()) {
+      throw OperatorException.configuration(
+          ("%s, so anyone who reaches %s could read the ledger. Get the committee's mesh.key from"
+                  + " another operator. If the committee has none, set publicLedger = true under"
+                  + " [mesh] in %s, and add a key as \"meshpay mesh key --help\" describes")
+              .formatted(describeMissingKey(), host, settingsName));
+    }
   }
 
   /** Declares a setting without which the server is more open. */

@@ -98,7 +98,7 @@ public final class GatewayConnection implements AutoCloseable {
     return new GatewayConnection(settings, apiToken, http.build());
   }
 
-  private static String readToken(Path file) throws OperatorException {
+  public static String readToken(Path file) throws OperatorException {
     String apiToken;
     try {
       apiToken = SavedText.withoutMark(Files.readString(file)).lines().findFirst().orElse("");

@@ -2,11 +2,15 @@ package io.meshpay.site.health;
 
 import io.meshpay.client.command.Output;
 import io.meshpay.command.client.AuthorityHealthReport;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.node.http.StatusClient;
+import io.meshpay.node.http.StatusClient.Credentials;
 import io.meshpay.node.http.StatusClient.Page;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
+import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.health.SiteServices.Role;
 import io.meshpay.site.health.SiteServices.Service;
 import io.meshpay.web.config.WebConfig;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,6 +54,7 @@ public final class DeskNodeHealth implements AutoCloseable {
   private final Callable<Integer> topUpsMissing;
   private final InstantSource clock;
   private final StatusClient gatewayPages;
+  private final Credentials siteCredentials;
   private CompletableFuture<ObjectNode> deskCheck =
       CompletableFuture.completedFuture(Output.object());
 
@@ -56,9 +62,17 @@ public final class DeskNodeHealth implements AutoCloseable {
    * @param topUpsMissing counts the desk's top-ups that the ledger lacks; it may block
    */
   public DeskNodeHealth(
-      WebConfig.Desk settings, Callable<Integer> topUpsMissing, InstantSource clock) {
+      WebConfig.Desk settings,
+      @Nullable MeshKeys meshKeys,
+      Callable<Integer> topUpsMissing,
+      InstantSource clock)
+      throws OperatorException {
     this.settings = settings;
-    gatewayPages = new StatusClient(settings.gateway().toString());
+    gatewayPages =
+        new StatusClient(
+            settings.gateway().toString(),
+            new Credentials(GatewayConnection.readToken(settings.tokenFile()), null));
+    siteCredentials = Credentials.NONE.orTokenOf(meshKeys);
     this.topUpsMissing = topUpsMissing;
     this.clock = clock;
   }
@@ -140,7 +154,7 @@ public final class DeskNodeHealth implements AutoCloseable {
               relay.readiness().get(i),
               Page.NONE.json()));
     }
-    Map<Service, Page> pages = SiteServices.statusPages(services(), ownPage);
+    Map<Service, Page> pages = SiteServices.statusPages(services(), siteCredentials, ownPage);
     return new SiteHealth(pages, committee, authorities, clock.instant()).toJson();
   }
 

@@ -98,13 +98,14 @@ public record SiteServices(List<Service> services, @Nullable String testSeed) {
    * @param ownPage the desk's page if this is its node; otherwise null
    */
   public static Map<Service, Page> statusPages(
-      List<Service> services, @Nullable CompletableFuture<? extends JsonNode> ownPage) {
+      List<Service> services,
+      StatusClient.Credentials credentials,
+      @Nullable CompletableFuture<? extends JsonNode> ownPage) {
     List<Service> polled = new ArrayList<>(services);
     polled.removeIf(
         each -> each.role() == Role.GATEWAY || (each.role() == Role.DESK && ownPage != null));
     List<String> origins = polled.stream().map(each -> each.status().toString()).toList();
-    List<Page> answers =
-        StatusClient.pollAll(origins, StatusClient.Credentials.NONE, PAGE_TIMEOUT).join();
+    List<Page> answers = StatusClient.pollAll(origins, credentials, PAGE_TIMEOUT).join();
     Map<Service, Page> pages = new LinkedHashMap<>();
     for (Service each : services) {
       if (each.role() == Role.DESK && ownPage != null) {

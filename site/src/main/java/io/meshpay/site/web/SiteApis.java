@@ -77,6 +77,7 @@ final class SiteApis {
     DeskNodeHealth watch =
         new DeskNodeHealth(
             settings,
+            config.readMeshKeys(),
             () -> {
               files.handOver();
               return gateway.call(new DeskNodeRequest.Missing()).topUps();

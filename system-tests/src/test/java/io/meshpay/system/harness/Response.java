@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,6 +28,11 @@ public record Response(URI uri, int status, String body) {
 
   public static Response get(String url) {
     return exchange(HttpRequest.newBuilder(URI.create(url)));
+  }
+
+  static Response get(String url, @Nullable String token) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
+    return exchange(token == null ? request : request.header("Authorization", "Bearer " + token));
   }
 
   /** HttpClient.sendAsync would complete in the common pool, which other tests may occupy. */

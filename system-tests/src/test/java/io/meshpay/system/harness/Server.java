@@ -13,6 +13,7 @@ import io.meshpay.committee.local.JavaCommand;
 import io.meshpay.committee.local.LocalAuthority;
 import io.meshpay.committee.local.LogTail;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.node.http.StatusClient.Credentials;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.StopSignal;
 import io.meshpay.protocol.committee.Endpoint;
@@ -422,7 +423,12 @@ public final class Server implements AutoCloseable {
 
   /** Fetches a status page, such as {@code /status?shard=1}. */
   public Response get(String path) {
-    return Response.get(statusOrigin() + path);
+    URI origin = statusOrigin();
+    // Only authorities run on a NamespaceNetwork.
+    boolean needsToken = kind.equals("authority") && !origin.getHost().startsWith("127.");
+    return Response.get(
+        origin + path,
+        needsToken ? Credentials.NONE.orTokenBeside(settings().committee()).token() : null);
   }
 
   /** Fetches {@code /status}. It has no fields if the server does not answer. */

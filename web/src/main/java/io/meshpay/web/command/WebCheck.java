@@ -3,6 +3,7 @@ package io.meshpay.web.command;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.command.Finding;
+import io.meshpay.mesh.security.NullKey;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -119,10 +120,9 @@ public final class WebCheck extends WebSubcommand {
     if (config.reads() != WebConfig.Reads.OWNER) {
       return Finding.warning(
           "privacy",
-          "every phone can read every account's balance and payments; set reads = \"owner\" under"
-              + " [privacy], and then scan each watch-only terminal's code again");
+          "every phone can read every account's balance and payments, because privacy.reads is \"public\"");
     }
-    return config.readMeshKeys() == null
+    return NullKey.isAcceptedBy(config.readMeshKeys())
         ? Finding.warning(
             "privacy",
             "phones read only their own accounts here, but without a mesh key, anyone who reaches an"

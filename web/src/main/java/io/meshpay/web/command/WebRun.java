@@ -42,8 +42,7 @@ public final class WebRun extends WebSubcommand {
               + " not use real money");
     }
     if (config.reads() != WebConfig.Reads.OWNER) {
-      output.warn(
-          "every phone can read every account; to prevent that, see docs/reference/web-node.md#private-reads");
+      output.warn("every phone can read every account, because privacy.reads is \"public\"");
     }
     output.result(
         Output.object()

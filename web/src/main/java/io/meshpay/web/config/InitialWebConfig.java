@@ -35,7 +35,6 @@ public record InitialWebConfig(
     lines.add("name = " + TomlText.quoted(name));
     lines.add("url = " + TomlText.quoted(url.toString()));
     lines.add("committee = 'committee.json'");
-    lines.add("privacy.reads = 'owner'");
     lines.add("status.host = " + TomlText.quoted(statusHost));
     if (isBehindProxy) {
       lines.add("http.forwardedFor = true");

@@ -107,12 +107,6 @@ public record WebConfig(
 
   /** Who may read an account's balance and history through the relay. */
   public enum Reads {
-    /**
-     * As {@link #PUBLIC}, so that released clients keep working, unless the node has run with
-     * {@link #OWNER}.
-     */
-    UNSET,
-
     /** Every phone. */
     PUBLIC,
     /** Only a phone that proves it has the account's key or read key. */
@@ -279,9 +273,6 @@ public record WebConfig(
             MeshKeyFile.beside(committee),
             readMeshKeys());
     baseline.addStatusPort("status", status.access());
-    if (reads != Reads.PUBLIC) {
-      baseline.addSetting("privacy.reads", reads == Reads.OWNER);
-    }
     Gateway ofDesk = deskGateway();
     if (ofDesk != null && ofDesk.url().getScheme().equals("https")) {
       baseline.addSetting("desk.certificate", ofDesk.certificate() != null);

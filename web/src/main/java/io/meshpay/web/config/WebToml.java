@@ -180,8 +180,8 @@ final class WebToml {
   }
 
   private static Reads reads(TomlTable table) throws OperatorException {
-    String text = table.optionalText("reads", "\"owner\" or \"public\"", "owner|public");
-    return text == null ? Reads.UNSET : Reads.valueOf(text.toUpperCase(Locale.ROOT));
+    String text = table.text("reads", "\"owner\" or \"public\"", "owner|public", "owner");
+    return Reads.valueOf(text.toUpperCase(Locale.ROOT));
   }
 
   private static @Nullable Desk desk(
@@ -363,11 +363,7 @@ final class WebToml {
             limits.connectionsPerAddressMax(),
             limits.requestsInFlightMax(),
             limits.requestsPerSecond(),
-            line(
-                "reads",
-                config.reads() == Reads.UNSET ? null : config.reads().text(),
-                "owner",
-                directory),
+            line("reads", config.reads().text(), "owner", directory),
             gatewayLine(
                 "url", gateway == null ? null : gateway.url(), "https://10.0.0.1:7501", directory),
             gatewayLine(

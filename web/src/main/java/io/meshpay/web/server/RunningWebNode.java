@@ -166,7 +166,7 @@ public final class RunningWebNode implements AutoCloseable {
     statusPort =
         NodeHttpServer.forStatus(
                 mesh.vertx(), telemetry.pages(mesh.vertx(), registry, site.statusPage()))
-            .protect(config.status().access(), registry)
+            .protect(config.status().access(), baseline.meshKeys(), registry)
             .listenApartFrom(relay.context(), config.status().host(), config.status().port());
     baseline.record();
     String warning = FileDescriptorLimit.warning("limits", config.limits().connectionsMax());

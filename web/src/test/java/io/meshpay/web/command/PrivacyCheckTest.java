@@ -28,11 +28,9 @@ final class PrivacyCheckTest {
 
   @Test
   void warnsUntilReadsArePrivateAndTheMeshHasAKey() throws Exception {
-    String owner = "[privacy]\nreads = \"owner\"";
-    assertWarns("set reads = \"owner\" under [privacy]", check(""));
-    assertWarns("add a mesh key", check(owner));
+    assertWarns("add a mesh key", check(""));
     Files.writeString(folder.resolve(MeshKeyFile.NAME), MeshKeys.generate().toText());
-    assertEquals(Finding.Result.OK, check(owner).result());
+    assertEquals(Finding.Result.OK, check("").result());
     assertWarns("every phone can read", check("privacy.reads = 'public'"));
   }
 }

@@ -53,7 +53,7 @@ final class StatusAccessTest {
               _ -> Future.failedFuture("no metrics"));
       int port =
           NodeHttpServer.forStatus(vertx, pages)
-              .protect(access, new SimpleMeterRegistry())
+              .protect(access, null, new SimpleMeterRegistry())
               .listen("127.0.0.1", 0);
       String origin = "https://127.0.0.1:" + port;
 

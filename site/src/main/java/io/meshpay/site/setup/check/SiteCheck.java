@@ -14,6 +14,7 @@ import io.meshpay.gateway.replication.WriterRefusal;
 import io.meshpay.mesh.link.Readiness;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.http.StatusClient.Credentials;
 import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -132,7 +133,9 @@ public final class SiteCheck {
           Finding.error(
               "network", "this machine cannot use its network: " + FailureText.describe(e)));
     }
-    var pages = SiteServices.statusPages(site.services(), null);
+    var pages =
+        SiteServices.statusPages(
+            site.services(), Credentials.NONE.orTokenOf(options.meshKeys()), null);
     SiteHealth health = new SiteHealth(pages, committee, authorities, Instant.now());
     for (Finding otherwise : findingsWithoutProblems(health, group)) {
       List<Finding> problems =

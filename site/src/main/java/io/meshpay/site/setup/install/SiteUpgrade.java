@@ -5,6 +5,7 @@ import io.meshpay.command.Finding;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.file.FormatLevelFile;
+import io.meshpay.node.http.StatusClient.Credentials;
 import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
@@ -127,10 +128,12 @@ public record SiteUpgrade(LinuxHost host) {
   }
 
   private Map<SiteServices.Service, Page> authorityPages() throws IOException {
+    Service any = MachineManifest.read(host.data()).machine().services().getFirst();
     return SiteServices.statusPages(
         SiteServices.read(host.data().resolve(SiteServices.FILE)).services().stream()
             .filter(each -> each.role() == SiteServices.Role.AUTHORITY)
             .toList(),
+        Credentials.NONE.orTokenBeside(any.committeeFile(host.data())),
         null);
   }
 
