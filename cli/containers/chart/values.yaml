@@ -7,7 +7,7 @@ image:
   # A statically linked BusyBox, which gives the pods a shell. It can read the volumes, so mirror it or add its digest.
   tools: busybox:1.37-musl
 
-# Creates a committee with play money, and with neither passphrases nor a mesh key. trial.yaml sets it.
+# Creates a committee with play money, and without passphrases. trial.yaml sets it.
 trial: false
 
 authority:
@@ -82,7 +82,7 @@ web:
   disruptionBudget: true
 
 monitoring:
-  # Creates ServiceMonitors, which need the Prometheus Operator.
+  # Creates ServiceMonitors, which need the Prometheus Operator and the Secret RELEASE-status.
   enabled: false
   # The PrometheusRule and the dashboards' ConfigMaps. One release for each Prometheus is enough.
   rules: true

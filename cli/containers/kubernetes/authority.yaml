@@ -15,8 +15,10 @@ spec:
     - ports:
         - {port: 7400, protocol: TCP}
         - {port: 7400, protocol: UDP}
+    # Without a token, these ports answer only probes.
     - from:
         - podSelector: {}
+      ports: [{port: 7401}]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -14,8 +14,10 @@ spec:
   ingress:
     - ports:
         - {port: 7440, protocol: TCP}
+    # Without a token, these ports answer only probes.
     - from:
         - podSelector: {}
+      ports: [{port: 7502}, {port: 7500}, {port: 7501}]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -84,8 +86,9 @@ spec:
   publishNotReadyAddresses: true # Peers must reach a member that is not ready, or none would ever be.
   selector: {"app.kubernetes.io/name":"meshpay-gateway"}
   ports:
-    - {"name":"status","port":7500}
+    - {"name":"status","port":7502}
     - {"name":"tcp","port":7440,"protocol":"TCP","targetPort":7440}
+    - {"name":"http","port":7500}
     - {"name":"api","port":7501}
 ---
 apiVersion: v1
@@ -160,6 +163,8 @@ spec:
             - {name: MESHPAY_GATEWAY_MESH_WITHDRAWALS, value: "0.0.0.0:7440"}
             - {name: MESHPAY_GATEWAY_PASSPHRASE_FILE, value: "/run/secrets/gateway-passphrase"}
             - {name: MESHPAY_GATEWAY_SCOPES_DESK, value: "/run/secrets/desk-token"}
+            - {name: MESHPAY_GATEWAY_STATUS_HOST, value: "0.0.0.0"}
+            - {name: MESHPAY_GATEWAY_STATUS_PORT, value: "7502"}
             - {name: MESHPAY_GATEWAY_TLS_IDENTITY, value: "/run/secrets/gateway-identity.pem"}
             - {name: MESHPAY_LOG_FORMAT, value: "json"}
             - {name: PATH, value: "/tools:/opt/meshpay/runtime/bin"}
@@ -180,7 +185,7 @@ spec:
           env: *env
           volumeMounts: *mounts
           ports:
-            - {name: status, containerPort: 7500}
+            - {name: status, containerPort: 7502}
           startupProbe:
             httpGet: {path: /health, port: status}
             periodSeconds: 2

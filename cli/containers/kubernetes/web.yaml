@@ -14,8 +14,10 @@ spec:
   ingress:
     - ports:
         - {port: 7600, protocol: TCP}
+    # Without a token, these ports answer only probes.
     - from:
         - podSelector: {}
+      ports: [{port: 7601}]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -101,7 +101,7 @@ create_committee() {
   meshpay wallet create --wallet payer.wallet >payer.address
   meshpay wallet create --wallet payee.wallet >payee.address
   meshpay committee assemble --dir public --token USD:2 --balance "$(<payer.address)=1000" ./*/{authority,gateway}/*.member.json
-  meshpay mesh key create mesh.key
+  meshpay mesh key create mesh.key # The previous release's "committee join" creates none.
   cp public/committee.json .
   for directory in "${directories[@]}" "$first/gateway"; do
     meshpay committee join --dir "$directory" --from public --fingerprint "$(sha256sum <committee.json | cut -c 1-64)"

@@ -85,13 +85,15 @@ may_evict() {
 is_protected() { [[ $(may_evict "$@" 2>&1) == *'disruption budget'* ]]; }
 
 field() { kubectl get --namespace "$1" "$2" --output "jsonpath={$3}"; }
-status() { curl --silent --fail "http://$(field "$1" "pod/$2" .status.podIP):7401/status" | jq --exit-status "$3"; }
+status() { kubectl exec --namespace "$1" "$2" -- wget -q -O - http://127.0.0.1:7401/status | jq --exit-status "$3"; }
 
 step_trial() {
   local web
   add_operator trial
   as trial block kubernetes 'helm install trial'
   as trial kubectl exec trial-gateway-0 -- cat gateway/committee.json >committee.json
+  as trial kubectl exec trial-gateway-0 -- cat gateway/mesh.key >mesh.key
+  refused 403 as trial kubectl exec trial-web-0 -- wget -q -O - http://trial-gateway:7499/cgi-bin/backup.cgi
   meshpay wallet create --wallet payer.wallet >payer.address
   meshpay wallet create --wallet payee.wallet >payee.address
   as trial kubectl meshpay run trial-gateway-0 gateway credit --to "$(<payer.address)" --amount 100 --id 1 </dev/null
@@ -326,7 +328,7 @@ configure_prometheus() {
   kubectl get servicemonitors,services,pods --namespace alice --output json | jq '.items as $all
     | def matching($kind; $labels): $all[] | select(.kind == $kind and (.metadata.labels | contains($labels)));
     {rule_files: ["rules.json"], scrape_configs: [$all[] | select(.kind == "ServiceMonitor") | .spec.endpoints[0] as $endpoint
-      | {job_name: .metadata.name, scrape_interval: $endpoint.interval,
+      | {job_name: .metadata.name, scrape_interval: $endpoint.interval, authorization: {credentials_file: "alice/\($endpoint.authorization.credentials.key)"},
         relabel_configs: [$endpoint.relabelings[] | {source_labels: (.sourceLabels // []), regex: (.regex // "(.*)"), target_label: .targetLabel, replacement}],
         static_configs: [matching("Service"; .spec.selector.matchLabels).spec | (.ports[] | select(.name == $endpoint.port).targetPort) as $port
           | matching("Pod"; .selector) | select(.metadata.labels["app.kubernetes.io/component"] | endswith("guard") | not)
@@ -340,7 +342,8 @@ step_monitor() {
       \"spec\": {\"group\": \"monitoring.coreos.com\", \"scope\": \"Namespaced\", \"names\": {\"kind\": \"$kind\", \"plural\": \"${kind,,}s\"}, \"versions\": [{\"name\": \"v1\",
       \"served\": true, \"storage\": true, \"schema\": {\"openAPIV3Schema\": {\"type\": \"object\", \"x-kubernetes-preserve-unknown-fields\": true}}}]}}"
   done
-  echo 'monitoring: {enabled: true}' >>alice/values.yaml
+  cp mesh.key alice
+  as alice block kubernetes 'mesh key token'
   as alice block kubernetes 'timeout 30m'
   for name in "$root"/grafana/dashboards/*.json; do
     kubectl get configmap --namespace alice "meshpay-dashboard-$(basename "$name" .json)" --output json | jq --join-output '.data[]' | cmp - "$name"

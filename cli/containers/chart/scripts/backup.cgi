@@ -1,5 +1,6 @@
 #!/tools/sh
 # The last line reports success, because wget shows no body of a response with an error status.
+require-token || exit
 printf 'Content-Type: text/plain\r\n\r\n'
 exec 2>&1
 set -e

@@ -61,7 +61,7 @@ resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 32Mi}}
   {{- $_ := merge $settings (dict "MESH_HOST" "0.0.0.0" "MESH_PORT" "7400") }}
   {{- if $service.machines }}{{ $_ := set $settings "CLUSTER_HOST" "0.0.0.0" }}{{ end }}
 {{- else if eq $service.kind "gateway" }}
-  {{- $_ := set $settings "MESH_WITHDRAWALS" "0.0.0.0:7440" }}
+  {{- $settings = dict "HTTP_HOST" "0.0.0.0" "HTTP_PORT" "7500" "STATUS_HOST" "0.0.0.0" "STATUS_PORT" "7502" "MESH_WITHDRAWALS" "0.0.0.0:7440" }}
   {{- if not $root.Values.trial }}
     {{- $_ := merge $settings (dict "PASSPHRASE_FILE" "/run/secrets/gateway-passphrase" "HTTP_TOKEN_FILE" "/run/secrets/gateway-token"
       "SCOPES_DESK" "/run/secrets/desk-token" "TLS_IDENTITY" "/run/secrets/gateway-identity.pem") }}
@@ -102,6 +102,7 @@ resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 32Mi}}
   {{- if $service.desk }}{{ $_ := set $files $service.name (list "gateway-certificate.pem" "desk-token") }}{{ end }}
   {{- if not $service.hasIngress }}{{ $_ := set $files (include "meshpay.tlsSecret" $service) (list "tls.crt" "tls.key") }}{{ end }}
 {{- end }}
+{{- if or $service.hasBackup (first .).Values.trial }}{{ $_ := set $files (printf "%s-jobs" (first .).Release.Name) (list "job-token") }}{{ end }}
 {{- range $secret, $keys := $files }}
 - secret:
     name: {{ $secret }}
@@ -111,6 +112,11 @@ resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 32Mi}}
       {{- end }}
 {{- else }} []
 {{- end }}
+{{- end }}
+
+{{/* The environment variable with which a pod starts jobs. The argument is the root. */}}
+{{- define "meshpay.jobToken" -}}
+{name: JOB_TOKEN, valueFrom: {secretKeyRef: {name: {{ .Release.Name }}-jobs, key: job-token}}}
 {{- end }}
 
 {{- define "meshpay.tlsSecret" -}}

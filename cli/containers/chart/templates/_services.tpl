@@ -2,7 +2,7 @@
 {{- define "meshpay.services" -}}
 {{- $ports := dict
   "authority" (dict "status" 7401 "public" (list (dict "name" "tcp" "port" 7400 "targetPort" 7400 "protocol" "TCP") (dict "name" "udp" "port" 7400 "targetPort" 7400 "protocol" "UDP")))
-  "gateway" (dict "status" 7500 "public" (list (dict "name" "tcp" "port" 7440 "targetPort" 7440 "protocol" "TCP")))
+  "gateway" (dict "status" 7502 "public" (list (dict "name" "tcp" "port" 7440 "targetPort" 7440 "protocol" "TCP")))
   "web" (dict "status" 7601 "public" (list (dict "name" "https" "port" 443 "targetPort" 7600 "protocol" "TCP"))) }}
 {{- $services := dict }}
 {{- range $kind, $own := $ports }}

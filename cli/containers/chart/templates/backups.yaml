@@ -1,5 +1,7 @@
+{{- $hasJobs := false }}
 {{- range include "meshpay.services" . | fromYaml }}
 {{- if .hasBackup }}
+{{- $hasJobs = true }}
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -14,19 +16,23 @@ spec:
       backoffLimit: 2
       activeDeadlineSeconds: 21600 # A backup that hangs must not block all later ones.
       template:
+        metadata:
+          labels: {app.kubernetes.io/name: {{ .name }}-backup}
         spec:
           {{- include "meshpay.pod" $ | nindent 10 }}
           restartPolicy: Never
           containers:
             - name: backup
               {{- include "meshpay.busybox" $ | nindent 14 }}
+              env:
+                - {{ include "meshpay.jobToken" $ }}
               command:
                 - sh
                 - -c
                 - |
                   status=0
                   for host; do
-                    output=$(wget -q -O - "http://$host:7499/cgi-bin/backup.cgi" 2>&1)
+                    output=$(wget -q -O - "http://$host:7499/cgi-bin/backup.cgi/$JOB_TOKEN" 2>&1)
                     echo "$host: $output"
                     case $output in *"can't connect"*) echo 'Its pod is not running. If it is suspended, resume it.' ;; esac
                     case $output in *'The backup is complete.') ;; *) status=1 ;; esac
@@ -37,4 +43,15 @@ spec:
                 - {{ . }}
                 {{- end }}
 {{- end }}
+{{- end }}
+{{- if $hasJobs }}
+{{- $name := printf "%s-jobs" .Release.Name }}
+---
+# Permits starting a backup. It is read for each request, so it may change at any time.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}
+data:
+  job-token: {{ lookup "v1" "Secret" .Release.Namespace $name | dig "data" "job-token" (randAlphaNum 43 | b64enc) }}
 {{- end }}

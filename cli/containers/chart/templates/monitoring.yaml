@@ -11,6 +11,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: {{ .name }}, meshpay/scrape: "true"}
   endpoints:
     - port: status
+      authorization: {credentials: {name: {{ $.Release.Name }}-status, key: status-token}}
       interval: 5s
       filterRunning: false
       # The job and the labels that grafana/prometheus.yml describes.

@@ -2,7 +2,7 @@
 {{- $isSingle := eq (len .hosts) 1 }}
 {{- $status := dict "name" "status" "port" (int .ports.status) }}
 {{- $internal := concat (list $status) (eq .kind "web" | ternary (list (dict "name" "pages" "port" 7600)) .ports.public) }}
-{{- if eq .kind "gateway" }}{{ $internal = append $internal (dict "name" "api" "port" 7501) }}{{ end }}
+{{- if eq .kind "gateway" }}{{ $internal = concat $internal (list (dict "name" "http" "port" 7500) (dict "name" "api" "port" 7501)) }}{{ end }}
 {{- if .machines }}{{ $internal = concat $internal (list (dict "name" "raft" "port" 7402) (dict "name" "machines" "port" 7403)) }}{{ end }}
 {{- if or .hasBackup $.Values.trial }}{{ $internal = append $internal (dict "name" "jobs" "port" 7499) }}{{ end }}
 {{- range $host := append .hosts .name | uniq }}
@@ -66,11 +66,20 @@ spec:
       from:
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ required "an Ingress needs web.ingress.controllerNamespace" .ingress.controllerNamespace }}}}
       {{- end }}
+    # Without a token, these ports answer only probes.
     - from:
         - podSelector: {}
-      {{- if .hasIngress }}
-      ports: [{port: {{ int .ports.status }}}] # A neighbour's address may count as a trusted proxy's.
-      {{- end }}
+      ports: [{port: {{ int .ports.status }}}{{ if eq .kind "gateway" }}, {port: 7500}, {port: 7501}{{ end }}{{ if $.Values.trial }}, {port: 7499}{{ end }}]
+    {{- if .machines }}
+    - from:
+        - podSelector: {matchLabels: {app.kubernetes.io/name: {{ .name }}}}
+      ports: [{port: 7402}, {port: 7403}]
+    {{- end }}
+    {{- if .hasBackup }}
+    - from:
+        - podSelector: {matchLabels: {app.kubernetes.io/name: {{ .name }}-backup}}
+      ports: [{port: 7499}]
+    {{- end }}
     {{- if $.Values.monitoring.enabled }}
     - from:
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ $.Values.monitoring.prometheusNamespace }}}}

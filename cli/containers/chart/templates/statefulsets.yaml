@@ -22,7 +22,7 @@ metadata:
   labels: {{- include "meshpay.labels" . | nindent 4 }}
 data:
   {{- ($.Files.Glob "scripts/{meshpay,hold}").AsConfig | nindent 2 }}
-  {{- if .hasBackup }}{{ ($.Files.Glob "scripts/{serve-jobs,backup.cgi}").AsConfig | nindent 2 }}{{ end }}
+  {{- if .hasBackup }}{{ ($.Files.Glob "scripts/{serve-jobs,require-token,backup.cgi}").AsConfig | nindent 2 }}{{ end }}
   {{- if $.Values.trial }}{{ ($.Files.Glob "scripts/trial-*").AsConfig | nindent 2 }}{{ end }}
 ---
 apiVersion: apps/v1

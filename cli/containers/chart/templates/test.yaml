@@ -19,6 +19,7 @@ spec:
         - {name: PATH, value: "/tools:/opt/meshpay/runtime/bin"}
         - {name: SERVICE, value: test}
         - {name: TRIAL_GATEWAY, value: {{ $services.gateway.name }}}
+        - {{ include "meshpay.jobToken" . }}
       volumeMounts:
         - {name: tools, mountPath: /tools, readOnly: true}
         - {name: tmp, mountPath: /tmp}

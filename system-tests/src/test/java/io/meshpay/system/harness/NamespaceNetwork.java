@@ -1,9 +1,12 @@
 package io.meshpay.system.harness;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -107,6 +110,19 @@ public final class NamespaceNetwork implements AutoCloseable {
     }
     command.addAll(words);
     return command;
+  }
+
+  /** Returns the TCP ports on which a machine listens beyond loopback. */
+  public Set<Integer> exposedPorts(int machine) throws IOException {
+    Process sockets = new ProcessBuilder(command(machine, List.of("ss", "-Hltn"))).start();
+    try (BufferedReader lines = sockets.inputReader()) {
+      return lines
+          .lines()
+          .map(line -> line.split("\\s+", -1)[3])
+          .filter(address -> !address.matches(".*(127\\.0\\.0\\.1|\\[::1)]?:\\d+"))
+          .map(address -> Integer.valueOf(address.substring(address.lastIndexOf(':') + 1)))
+          .collect(Collectors.toSet());
+    }
   }
 
   private void on(int machine, String... words) throws IOException {
