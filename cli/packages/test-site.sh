@@ -128,7 +128,7 @@ wait_for 'the card has paid' sell 1 100 900
 
 step "a phone reaches only the pages"
 status_url=$(at desk cat /var/lib/meshpay/machine.json | jq -r '.machines[0].services[] | select(.directory == "web-1").statusUrl')
-prints . at north curl --silent --fail --max-time 5 "$status_url/status"
+prints 'invalid status token' at north curl --silent --max-time 5 "$status_url/status"
 at phone ip route replace default via 10.77.0.1
 expect_no_connection "$status_url/status"
 at phone ip route delete default

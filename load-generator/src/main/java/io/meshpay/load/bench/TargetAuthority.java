@@ -107,7 +107,9 @@ public final class TargetAuthority implements AutoCloseable {
               .formatted(address, FailureText.describe(e)));
     }
     int statusPort = address.port() + 1;
-    try (StatusClient http = new StatusClient(address.host(), statusPort)) {
+    String origin = StatusClient.origin("http", address.host(), statusPort);
+    var credentials = StatusClient.Credentials.NONE.orTokenOf(throwaway.meshKeys());
+    try (StatusClient http = new StatusClient(origin, credentials)) {
       if (executions(http) != 0) {
         throw CommandFailure.failed(
             address + " has served a run already; restart bench serve for each run");
@@ -118,8 +120,7 @@ public final class TargetAuthority implements AutoCloseable {
               .formatted(statusPort, address.host(), FailureText.describe(e)));
     }
     String name = committee.members().getFirst().name();
-    TargetProcess process =
-        new TargetProcess(name, null, new StatusClient(address.host(), statusPort));
+    TargetProcess process = new TargetProcess(name, null, new StatusClient(origin, credentials));
     return new TargetAuthority(throwaway, committee, List.of(process), null);
   }
 

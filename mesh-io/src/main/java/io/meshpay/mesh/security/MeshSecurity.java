@@ -213,6 +213,6 @@ public final class MeshSecurity {
   @Nullable SessionCipher newClientSession(SignedPrekey key) {
     byte[] secret = new byte[SessionCipher.X25519_BYTES];
     X25519.generatePrivateKey(random, secret);
-    return SessionCipher.ofClient(secret, key, mesh == null ? null : mesh.primary());
+    return SessionCipher.ofClient(secret, key, NullKey.primaryOf(mesh));
   }
 }

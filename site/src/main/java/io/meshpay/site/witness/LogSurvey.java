@@ -4,6 +4,7 @@ import io.meshpay.gateway.replication.LogPresence;
 import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.http.StatusClient.Page;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -18,13 +19,17 @@ public final class LogSurvey {
 
   private LogSurvey() {}
 
-  public static LogPresence ask(MachineManifest site) {
+  public static LogPresence ask(MachineManifest site, Path data) {
+    Path committee = site.machine().services().getFirst().committeeFile(data);
     List<String> origins =
         site.machines().stream()
             .flatMap(each -> each.service("authority").stream())
             .map(MachineManifest.Service::statusUrl)
             .toList();
-    List<Page> pages = StatusClient.pollAll(origins, StatusClient.Credentials.NONE, TIMEOUT).join();
+    List<Page> pages =
+        StatusClient.pollAll(
+                origins, StatusClient.Credentials.NONE.orTokenBeside(committee), TIMEOUT)
+            .join();
     return judge(pages.stream().map(Page::json).toList());
   }
 

@@ -216,7 +216,9 @@ public final class NamespaceBench implements AutoCloseable {
 
   private void awaitKeyTables() throws Exception {
     for (Server machine : site.servers()) {
-      try (StatusClient http = new StatusClient(machine.endpoint().host(), PORT + 1)) {
+      String origin = StatusClient.origin("http", machine.endpoint().host(), PORT + 1);
+      var credentials = StatusClient.Credentials.NONE.orTokenOf(throwaway.meshKeys());
+      try (StatusClient http = new StatusClient(origin, credentials)) {
         AuthorityLoadTarget.awaitKeyTables(List.of(http), ACCOUNTS, SILENT);
       }
     }

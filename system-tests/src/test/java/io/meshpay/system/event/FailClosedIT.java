@@ -276,7 +276,6 @@ final class FailClosedIT {
     "web, status.tokenFile",
     "web, status.certificate status.key",
     "web, tls.key",
-    "web, privacy.reads",
     "web, desk.certificate",
     "web, desk.tokenFile",
     "gate, gateway.certificate",

@@ -84,7 +84,7 @@ abstract class ReleasedEventFixture {
     Path spare = hasBackup ? unpackBackup() : unpackBundle();
     try (TestSite event = startAuthorities()) {
       // The authorities see the copies, although no witness runs.
-      assertEquals(LogPresence.POSSIBLE, LogSurvey.ask(MachineManifest.read(spare)));
+      assertEquals(LogPresence.POSSIBLE, LogSurvey.ask(MachineManifest.read(spare), spare));
       event.launchWitnesses(WITNESSES);
       // A restore waits only six seconds for the witnesses' election.
       WitnessClient log = new WitnessClient(Objects.requireNonNull(WitnessGroup.read(spare)));

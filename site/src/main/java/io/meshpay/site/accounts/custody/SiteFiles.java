@@ -77,7 +77,8 @@ public record SiteFiles(
       }
       PayloadCipher cipher = new PayloadCipher(readSecret(site.secretFile()).logKey());
       return new SiteLog(
-          LogAccess.of(new WitnessClient(group), () -> LogSurvey.ask(manifest), cipher), files);
+          LogAccess.of(new WitnessClient(group), () -> LogSurvey.ask(manifest, data), cipher),
+          files);
     } catch (IOException e) {
       throw OperatorException.configuration(
           "cannot find the site's other machines: %s. Install this machine's bundle again"
