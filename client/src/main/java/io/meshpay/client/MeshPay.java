@@ -108,7 +108,9 @@ public final class MeshPay implements AutoCloseable {
       SignatureVerifier verifier,
       LongSupplier epochMicros) {
     this.options = options;
-    results = new SessionResultMapper(client::committee);
+    results =
+        new SessionResultMapper(
+            client::committee, () -> client instanceof CommitteeClient real && real.isExcluded());
     this.wallet = wallet;
     this.key = key;
     this.client = client;
@@ -475,7 +477,7 @@ public final class MeshPay implements AutoCloseable {
       throws NotPaidException, IOException, WalletException {
     List<Certificate> collected = incoming.takeIn(epochMicros.getAsLong());
     if (collected == null) {
-      throw new NotPaidException(
+      throw results.unanswered(
           NotPaidException.NO_ANSWER,
           "cannot fetch incoming payments: no authority returned the account's history;"
               + " check the network");
@@ -726,7 +728,7 @@ public final class MeshPay implements AutoCloseable {
       case QueryOutcome.Answered account ->
           new BigDecimal(account.balance(wanted.id()), wanted.decimals());
       case QueryOutcome.NoQuorum none ->
-          throw new NotPaidException(
+          throw results.unanswered(
               NotPaidException.NO_QUORUM,
               ("no quorum: authorities with voting power %d responded, but %d is"
                       + " required; check the network")

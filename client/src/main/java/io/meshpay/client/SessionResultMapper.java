@@ -18,10 +18,21 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.sbe.Outcome;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Converts the results of a wallet session into the payments and exceptions of the public API. */
-record SessionResultMapper(Supplier<Committee> committees) {
+record SessionResultMapper(Supplier<Committee> committees, BooleanSupplier isExcluded) {
+  /** Describes missing responses, and names the mesh key if a node has rejected this client. */
+  NotPaidException unanswered(String code, String message) {
+    return new NotPaidException(
+        code,
+        isExcluded.getAsBoolean()
+            ? "the mesh key is missing or outdated: get mesh.key from an operator, and put it beside committee.json; "
+                + message
+            : message);
+  }
+
   Payment payment(PaymentResult result) throws NotPaidException {
     return switch (result) {
       case PaymentResult.Confirmed paid -> Payment.of(committees.get(), paid.certificate());
@@ -30,7 +41,7 @@ record SessionResultMapper(Supplier<Committee> committees) {
       case PaymentResult.Refused refused ->
           throw new NotPaidException(refused.code(), refused.message());
       case PaymentResult.NoQuorum none ->
-          throw new NotPaidException(
+          throw unanswered(
               NotPaidException.NO_QUORUM,
               ("no quorum: authorities with voting power %d responded successfully, but"
                       + " %d is required; %s")

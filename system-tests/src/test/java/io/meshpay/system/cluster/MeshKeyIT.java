@@ -1,8 +1,11 @@
 package io.meshpay.system.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.client.MeshPay;
+import io.meshpay.client.NotPaidException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.TestSite;
@@ -38,6 +41,11 @@ final class MeshKeyIT {
               "--committee",
               withoutKey);
       assertTrue(refused.err().contains("put it beside committee.json"), refused.err());
+      try (MeshPay library = MeshPay.open(site.wallet(2), withoutKey)) {
+        String failure =
+            assertThrows(NotPaidException.class, () -> library.balance("USD")).toString();
+        assertTrue(failure.contains("mesh key is missing"), failure);
+      }
     }
   }
 }
