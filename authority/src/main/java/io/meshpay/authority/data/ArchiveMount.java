@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ArchiveMount {
   /** For callers that serve requests or start the authority. It is below the shutdown timeout. */
-  static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+  private static final long FOREGROUND_SECONDS = 5;
 
   /** Allows a slow disk to fsync a whole segment. */
-  static final Duration WRITE_TIMEOUT = Duration.ofMinutes(2);
+  private static final long BACKGROUND_SECONDS = 120;
 
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveMount.class);
   private static final ExecutorService THREADS =
@@ -67,12 +67,12 @@ public final class ArchiveMount {
 
   /** Returns access for a thread that others wait for. */
   public static ArchiveMount foreground(Path folder) {
-    return new ArchiveMount(folder, READ_TIMEOUT);
+    return new ArchiveMount(folder, Duration.ofSeconds(FOREGROUND_SECONDS));
   }
 
   /** Returns access for a thread that copies segments, and is interrupted to stop it. */
   public static ArchiveMount background(Path folder) {
-    return new ArchiveMount(folder, WRITE_TIMEOUT);
+    return new ArchiveMount(folder, Duration.ofSeconds(BACKGROUND_SECONDS));
   }
 
   Path folder() {
@@ -127,7 +127,7 @@ public final class ArchiveMount {
     for (Abandoned each : ABANDONED) {
       if (isAffectedBy(each)) {
         long ageNanos = System.nanoTime() - each.startedNanos();
-        await(each.end(), READ_TIMEOUT.minusNanos(ageNanos));
+        await(each.end(), Duration.ofSeconds(FOREGROUND_SECONDS).minusNanos(ageNanos));
       }
     }
   }
