@@ -24,6 +24,7 @@ import io.meshpay.load.report.Threshold;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.mesh.security.NullKey;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -227,7 +228,7 @@ public final class CommitteeBench {
           check != null ? check : LoadResult.StateCheck.skipped(payers.confirmed(), differences),
           verification,
           openSsl,
-          settings(committee, token, payers, relay != null, meshKeys != null),
+          settings(committee, token, payers, relay != null, !NullKey.isAcceptedBy(meshKeys)),
           group);
     } finally {
       progress.clear();
