@@ -34,7 +34,7 @@ public final class DisruptorDriver implements PipelineDriver {
    * Processors are then scarce, and the two fsyncs of a commit would otherwise follow every early
    * batch. A cluster's turns have the same effect.
    */
-  private static final int BUSY_COMMIT_SLOTS = 4 * EARLY_BATCH_SLOTS_MAX;
+  private static final int BUSY_COMMIT_SLOTS = 2 * EARLY_BATCH_SLOTS_MAX;
 
   private static final int TURNS_PER_RING = 4;
   private static final int TURN_SLOTS_LOW = 1024;

@@ -163,18 +163,18 @@ final class DisruptorDriverTest {
             () -> false, gated(entered, verified), NOTHING, (_, size) -> sizes.add(size), NOTHING);
     publish(driver);
     entered.acquire();
-    publish(driver, 6 * 256);
+    publish(driver, 3 * 256);
 
-    verified.release(4);
-    Await.until(() -> driver.depth(Stage.COMMIT) == 1 + 3 * 256);
+    verified.release(2);
+    Await.until(() -> driver.depth(Stage.COMMIT) == 1 + 256);
     awaitParked();
     assertEquals(List.of(), sizes);
     verified.release();
     Await.until(() -> sizes.size() == 1);
-    verified.release(2);
+    verified.release();
 
     assertTrue(driver.drain(30_000));
-    assertEquals(List.of(1 + 4 * 256, 2 * 256), sizes);
+    assertEquals(List.of(1 + 2 * 256, 256), sizes);
   }
 
   @Test
