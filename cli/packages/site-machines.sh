@@ -41,12 +41,12 @@ expect_exit() {
   fi
 }
 
-# new_disk NAME DIRECTORY: mounts a fresh copy of the Debian system.
+# new_disk NAME DIRECTORY: mounts a fresh copy of the Debian system. "site backup" tells disks apart by their names.
 new_disk() {
   ! mountpoint -q "$2" || umount "$2"
   rm -rf "$disks/$1.disk"
   mkdir -p "$2" "$disks/$1.disk"/{upper,work}
-  mount -t overlay overlay -o "lowerdir=$debian,upperdir=$disks/$1.disk/upper,workdir=$disks/$1.disk/work" "$2"
+  mount -t overlay "$1" -o "lowerdir=$debian,upperdir=$disks/$1.disk/upper,workdir=$disks/$1.disk/work" "$2"
 }
 
 # systemd-nspawn runs from the Debian system too, so that nothing needs to be installed on this machine.

@@ -116,7 +116,7 @@ ip -n desk link set wlan1 name wlp2s0
 switch_on desk
 install_in_lab desk
 plug_in phone
-prints 'restored' at desk meshpay site restore --replacement
+prints 'restored' at desk meshpay site restore --replacement --key bundles/desk.zip
 pays 4
 
 step 'removing the package gives the radio back'

@@ -196,9 +196,9 @@ mount --bind "$host/var/lib/machines/desk" "$host/var/lib/machines/old"
 wipe desk
 switch_on desk
 install_package desk
-refuses 'add --replacement' at desk meshpay site restore backups
+refuses 'add --replacement' at desk meshpay site restore backups --key keys/site.secret
 started=$SECONDS
-prints 'has lost nothing' at desk meshpay site restore backups --number "$number" --replacement
+prints 'has lost nothing' at desk meshpay site restore backups --number "$number" --key bundles/desk.zip --replacement
 connect_phone eth1
 wait_for 'the interrupted sale is paid once' sell 3 50 650
 wait_for 'the card has paid' sell 4 150 500
@@ -256,7 +256,7 @@ machines=(desk north east south)
 mkdir "$host$site/handover"
 for machine in "${machines[@]}"; do prints 'is closed' at "$machine" meshpay site close handover --yes; done
 replace_machine west
-prints 'with new keys' at west meshpay site close handover --host --without stage
+prints 'with new keys' at west meshpay site close handover --host --without stage --backup "$site/backups"
 cut_power ""
 switch_on west north
 wait_for 'the refund host is ready' is_ready west

@@ -459,6 +459,7 @@ export const useRefusalReason = defineText(
       'The payment network does not answer. The money is still on the card. Try again later.',
     RESTORE_UNCONFIRMED:
       'Cards are paused. Tell the organiser to confirm the restore in the console.',
+    PAYOUTS_PAUSED: 'Payouts are paused. Tell the organiser to check the backup drive.',
     INVALID_REQUEST: 'The desk did not understand the request. Reload the page.',
     UNAUTHORIZED: 'This login is revoked or unknown here. Ask the organiser for a new one.',
   },
@@ -500,6 +501,8 @@ export const useRefusalReason = defineText(
       'Das Zahlungsnetz antwortet nicht. Das Geld ist noch auf der Karte. Versuchen Sie es später.',
     RESTORE_UNCONFIRMED:
       'Karten sind angehalten. Der Veranstalter muss die Wiederherstellung in der Konsole bestätigen.',
+    PAYOUTS_PAUSED:
+      'Auszahlungen sind angehalten. Der Veranstalter muss das Sicherungslaufwerk prüfen.',
     INVALID_REQUEST: 'Der Schalter hat die Anfrage nicht verstanden. Laden Sie die Seite neu.',
     UNAUTHORIZED:
       'Diese Anmeldung ist gesperrt oder hier unbekannt. Bitten Sie den Veranstalter um eine neue.',

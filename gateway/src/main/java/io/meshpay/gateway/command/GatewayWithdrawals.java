@@ -19,6 +19,8 @@ import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.site.GatewaySite;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.gateway.withdrawal.LedgerSuccession;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
@@ -134,13 +136,21 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   }
 
   /**
-   * The marker cannot detect a rollback of the gateway's whole directory, but the mesh may reveal
-   * it.
+   * The marker cannot detect a rollback of the gateway's whole directory, but a site's backups or
+   * the mesh may reveal it.
    */
   private void requireComplete(Committee members, PrimaryLedger ledger)
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     if (!Files.exists(ledgerOptions.wallet)) {
       return;
+    }
+    GatewaySite site = ledgerOptions.site();
+    try {
+      if (site != null) {
+        site.requireCurrentMachine();
+      }
+    } catch (SiteRefusal e) {
+      throw CommandFailure.refused(e.code(), String.valueOf(e.getMessage()));
     }
     String self = Address.format(GatewayMeshOptions.gatewayAccount(members, ledgerOptions.wallet));
     try (Connection connection = holds.network.connect(members)) {

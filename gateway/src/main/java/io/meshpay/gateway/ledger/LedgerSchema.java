@@ -1,6 +1,8 @@
 package io.meshpay.gateway.ledger;
 
 import io.meshpay.node.file.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.stream.Stream;
@@ -40,6 +42,15 @@ public final class LedgerSchema {
     TransactionRunner own = ledger.transactions();
     TransactionRunner reader = own.isInTransaction() ? own : own.behind(CommitBarrier.NONE);
     return levelOf(reader.read(LedgerSchema::version));
+  }
+
+  /** Returns the level of a ledger's backup file, and leaves the file as it is. */
+  public static FormatLevel levelOf(Path backup) throws IOException {
+    try (Connection connection = StatementCachingDriver.connectUncached(backup)) {
+      return levelOf(version(connection));
+    } catch (SQLException e) {
+      throw new IOException("cannot read " + backup + " as a ledger: " + e.getMessage(), e);
+    }
   }
 
   static int version(Connection connection) throws SQLException {

@@ -37,6 +37,11 @@ public interface GatewaySite {
 
     /** Refuses only a ledger that is known to lack credits, so that it passes without a quorum. */
     default void requireNotBehind() throws IOException {}
+
+    /**
+     * Payouts need {@link GatewaySite#requireCurrentMachine} too, as the mesh has no trace of them.
+     */
+    default void requireCurrentMachine() throws SiteRefusal, IOException {}
   }
 
   /**
@@ -49,6 +54,9 @@ public interface GatewaySite {
 
   /** Returns the file of the site secret, which belongs in every backup. */
   Path secretFile();
+
+  /** Refuses while the gateway's whole machine may be an old disk image. */
+  void requireCurrentMachine() throws SiteRefusal, IOException;
 
   /** Derives the seed of a wallet file from the site secret. */
   byte[] walletSeed(String salt);

@@ -11,6 +11,7 @@ import io.meshpay.gateway.site.GatewaySite;
 import io.meshpay.gateway.site.GatewaySiteProvider;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.protocol.crypto.Signer;
@@ -21,6 +22,7 @@ import io.meshpay.site.accounts.admin.StallOperations;
 import io.meshpay.site.accounts.aid.AidOperations;
 import io.meshpay.site.accounts.card.CardOperations;
 import io.meshpay.site.accounts.card.CrewCards;
+import io.meshpay.site.accounts.custody.CustodialAccounts.SigningGuard;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.custody.SiteFiles;
 import io.meshpay.site.accounts.desk.DeskOperations;
@@ -33,6 +35,7 @@ import io.meshpay.site.accounts.till.CupDeposits;
 import io.meshpay.site.accounts.till.TillOperations;
 import io.meshpay.site.accounts.withdrawal.VisitorWithdrawals;
 import io.meshpay.site.contract.DeskNodeRequest;
+import io.meshpay.site.setup.install.RollbackClearance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -103,6 +106,24 @@ public final class SiteAccounts implements GatewaySite {
   public record Assembly(
       SiteOperations operations, Custody custody, SalesSubsystem sales, AutomaticRefunds refunds) {}
 
+  /** Adds the check for an old disk image to the gateway's own. */
+  private record MachineCheck(LedgerCheck ledger, GatewaySite site) implements LedgerCheck {
+    @Override
+    public void requireVerified() throws IOException {
+      ledger.requireVerified();
+    }
+
+    @Override
+    public void requireNotBehind() throws IOException {
+      ledger.requireNotBehind();
+    }
+
+    @Override
+    public void requireCurrentMachine() throws SiteRefusal, IOException {
+      site.requireCurrentMachine();
+    }
+  }
+
   private final SiteFiles files;
 
   private SiteAccounts(SiteFiles files) {
@@ -112,6 +133,11 @@ public final class SiteAccounts implements GatewaySite {
   @Override
   public Path secretFile() {
     return files.secretFile();
+  }
+
+  @Override
+  public void requireCurrentMachine() throws SiteRefusal, IOException {
+    new RollbackClearance(secretFile().toAbsolutePath().resolveSibling("").normalize()).require();
   }
 
   @Override
@@ -134,7 +160,7 @@ public final class SiteAccounts implements GatewaySite {
                 host.key(),
                 host.key(),
                 host.marker(),
-                host.ledgerCheck(),
+                new MachineCheck(host.ledgerCheck(), this),
                 host.onCreditBooked()));
     shutdown.add("held accounts", _ -> site.custody().close());
     shutdown.add("sales", _ -> site.sales().close());
@@ -184,8 +210,12 @@ public final class SiteAccounts implements GatewaySite {
         () -> DeskOperations.shifts(custody.ledger(), files.logCopy(), custody.token().symbol()));
     AutomaticRefunds refunds = new AutomaticRefunds(deposits);
     refunds.register(operations);
-    new PayoutOperations(
-            custody, sales, ledger, host.marker(), check::requireVerified, host.onCreditBooked())
+    SigningGuard payoutGuard =
+        () -> {
+          check.requireVerified();
+          check.requireCurrentMachine();
+        };
+    new PayoutOperations(custody, sales, ledger, host.marker(), payoutGuard, host.onCreditBooked())
         .register(operations);
     CrewCards crew = new CrewCards(custody, check::requireVerified, host.onCreditBooked());
     crew.register(operations);

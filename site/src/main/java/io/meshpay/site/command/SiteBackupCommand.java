@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     name = "backup",
     description = {
       "Back up the gateway and the desk now, to the place that site.toml names.",
-      "An installed site does this by itself. A backup holds the keys that issue money."
+      "An installed site does this by itself. The site secret decrypts a backup."
     })
 final class SiteBackupCommand extends JsonCommand {
   /** A USB disk appears some seconds after the boot. */
@@ -34,7 +34,7 @@ final class SiteBackupCommand extends JsonCommand {
   @Option(
       names = "--check",
       description =
-          "Take no backup; only stop the gateway if this machine is older than its latest backup. An installed site does this at every boot.")
+          "Take no backup; only stop the gateway if this machine is older than its latest backup, and allow payouts if it is not. An installed site does this at every boot.")
   private boolean isCheck;
 
   @Override

@@ -19,6 +19,7 @@ import io.meshpay.site.setup.close.MachineHandover;
 import io.meshpay.site.setup.close.RefundHost;
 import io.meshpay.site.setup.close.ServiceControl;
 import io.meshpay.site.setup.install.LinuxHost;
+import io.meshpay.site.setup.install.SiteBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,10 +67,18 @@ final class SiteCloseCommand extends JsonCommand {
   private @Nullable Path desk;
 
   @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description =
+          "With a backup as --desk: keys/site.secret from the organiser's directory, which decrypts it.")
+  private @Nullable Path key;
+
+  @Option(
       names = "--backup",
       paramLabel = "DIR",
       defaultValue = "/var/backups/meshpay",
-      description = "With --host: where the hourly backups go (default: ${DEFAULT-VALUE}).")
+      description =
+          "With --host: where the hourly backups go, on another disk or a network file system (default: ${DEFAULT-VALUE}).")
   private String backupPlace;
 
   @Option(names = "--yes", description = "Do not ask for confirmation.")
@@ -85,8 +94,8 @@ final class SiteCloseCommand extends JsonCommand {
   @Override
   protected int run(Output output)
       throws IOException, CommandFailure, OperatorException, InterruptedException {
-    if (!isHost && (isGiven("--without") || desk != null || isGiven("--backup"))) {
-      throw usageError("--without, --desk and --backup need --host");
+    if (!isHost && (isGiven("--without") || desk != null || key != null || isGiven("--backup"))) {
+      throw usageError("--without, --desk, --key and --backup need --host");
     }
     if (!backupPlace.matches(MachineManifest.ABSOLUTE_PATH)) {
       throw usageError("--backup needs an absolute path without spaces");
@@ -124,11 +133,13 @@ final class SiteCloseCommand extends JsonCommand {
 
   private void openHost(LinuxHost host, Output output)
       throws IOException, CommandFailure, OperatorException, InterruptedException {
+    SiteBackup.requireOtherDevice(host, backupPlace);
     MachineManifest manifest =
         new RefundHost(host.data(), ServiceControl.systemd(host), output::note)
             .open(
                 new HandoverDisk(directory),
-                new RefundHost.Options(lost, desk, backupPlace, AuthorityPorts.DEFAULT_BASE_PORT));
+                new RefundHost.Options(
+                    lost, desk, key, backupPlace, AuthorityPorts.DEFAULT_BASE_PORT));
     Committee committee =
         new KeyRotation(host.data(), manifest, lost, CommandFactory.of(spec), output::note).run();
     endSales();

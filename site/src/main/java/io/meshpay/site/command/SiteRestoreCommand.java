@@ -41,6 +41,13 @@ final class SiteRestoreCommand extends JsonCommand {
   private @Nullable Long number;
 
   @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description =
+          "What decrypts the backup: the desk machine's bundle, or keys/site.secret from the organiser's directory (default: this machine's site secret).")
+  private @Nullable Path key;
+
+  @Option(
       names = "--replacement",
       description = "This machine replaces the gateway's, which will never be switched on again.")
   private boolean isReplacement;
@@ -50,7 +57,7 @@ final class SiteRestoreCommand extends JsonCommand {
     LinuxHost host = LinuxHost.installed();
     SiteRestore.Outcome outcome =
         new SiteRestore(host, output::note)
-            .run(from == null ? null : from.toAbsolutePath(), number, isReplacement);
+            .run(from == null ? null : from.toAbsolutePath(), number, key, isReplacement);
     try {
       output.note(
           "Backup "

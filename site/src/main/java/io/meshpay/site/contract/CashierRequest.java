@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * cashier's currency.
  *
  * <p>Refusals: {@code LIMIT_EXCEEDED}, {@code CAP_EXCEEDED}, {@code SALES_ENDED}, {@code
- * NOT_CORRECTABLE}, {@code CREDIT_REJECTED}, {@code NOT_PAYABLE} and {@code KEY_REUSED}. Cards add
- * {@code HOLDER_UNPROVEN}, {@code OTHER_CURRENCY}, {@code CARD_REFUSED} and those of {@code
- * docs/reference/site-api.md#card-operations}.
+ * NOT_CORRECTABLE}, {@code CREDIT_REJECTED}, {@code NOT_PAYABLE}, {@code PAYOUTS_PAUSED} and {@code
+ * KEY_REUSED}. Cards add {@code HOLDER_UNPROVEN}, {@code OTHER_CURRENCY}, {@code CARD_REFUSED} and
+ * those of {@code docs/reference/site-api.md#card-operations}.
  */
 @Request.Api("cashier")
 public sealed interface CashierRequest {

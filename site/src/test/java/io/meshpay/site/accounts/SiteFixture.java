@@ -96,6 +96,8 @@ public abstract class SiteFixture {
   /** Runs when the site asks whether its ledger may have lost entries. */
   protected Executable onLedgerCheck = () -> {};
 
+  protected boolean mayBeOldImage;
+
   protected Executable onCreditBooked = () -> {};
 
   private final MemoryLogCopy logCopy = new MemoryLogCopy(new EnumMap<>(LogCopy.Kind.class));
@@ -126,6 +128,13 @@ public abstract class SiteFixture {
     public void await(long change) throws LedgerException {
       if (isLogDown) {
         throw new LedgerException("the log is down", new IOException());
+      }
+    }
+
+    @Override
+    public void requireCurrentMachine() throws SiteRefusal {
+      if (mayBeOldImage) {
+        throw new SiteRefusal("PAYOUTS_PAUSED", "not compared with the backups");
       }
     }
 

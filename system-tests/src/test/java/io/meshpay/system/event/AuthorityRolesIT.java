@@ -207,10 +207,10 @@ final class AuthorityRolesIT {
     SiteRestore restore = new SiteRestore(host("desk"), _ -> {});
     assertEquals(
         "OLD_BUNDLE",
-        assertThrows(CommandFailure.class, () -> restore.run(smallDesk, null, true)).code());
-    assertTrue(Files.notExists(directory.resolve("desk/gateway-1/gateway.books")));
+        assertThrows(CommandFailure.class, () -> restore.run(smallDesk, null, null, true)).code());
+    assertTrue(Files.notExists(directory.resolve("desk/gateway-1")));
     var _ = new Installer(host("desk"), false).install(bundle("desk"), true);
-    assertEquals(SiteRestore.Outcome.NOTHING_LOST, restore.run(bundle("desk"), null, true));
+    assertEquals(SiteRestore.Outcome.NOTHING_LOST, restore.run(bundle("desk"), null, null, true));
     awaitHealth(4);
     // The refused attempt has left nothing in the ledger, such as the old bundle's stall.
     String actions = Files.readString(directory.resolve("desk/gateway-1/gateway.site-log"));
@@ -241,7 +241,7 @@ final class AuthorityRolesIT {
             .open(
                 disk,
                 new RefundHost.Options(
-                    List.of(), null, "/backups", FreePorts.consecutiveOnLoopback(10)));
+                    List.of(), null, null, "/backups", FreePorts.consecutiveOnLoopback(10)));
     site.moveTo(host);
     site.start();
     Committee rotated =

@@ -30,6 +30,7 @@ import io.meshpay.system.event.ExpectedBooks.StallBook;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.FileTrees;
 import io.meshpay.system.harness.Poll;
+import io.meshpay.system.harness.Response;
 import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
 import io.meshpay.testing.Seed;
@@ -128,6 +129,7 @@ final class SiteCloseIT {
           () -> CommitteeFile.read(site.file("web-1/committee.json")).epoch() == rotated.epoch());
       people.moveToPhone(card, late);
       people.withdrawToBank(late, EventBank.iban(201));
+      payoutsWaitForABackup(site, people, host);
       payEveryone(people, host);
       recoverAWallet(site, Address.format(card.account()));
     }
@@ -142,7 +144,8 @@ final class SiteCloseIT {
     try (TestSite site = TestSite.event(directory, EVENT, "north", "east", "south", "desk")) {
       site.start();
       site.startWitnesses("north", "east", "south");
-      Path keys = isFromBackup ? backUp() : directory.resolve("bundles/desk.zip");
+      Path keys =
+          isFromBackup ? backUp(directory.resolve("desk")) : directory.resolve("bundles/desk.zip");
       EventPeople people = new EventPeople(site, books, Seed.random());
       Visitor early = new Visitor(Duration.ZERO);
       Visitor late = new Visitor(Duration.ZERO);
@@ -163,7 +166,12 @@ final class SiteCloseIT {
       Path host = Files.createDirectory(directory.resolve("host"));
       assertRefused("INCOMPLETE", host, disk);
       RefundHost.Options options =
-          new RefundHost.Options(List.of(), keys, "/backups", FreePorts.consecutiveOnLoopback(10));
+          new RefundHost.Options(
+              List.of(),
+              keys,
+              directory.resolve("keys/site.secret"),
+              "/backups",
+              FreePorts.consecutiveOnLoopback(10));
       MachineManifest manifest = new RefundHost(host, control(host), _ -> {}).open(disk, options);
       Path rival = Files.createDirectory(directory.resolve("rival"));
       assertEquals(
@@ -183,9 +191,22 @@ final class SiteCloseIT {
     }
   }
 
+  private void payoutsWaitForABackup(TestSite site, EventPeople people, Path host)
+      throws Exception {
+    Files.writeString(host.resolve("gateway-1/admitted"), "as an installation does");
+    for (String operation : List.of("settle", "bank-file")) {
+      Map<String, ?> request = Map.of("key", people.newKey());
+      Response refused =
+          site.web().api().attempt("/console/" + operation, people.organiserLogin(), request);
+      assertEquals("PAYOUTS_PAUSED", refused.code());
+    }
+    assertEquals(
+        "PAYOUTS_PAUSED", site.gateway().json(1, "gateway withdrawals").path("code").asString());
+    var _ = backUp(host);
+  }
+
   /** Runs {@code site backup} without systemd and root. */
-  private Path backUp() throws Exception {
-    Path data = directory.resolve("desk");
+  private Path backUp(Path data) throws Exception {
     MachineManifest old = MachineManifest.read(data);
     Path place = directory.resolve("stick");
     Files.write(
@@ -212,7 +233,8 @@ final class SiteCloseIT {
                     "gateway backup",
                     command.subList(command.indexOf("backup") + 1, command.size()).toArray());
               }
-              return new LinuxHost.Exit(0, "");
+              // For findmnt and lsblk, each directory is a device of its own.
+              return new LinuxHost.Exit(0, command.getLast());
             });
     assertEquals(1, new SiteBackup(host, InstantSource.system()).run());
     return LinuxHost.list(LinuxHost.list(place).getFirst()).getFirst();
@@ -307,7 +329,7 @@ final class SiteCloseIT {
         .open(
             disk,
             new RefundHost.Options(
-                List.of(lost), null, "/backups", FreePorts.consecutiveOnLoopback(10)));
+                List.of(lost), null, null, "/backups", FreePorts.consecutiveOnLoopback(10)));
   }
 
   private static Committee rotate(Path host, MachineManifest manifest) throws Exception {

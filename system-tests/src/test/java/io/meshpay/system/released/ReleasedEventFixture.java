@@ -196,7 +196,7 @@ abstract class ReleasedEventFixture {
     SiteRestore restore = new SiteRestore(host, _ -> {});
     assertEquals(
         "NOT_THE_GATEWAY",
-        assertThrows(CommandFailure.class, () -> restore.run(backups, null, false)).code());
+        assertThrows(CommandFailure.class, () -> restore.run(backups, null, null, false)).code());
 
     // Its further steps need root and systemd, so the test takes them itself.
     Path spare = folder.resolve("spare");

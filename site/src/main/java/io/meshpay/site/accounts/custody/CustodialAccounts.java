@@ -32,7 +32,7 @@ public final class CustodialAccounts {
   /** Decides whether the gateway's ledger is complete enough to sign a new order. */
   @FunctionalInterface
   public interface SigningGuard {
-    void check() throws IOException;
+    void check() throws SiteRefusal, IOException;
   }
 
   private final CustodyContext site;

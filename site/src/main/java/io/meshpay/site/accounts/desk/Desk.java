@@ -267,6 +267,20 @@ final class Desk {
   }
 
   /**
+   * A refusal frees the desk for top-ups, but a request that may have emptied a card stays open.
+   */
+  private void requireCurrentMachine(Requests.Attempt attempt) throws SiteRefusal, IOException {
+    try {
+      host.ledgerCheck().requireCurrentMachine();
+    } catch (SiteRefusal e) {
+      if (attempt.isResumed()) {
+        throw new IOException(e.getMessage(), e);
+      }
+      throw e;
+    }
+  }
+
+  /**
    * Cashiers who have scanned one card at the same time name the same sequence number, so there is
    * one withdrawal, and one of them is granted it.
    */
@@ -281,6 +295,7 @@ final class Desk {
               // A ledger that has lost entries lists withdrawals as payable that may have been
               // paid.
               host.ledgerCheck().requireVerified();
+              requireCurrentMachine(attempt);
               if (draft.serial() != null) {
                 cards.withdraw(draft, holder, recipient, attempt);
               }

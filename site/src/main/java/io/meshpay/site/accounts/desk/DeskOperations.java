@@ -30,6 +30,7 @@ public final class DeskOperations {
           "NOT_CORRECTABLE",
           "NOT_PAYABLE",
           "NOT_REFUNDABLE",
+          "PAYOUTS_PAUSED",
           "KEY_REUSED",
           "HOLDER_UNPROVEN",
           "OTHER_CURRENCY",

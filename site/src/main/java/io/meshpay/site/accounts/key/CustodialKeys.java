@@ -117,6 +117,11 @@ public final class CustodialKeys {
     return derive("ledger log", "");
   }
 
+  /** Returns the private X25519 key that opens the site's backups. */
+  public byte[] backupKey() {
+    return derive("backup key", "");
+  }
+
   /** Returns the secret of a batch of vouchers, in hex. */
   public String voucherSecret(String batch) {
     return HEX.formatHex(derive("vouchers", batch));

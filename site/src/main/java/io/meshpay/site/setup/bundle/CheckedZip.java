@@ -67,6 +67,15 @@ public record CheckedZip(String format, String pathPattern, String what) {
     return format + " " + Long.toHexString(checksum.getValue());
   }
 
+  /** Returns whether a file claims to be of this kind. */
+  public boolean isKindOf(Path archive) throws IOException {
+    try (ZipFile zip = new ZipFile(archive.toFile())) {
+      return String.valueOf(zip.getComment()).startsWith(format + " ");
+    } catch (ZipException | EOFException | IllegalArgumentException _) {
+      return false;
+    }
+  }
+
   /** Returns whether an archive can hold a file with this relative path. */
   public boolean accepts(String path) {
     return path.matches(pathPattern);

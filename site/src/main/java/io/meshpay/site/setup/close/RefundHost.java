@@ -47,11 +47,16 @@ public final class RefundHost {
    *
    * @param lost the machines to do without; a name of an authority is left to {@link KeyRotation}
    * @param desk the bundle or a backup of the desk machine, if its data is lost
+   * @param key the site secret, if that backup is encrypted
    * @param backupPlace where the gateway's backups go
    * @param firstPort the first of the loopback ports for the mesh protocol
    */
   public record Options(
-      Collection<String> lost, @Nullable Path desk, String backupPlace, int firstPort) {}
+      Collection<String> lost,
+      @Nullable Path desk,
+      @Nullable Path key,
+      String backupPlace,
+      int firstPort) {}
 
   private final Path data;
   private final ServiceControl services;
@@ -112,7 +117,7 @@ public final class RefundHost {
     Path machines = incoming.resolve("machines");
     List<String> lost = new ArrayList<>(options.lost());
     if (options.desk() != null) {
-      parts.add(unpackDesk(options.desk(), machines));
+      parts.add(unpackDesk(options.desk(), options.key(), machines));
       lost.add(parts.getFirst().name());
     }
     for (String machine : disk.machines()) {
@@ -166,9 +171,10 @@ public final class RefundHost {
   }
 
   /** Lays out a bundle or a backup like a closed machine that has no ledger and no authority. */
-  private static MachineManifest unpackDesk(Path file, Path machines) throws IOException {
+  private static MachineManifest unpackDesk(Path file, @Nullable Path key, Path machines)
+      throws IOException {
     Path unpacked = Files.createDirectories(machines.resolve(".desk"));
-    var _ = SiteRestore.unpack(file, unpacked);
+    var _ = SiteRestore.unpack(file, unpacked, key);
     restrictAndFsync(unpacked);
     MachineManifest desk = MachineManifest.read(unpacked);
     var _ = SiteBackup.gatewayOf(desk);

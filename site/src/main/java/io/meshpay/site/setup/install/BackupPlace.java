@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * The directory or disk that holds backups. A disk is mounted only while it is in use, so that it
@@ -72,6 +74,34 @@ final class BackupPlace implements AutoCloseable {
 
   Path root() {
     return root;
+  }
+
+  /**
+   * Returns whether the backups survive both the loss and the rollback of the machine's own disk.
+   * Another partition or logical volume of that disk does not, and nor does memory.
+   */
+  boolean isOnOtherDevice() throws IOException {
+    List<String> devices = devicesOf(root);
+    return !devices.contains("tmpfs") && Collections.disjoint(devices, devicesOf(host.data()));
+  }
+
+  /** Returns the source of a path's file system, and the block devices beneath it. */
+  private List<String> devicesOf(Path path) throws IOException {
+    Path existing = path.toAbsolutePath();
+    while (!Files.exists(existing)) {
+      existing = existing.resolve("..").normalize();
+    }
+    // The last line is the mount that hides the others.
+    String source =
+        host.run("findmnt", "--noheadings", "--nofsroot", "--output=SOURCE", "--target", existing)
+            .replaceFirst("(?s).*\n", "");
+    // It fails for a file system without a block device, such as NFS.
+    LinuxHost.Exit beneath =
+        host.programs()
+            .run(List.of("lsblk", "--noheadings", "--inverse", "--raw", "--output=KNAME", source));
+    return Stream.concat(
+            Stream.of(source), beneath.code() == 0 ? beneath.output().lines() : Stream.empty())
+        .toList();
   }
 
   Path directoryOf(String siteId) {

@@ -4,7 +4,9 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.command.file.StagedDirectory;
+import io.meshpay.gateway.ledger.LedgerSchema;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.file.LastBackup;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
@@ -73,14 +75,15 @@ public final class SiteBackup {
         record(new Status(clock.millis(), null, schedule.place(), schedule.everyMinutes()));
         return number;
       } catch (IOException e) {
-        throw CommandFailure.failed("no backup was taken: " + recordProblem(e, schedule));
+        throw CommandFailure.failed("the backup failed: " + recordProblem(e, manifest, schedule));
       }
     }
   }
 
   /**
-   * Stops the gateway if the machine is older than its latest backup. It runs before the gateway's
-   * first start after a boot.
+   * Stops the gateway if the machine is older than its latest backup, and grants the {@link
+   * RollbackClearance} if it is not. It runs before the gateway's first start after a boot, and
+   * every backup repeats it.
    *
    * @param diskWait how long a backup disk may take to appear
    * @return whether the machine was compared with its backups
@@ -95,15 +98,43 @@ public final class SiteBackup {
       }
       try (BackupPlace place = BackupPlace.await(host, Path.of(schedule.place()), diskWait)) {
         requireCurrent(manifest, BackupPlace.backups(place.directoryOf(manifest.site().id())));
+        if (!place.isOnOtherDevice()) {
+          throw notOnOtherDevice(schedule.place());
+        }
+        clearanceOf(manifest).grant(host);
         return true;
       } catch (IOException e) {
-        throw CommandFailure.failed(recordProblem(e, schedule));
+        clearanceOf(manifest).revoke();
+        throw CommandFailure.failed(recordProblem(e, manifest, schedule));
       }
     }
   }
 
-  private String recordProblem(IOException e, Backup schedule) throws IOException {
-    String problem = FailureText.describe(e);
+  /** Refuses a place for backups that is missing, or would be lost with the machine's own disk. */
+  public static void requireOtherDevice(LinuxHost host, String place) throws IOException {
+    try (var _ = host.lock();
+        BackupPlace opened = BackupPlace.await(host, Path.of(place), Duration.ZERO)) {
+      if (!opened.isOnOtherDevice()) {
+        throw notOnOtherDevice(place);
+      }
+    }
+  }
+
+  private static IOException notOnOtherDevice(String place) {
+    return new IOException(
+        place
+            + " is not on a separate disk, so its backups would be lost or rolled back with this machine. Mount another disk or a network file system there");
+  }
+
+  private RollbackClearance clearanceOf(MachineManifest manifest) throws IOException {
+    return new RollbackClearance(host.data().resolve(gatewayOf(manifest).directory()));
+  }
+
+  private String recordProblem(IOException e, MachineManifest manifest, Backup schedule)
+      throws IOException {
+    String problem =
+        FailureText.describe(e)
+            + (clearanceOf(manifest).isMissing() ? ". " + RollbackClearance.WAITING : "");
     record(new Status(lastSuccessMillis(), problem, schedule.place(), schedule.everyMinutes()));
     return problem;
   }
@@ -136,6 +167,11 @@ public final class SiteBackup {
       Path directory = place.directoryOf(manifest.site().id());
       List<Path> earlier = BackupPlace.backups(directory);
       requireCurrent(manifest, earlier);
+      // A trial in an unpacked bundle has no real money.
+      boolean isSafePlace = state == Admission.State.NOT_INSTALLED || place.isOnOtherDevice();
+      if (isSafePlace) {
+        clearanceOf(manifest).grant(host);
+      }
       BackupCounter counter = new BackupCounter(host, manifest);
       Path ledger = work.resolve(BackupArchive.LEDGER);
       Path settings = host.data().resolve(gateway.settingsFile());
@@ -146,7 +182,10 @@ public final class SiteBackup {
       // The other files are read after the ledger, so they have everything that it refers to.
       Map<String, Path> files = otherFiles(manifest);
       files.put(BackupArchive.LEDGER, ledger);
-      files.put(counter.name(), counter.increment());
+      // While the real disk is not mounted, an old image must not catch up with its count.
+      if (isSafePlace) {
+        files.put(counter.name(), counter.increment());
+      }
       DurableFiles.createFolders(directory);
       long number = earlier.isEmpty() ? 1 : BackupPlace.numberOf(earlier.getLast()) + 1;
       // A full disk must not stop all backups, so the oldest make room until one is left.
@@ -156,10 +195,19 @@ public final class SiteBackup {
           i++) {
         Files.delete(earlier.get(i));
       }
-      BackupArchive.ZIP.write(
-          directory.resolve(String.format(Locale.ROOT, "backup-%08d.zip", number)), files);
+      Path archive = directory.resolve(String.format(Locale.ROOT, "backup-%08d.zip", number));
+      if (LedgerSchema.levelOf(ledger).allows(FormatLevel.V1_4)) {
+        BackupCipher cipher = BackupCipher.read(settings.resolveSibling(BackupCipher.SECRET_FILE));
+        BackupArchive.writeEncrypted(archive, files, counter.name(), cipher, work);
+      } else {
+        BackupArchive.ZIP.write(archive, files);
+      }
       for (Path old : earlier.subList(0, Math.max(0, earlier.size() + 1 - schedule.keep()))) {
         Files.deleteIfExists(old);
+      }
+      // The backup has still been written, because it can replace a damaged ledger.
+      if (!isSafePlace) {
+        throw notOnOtherDevice(schedule.place());
       }
       return number;
     } finally {

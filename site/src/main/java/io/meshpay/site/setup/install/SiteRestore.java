@@ -1,11 +1,11 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.committee.CommitteeFile;
-import io.meshpay.client.committee.CommitteeStore;
+import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogWriter;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.site.setup.bundle.Bundle;
@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +31,8 @@ import tools.jackson.databind.JsonNode;
  * comes from the witnesses' log; without one, it is the backup's, completed by the procedure in
  * docs/operate/gateway-recovery.md. On the gateway's own machine only missing files are added,
  * because the others are newer, unless the machine was rolled back. On a replacement everything is
- * set up except an authority. It can be repeated.
+ * set up except an authority. No service is stopped and no data is replaced until a quorum has
+ * answered. It can be repeated.
  */
 public final class SiteRestore {
   private static final String DEFAULT_PLACE = "/dev/disk/by-label/MESHPAY";
@@ -49,8 +51,14 @@ public final class SiteRestore {
 
   private final LinuxHost host;
   private final Consumer<String> progress;
+  private final CurrentCommittee current;
 
   public SiteRestore(LinuxHost host, Consumer<String> progress) {
+    this(host, progress, CurrentCommittee::askAuthorities);
+  }
+
+  SiteRestore(LinuxHost host, Consumer<String> progress, CurrentCommittee current) {
+    this.current = current;
     this.host = host;
     this.progress = progress;
   }
@@ -60,16 +68,25 @@ public final class SiteRestore {
    *
    * @param from a backup, its directory or its disk, or a bundle; null for the site's own place
    * @param number the backup to take from there; null for the latest
+   * @param key the site secret or the desk machine's bundle; null for this machine's own secret
    * @param isReplacement whether the operator has confirmed that the old machine stays off
    */
-  public Outcome run(@Nullable Path from, @Nullable Long number, boolean isReplacement)
+  public Outcome run(
+      @Nullable Path from, @Nullable Long number, @Nullable Path key, boolean isReplacement)
       throws IOException, CommandFailure {
     try (var _ = host.lock()) {
       MachineManifest installed = host.hasManifest() ? MachineManifest.read(host.data()) : null;
       Path work = SiteBackup.emptyWorkDirectory(host);
       try {
-        List<String> paths = extract(installed, from, number, work);
+        List<String> paths =
+            extract(installed, from, number, key == null ? ownSecret(installed) : key, work);
         MachineManifest saved = MachineManifest.read(work);
+        if (installed != null && !installed.site().id().equals(saved.site().id())) {
+          throw InstallationCheck.refusal(
+              "OTHER_SITE",
+              "this backup or bundle is from another site, \"%s\", such as a rehearsal. Name one of this machine's site"
+                  .formatted(saved.site().name()));
+        }
         new InstallationCheck(host, saved).requireOwnMachine();
         BackupCounter counter = new BackupCounter(host, saved);
         // An old disk image has old settings too, and may be from before the ledger had a log.
@@ -89,10 +106,23 @@ public final class SiteRestore {
     }
   }
 
-  /** Unpacks a backup or a bundle, and returns the relative paths of the files to restore. */
-  public static List<String> unpack(Path file, Path directory) throws IOException {
+  private @Nullable Path ownSecret(@Nullable MachineManifest installed) {
+    return Optional.ofNullable(installed)
+        .flatMap(each -> each.machine().service("gateway"))
+        .map(each -> host.data().resolve(each.directory()).resolve(BackupCipher.SECRET_FILE))
+        .filter(Files::exists)
+        .orElse(null);
+  }
+
+  /**
+   * Unpacks a backup or a bundle, and returns the relative paths of the files to restore.
+   *
+   * @param key the site secret or the desk machine's bundle, for an encrypted backup
+   */
+  public static List<String> unpack(Path file, Path directory, @Nullable Path key)
+      throws IOException {
     if (!Bundle.isBundle(file)) {
-      return BackupArchive.extract(file, directory);
+      return BackupArchive.extract(file, directory, key);
     }
     Bundle bundle = Bundle.read(file);
     bundle.unpack(directory);
@@ -104,10 +134,14 @@ public final class SiteRestore {
   }
 
   private List<String> extract(
-      @Nullable MachineManifest installed, @Nullable Path from, @Nullable Long number, Path work)
+      @Nullable MachineManifest installed,
+      @Nullable Path from,
+      @Nullable Long number,
+      @Nullable Path key,
+      Path work)
       throws IOException {
     if (from != null && Files.isRegularFile(from)) {
-      return unpack(from, work);
+      return unpack(from, work, key);
     }
     String usual =
         installed == null || installed.backup() == null
@@ -138,7 +172,7 @@ public final class SiteRestore {
                 .formatted(where, number == null ? "" : " " + number));
       }
       progress.accept("Restoring " + backups.getLast().getFileName() + ".");
-      return BackupArchive.extract(backups.getLast(), work);
+      return BackupArchive.extract(backups.getLast(), work, key);
     }
   }
 
@@ -164,6 +198,10 @@ public final class SiteRestore {
     }
     new InstallationCheck(host, manifest).requireEquipment();
     List<Service> services = manifest.machine().servicesExcept("authority");
+    Files.deleteIfExists(LedgerFile.replacedMarkerBeside(gateway.wallet(host.data())));
+    Path ownCommittee = gateway.committeeFile(host.data());
+    boolean isOwnNewer = isOwnMachine && !isRolledBack && Files.exists(ownCommittee);
+    connect(manifest, work, isOwnNewer ? ownCommittee : gateway.committeeFile(work));
     Installer installer = new Installer(host, false);
     SystemChanges changes = new SystemChanges(host, false);
     installer.writeManifest(manifest, changes);
@@ -188,20 +226,12 @@ public final class SiteRestore {
             !isRolledBack && (isOwnMachine || isSetting));
       }
     }
-    Files.deleteIfExists(LedgerFile.replacedMarkerBeside(gateway.wallet(host.data())));
     installer.restrictData();
-    // The mesh must be up, but the desk must not serve before the ledger is complete.
+    // The desk must not serve before the ledger is complete.
     changes.keepStopped(services.stream().map(SystemSettings::unitOf).toList());
-    SystemSettings settings = SystemSettings.on(host, manifest);
-    changes.apply(settings);
-    if (settings.link() != null) {
-      host.run("systemctl", "start", settings.link());
-    }
+    changes.apply(SystemSettings.on(host, manifest));
     try {
       progress.accept("Fetching what the other machines know.");
-      if (!isOwnMachine && manifest.authorities().size() < WitnessGroup.MEMBERS_MIN) {
-        refuseIfGrown(manifest, gateway);
-      }
       boolean isFromLog = rebuildLedger(gateway, work.resolve(BackupArchive.LEDGER));
       counter.startTimeline(saved);
       admission.admit();
@@ -220,29 +250,55 @@ public final class SiteRestore {
   }
 
   /**
-   * This must precede the rebuild, which records the bundle's stalls in the copy of the action log.
-   * They would replace the current ones after the next restore.
+   * Joins the machines' network, and refuses files that do not fit the committee there. A new
+   * machine is then as it was before, so it still accepts the right ones.
    */
-  private void refuseIfGrown(MachineManifest manifest, Service gateway)
+  private void connect(MachineManifest manifest, Path work, Path committeeFile)
       throws IOException, CommandFailure {
-    Path wallet = gateway.wallet(host.data());
-    Path committee = gateway.committeeFile(host.data());
-    List<Object> query =
-        new ArrayList<>(List.of("wallet", "balance", "--wallet", wallet, "--committee", committee));
-    query.addAll(manifest.network().commandOptions());
-    // Only the current committee can answer a query. The command stores it in two files, and
-    // succeeds even if it cannot write one.
-    var _ = runWithQuorum(query);
-    if (hasLog(committee) || hasLog(CommitteeStore.beside(wallet))) {
-      throw CommandFailure.refused(
-          "OLD_BUNDLE",
-          "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
+    boolean mustUndo = !host.hasManifest();
+    Path password = host.data().resolve(MachineManifest.MESH_PASSWORD_FILE);
+    Path savedPassword = work.resolve(MachineManifest.MESH_PASSWORD_FILE);
+    try {
+      if (Files.exists(savedPassword) && (mustUndo || !Files.exists(password))) {
+        var _ = PrivateFiles.update(password, Files.readAllBytes(savedPassword));
+      }
+      SystemSettings settings = SystemSettings.on(host, manifest);
+      SystemChanges changes = new SystemChanges(host, false);
+      changes.keepStopped(List.of(SystemSettings.WITNESS, SystemSettings.BACKUP));
+      changes.keepStopped(
+          manifest.machine().servicesExcept("authority").stream()
+              .map(SystemSettings::unitOf)
+              .toList());
+      changes.apply(settings);
+      if (settings.link() != null) {
+        host.run("systemctl", "start", settings.link());
+      }
+      progress.accept("Waiting for the authorities.");
+      requireFit(manifest, current.find(committeeFile, manifest.network()));
+      mustUndo = false;
+    } finally {
+      if (mustUndo) {
+        new SystemChanges(host, false).apply(null);
+        Files.deleteIfExists(password);
+      }
     }
   }
 
-  private static boolean hasLog(Path committee) throws IOException {
-    return Files.exists(committee)
-        && CommitteeFile.read(committee).members().size() >= WitnessGroup.MEMBERS_MIN;
+  private static void requireFit(MachineManifest manifest, @Nullable Committee committee)
+      throws CommandFailure {
+    if (committee == null) {
+      throw CommandFailure.noQuorum(
+          "nothing was restored, because no quorum of the authorities of \"%s\" answers. Switch them on, and check that this backup or bundle is not from another site, such as a rehearsal"
+              .formatted(manifest.site().name()));
+    }
+    // A gateway with such a manifest would not look for the log.
+    if (manifest.authorities().size() < WitnessGroup.MEMBERS_MIN
+        && committee.members().size() >= WitnessGroup.MEMBERS_MIN
+        && !manifest.describesRefundHost()) {
+      throw InstallationCheck.refusal(
+          "OLD_BUNDLE",
+          "the site has grown since this backup or bundle, and other machines have a newer ledger. Run \"meshpay site install --replacement\" with the latest bundle, and repeat this command");
+    }
   }
 
   /** Moves a file into place. One that it replaces is kept beside it. */
@@ -272,13 +328,6 @@ public final class SiteRestore {
     if (Files.exists(ledger)) {
       command.addAll(List.of("--from", ledger));
     }
-    String output = runWithQuorum(command);
-    progress.accept(output);
-    return output.contains(LogWriter.TAKEN_OVER);
-  }
-
-  /** Returns the output of a command that must succeed once the authorities are reachable. */
-  private String runWithQuorum(List<Object> command) throws IOException, CommandFailure {
     LinuxHost.Exit exit =
         host.retry(ATTEMPTS_MAX, each -> each.code() == ExitCode.NO_QUORUM, command);
     if (exit.code() != ExitCode.DONE) {
@@ -287,7 +336,8 @@ public final class SiteRestore {
                   + "\nThe restore is not finished. Correct this, and run it again.")
           .withExitCode(exit.code());
     }
-    return exit.output();
+    progress.accept(exit.output());
+    return exit.output().contains(LogWriter.TAKEN_OVER);
   }
 
   private boolean replayDesk(MachineManifest.Machine desk) throws IOException {

@@ -274,8 +274,23 @@ final class DeskGuardsTest extends SiteFixture {
     CashOut request = cardCashOut(5_00);
     assertFails(IOException.class, () -> call(ANNA, request));
     withdrawals.markAcknowledged(id);
+    mayBeOldImage = true;
+    assertFails(IOException.class, () -> call(ANNA, request));
+    mayBeOldImage = false;
 
     assertNeverPayable(request);
+  }
+
+  @Test
+  void aMachineThatMayBeAnOldImageTopsUpButPaysNothing() throws Exception {
+    bookWithdrawal(WALLET, 0, "USD", 5_00, PICKUP);
+    mayBeOldImage = true;
+    call(ANNA, topUp(10_00));
+    assertRefused("PAYOUTS_PAUSED", ANNA, cashOut(key(), 0, 5_00, SECRET));
+    assertRefused("PAYOUTS_PAUSED", ANNA, cardCashOut(5_00));
+
+    mayBeOldImage = false;
+    call(ANNA, cashOut(key(), 0, 5_00, SECRET));
   }
 
   @Test

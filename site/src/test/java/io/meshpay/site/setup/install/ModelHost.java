@@ -50,6 +50,9 @@ final class ModelHost {
   /** Answers the MeshPay commands that need running authorities. */
   Function<List<String>, Exit> meshCommands = _ -> new Exit(0, "");
 
+  /** The source of the file system of every path outside the machine. Its own is /dev/sda1. */
+  String otherFileSystem = "/dev/sdb1";
+
   LinuxHost.Programs certbot = _ -> new Exit(0, "");
 
   ModelHost(Path root) throws IOException {
@@ -148,6 +151,14 @@ final class ModelHost {
       case "certbot" -> certbot.run(command);
       case "chown", "chmod", "sh" -> LinuxHost.unpacked(host.data()).programs().run(command);
       case "iw" -> new Exit(0, outputs.getOrDefault(String.join(" ", command), ""));
+      case "findmnt" ->
+          new Exit(
+              0,
+              Path.of(command.getLast()).startsWith(host.root()) ? "/dev/sda1" : otherFileSystem);
+      case "lsblk" ->
+          command.getLast().startsWith("/dev/")
+              ? new Exit(0, command.getLast().replaceFirst("/dev/(([a-z]+).*)", "$1\n$2"))
+              : new Exit(32, "not a block device");
       case "sync" -> new Exit(0, "");
       default ->
           arguments.get(1).equals("backup")

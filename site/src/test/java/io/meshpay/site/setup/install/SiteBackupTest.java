@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.command.file.OwnerOnlyFiles;
@@ -13,9 +14,13 @@ import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.replication.LogWriter;
-import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.file.FormatLevel;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Policy;
 import io.meshpay.site.setup.install.Admission.State;
 import io.meshpay.site.setup.install.LinuxHost.Exit;
 import io.meshpay.site.witness.WitnessGroup;
@@ -36,11 +41,17 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,6 +63,10 @@ final class SiteBackupTest {
   @TempDir private Path folder;
   private ModelHost desk;
   private Path backups;
+  private Path key;
+
+  /** What a quorum reports; null if none answers. */
+  private @Nullable Committee committee = TestCommittee.of(1).committee();
 
   @BeforeEach
   void installDesk() throws Exception {
@@ -59,7 +74,11 @@ final class SiteBackupTest {
     Path place = folder.resolve("stick");
     backups = place.resolve("meshpay-backups-55555555");
     Path bundle = folder.resolve("m1.zip");
-    ModelHost.files("first").build(ModelHost.manifest(ModelHost.SITE_ID, 1, place)).write(bundle);
+    key = Files.writeString(folder.resolve("site.secret"), CustodialKeys.generateSecret());
+    ModelHost.files("first")
+        .add("gateway-1/site.secret", Policy.ONCE, Files.readString(key))
+        .build(ModelHost.manifest(ModelHost.SITE_ID, 1, place))
+        .write(bundle);
     var _ = new Installer(desk.host, false).install(bundle, false);
     new Admission(desk.data("gateway-1")).admit();
     var _ = CommitteeCreator.writeWallet(desk.data("gateway-1/gateway.wallet"), null);
@@ -80,8 +99,16 @@ final class SiteBackupTest {
 
   private boolean restore(ModelHost machine, boolean isReplacement)
       throws IOException, CommandFailure {
-    return new SiteRestore(machine.host, _ -> {}).run(folder.resolve("stick"), null, isReplacement)
+    return restoreOn(machine).run(folder.resolve("stick"), null, key, isReplacement)
         != SiteRestore.Outcome.DESK_INCOMPLETE;
+  }
+
+  private SiteRestore restoreOn(ModelHost machine) {
+    return new SiteRestore(machine.host, _ -> {}, (_, _) -> committee);
+  }
+
+  private RollbackClearance clearance() {
+    return new RollbackClearance(desk.data("gateway-1"));
   }
 
   @Test
@@ -90,7 +117,8 @@ final class SiteBackupTest {
     List<Path> kept = LinuxHost.list(backups);
     assertEquals(List.of(2L, 3L), kept.stream().map(BackupPlace::numberOf).toList());
     assertFalse(FilePermissions.isOpenToOthers(kept.getLast()));
-    Set<String> paths = new TreeSet<>(BackupArchive.extract(kept.getLast(), folder.resolve("out")));
+    Set<String> paths =
+        new TreeSet<>(BackupArchive.extract(kept.getLast(), folder.resolve("out"), key));
     paths.remove("gateway-1/gateway.wallet.history");
     assertEquals(
         Set.of(
@@ -139,7 +167,7 @@ final class SiteBackupTest {
     assertTrue(restore(desk, false));
     assertEquals(List.of("restore without the gateway", "cashier with the gateway"), steps);
     assertEquals("newer", Files.readString(desk.data("web-1/desk.journal")));
-    assertEquals("first", Files.readString(desk.data("gateway-1/site.secret")));
+    assertEquals(-1, Files.mismatch(key, desk.data("gateway-1/site.secret")));
     assertEquals(desk.enabled, desk.active);
   }
 
@@ -165,25 +193,123 @@ final class SiteBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"committee.json", "gateway.wallet.committee"})
-  void aBackupFromBeforeTheLogIsRefusedBeforeALedgerIsRebuilt(String storedIn) throws Exception {
+  @CsvSource({"true, OLD_BUNDLE", "false, NO_QUORUM"})
+  void aBackupThatDoesNotFitTheCommitteeChangesNoMachine(boolean hasGrown, String code)
+      throws Exception {
     removeTheLog();
     var _ = backUp(0);
-    ModelHost spare = new ModelHost(folder.resolve("spare"));
-    List<String> commands = new ArrayList<>();
-    spare.meshCommands =
-        command -> {
-          commands.add(command.get(1));
-          String grown = CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee());
-          assertDoesNotThrow(() -> Files.writeString(spare.data("gateway-1/" + storedIn), grown));
-          return new Exit(0, "");
-        };
+    var _ = new Installer(desk.host, false).adopt(MachineManifest.read(desk.host.data()));
+    committee = hasGrown ? TestCommittee.of(1, 1, 1, 1).committee() : null;
+
+    for (ModelHost machine : List.of(desk, new ModelHost(folder.resolve("spare")))) {
+      Map<String, String> before = machine.snapshot();
+      Set<String> running = Set.copyOf(machine.active);
+      machine.meshCommands = command -> fail(command.toString());
+
+      assertEquals(code, assertThrows(CommandFailure.class, () -> restore(machine, true)).code());
+
+      assertEquals(before, machine.snapshot());
+      assertEquals(running, machine.active);
+    }
+  }
+
+  @Test
+  void theBackupOrBundleOfARehearsalChangesNothing() throws Exception {
+    Path bundle = folder.resolve("rehearsal.zip");
+    ModelHost.files("other").build(ModelHost.manifest("6".repeat(32), 1, backups)).write(bundle);
+    var _ = backUp(0);
+    Path archive = LinuxHost.list(backups).getFirst();
+    Files.writeString(desk.data("gateway-1/site.secret"), CustodialKeys.generateSecret());
+    Map<String, String> before = desk.snapshot();
 
     assertEquals(
-        "OLD_BUNDLE", assertThrows(CommandFailure.class, () -> restore(spare, true)).code());
+        "OTHER_SITE",
+        assertThrows(CommandFailure.class, () -> restoreOn(desk).run(bundle, null, null, false))
+            .code());
+    assertMessage(
+        "belong to different sites", () -> restoreOn(desk).run(archive, null, null, false));
 
-    assertEquals(List.of("balance"), commands);
-    assertEquals(State.REPLACEMENT, new Admission(spare.data("gateway-1")).state());
+    assertEquals(before, desk.snapshot());
+    assertEquals(desk.enabled, desk.active);
+  }
+
+  private static void assertMessage(String part, Executable action) {
+    String message = String.valueOf(assertThrows(Exception.class, action).getMessage());
+    assertTrue(message.contains(part), message);
+  }
+
+  @Test
+  void aBackupRevealsOnlyItsCountWithoutTheSiteSecret() throws Exception {
+    var _ = backUp(0);
+    Path archive = LinuxHost.list(backups).getFirst();
+    try (ZipFile zip = new ZipFile(archive.toFile())) {
+      assertEquals(
+          List.of("contents", "key", "m1.backup-count"),
+          zip.stream().map(ZipEntry::getName).toList());
+      byte[] contents = zip.getInputStream(zip.getEntry("contents")).readAllBytes();
+      assertFalse(new String(contents, StandardCharsets.ISO_8859_1).contains("site.secret"));
+    }
+    ModelHost spare = new ModelHost(folder.resolve("spare"));
+    assertMessage("Add --key", () -> restoreOn(spare).run(archive, null, null, true));
+
+    var _ = restoreOn(spare).run(archive, null, folder.resolve("m1.zip"), true);
+
+    assertEquals("saved", Files.readString(spare.data("web-1/desk.journal")));
+  }
+
+  @Test
+  void backupsKeepTheReleasedFormatUntilTheUpgradeIsFinalized() throws Exception {
+    Path ledger = desk.data("gateway-1/gateway.books");
+    Files.delete(ledger);
+    LedgerDatabase.openFile(ledger, () -> 0, null, FormatLevel.V1_3).close();
+    var _ = backUp(0);
+    Path archive = LinuxHost.list(backups).getFirst();
+
+    assertTrue(BackupArchive.ZIP.isKindOf(archive));
+    assertTrue(BackupArchive.extract(archive, folder.resolve("out"), null).contains("ledger"));
+  }
+
+  @Test
+  void payoutsWaitAfterEveryBootUntilTheBackupsHaveBeenSeen() throws Exception {
+    removeTheLog();
+    assertThrows(SiteRefusal.class, clearance()::require);
+    var _ = backUp(0);
+    clearance().require();
+
+    Files.writeString(desk.data(RollbackClearance.FILE), new UUID(0, 1) + "\n");
+    assertMessage("Plug in the backup disk", clearance()::require);
+    assertTrue(checkAtBoot());
+    clearance().require();
+
+    desk.otherFileSystem = "/dev/sda1"; // The disk is not mounted.
+    assertThrows(CommandFailure.class, this::checkAtBoot);
+    assertThrows(SiteRefusal.class, clearance()::require);
+    assertTrue(status().path("problem").asString().contains("Payouts wait"));
+    assertTrue(desk.active.contains(GATEWAY));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/dev/sda2", "tmpfs"})
+  void backupsThatShareTheMachinesFateNeitherAllowPayoutsNorHideARollback(String source)
+      throws Exception {
+    removeTheLog();
+    rollBack();
+    Path disk = Files.move(backups, folder.resolve("unmounted"));
+    desk.otherFileSystem = source;
+
+    assertMessage("not on a separate disk", () -> backUp(0));
+    assertMessage(
+        "not on a separate disk",
+        () -> SiteBackup.requireOtherDevice(desk.host, backups.toString()));
+
+    assertEquals(1, LinuxHost.list(backups).size());
+    assertThrows(SiteRefusal.class, clearance()::require);
+    Files.move(backups, folder.resolve("hidden"));
+    Files.move(disk, backups);
+    desk.otherFileSystem = "server:/export";
+    SiteBackup.requireOtherDevice(desk.host, backups.toString());
+    assertMessage("older than its latest backup", () -> backUp(0));
+    assertThrows(SiteRefusal.class, clearance()::require);
   }
 
   @Test
@@ -192,7 +318,7 @@ final class SiteBackupTest {
     Path archive = LinuxHost.list(backups).getFirst();
     byte[] intact = Files.readAllBytes(archive);
     Path expected = folder.resolve("expected");
-    List<String> paths = BackupArchive.extract(archive, expected);
+    List<String> paths = BackupArchive.extract(archive, expected, key);
     Random random = Seed.random();
     for (int round = 0; round < 100 * Seed.ROUNDS; round++) {
       byte[] damaged = intact.clone();
@@ -202,7 +328,7 @@ final class SiteBackupTest {
       Path out = folder.resolve("out-" + round);
       List<String> found;
       try {
-        found = BackupArchive.extract(archive, out);
+        found = BackupArchive.extract(archive, out, key);
       } catch (IOException refused) {
         continue;
       }
@@ -293,6 +419,7 @@ final class SiteBackupTest {
     var _ = backUp(0);
     Map<String, String> current = desk.snapshot();
     assertTrue(checkAtBoot());
+    clearance().require();
     assertEquals(current, desk.snapshot());
     assertTrue(desk.active.contains(GATEWAY));
 
@@ -313,6 +440,7 @@ final class SiteBackupTest {
   void anOldDiskImageWithALogIsLeftToCatchUp() throws Exception {
     rollBack();
     assertFalse(checkAtBoot());
+    clearance().require();
     assertEquals(2, backUp(0));
     assertTrue(desk.active.contains(GATEWAY));
   }
@@ -320,9 +448,6 @@ final class SiteBackupTest {
   @Test
   void swappedDisksAndReplacementsAreNoRollback() throws Exception {
     removeTheLog();
-    Files.writeString(
-        desk.data("gateway-1/committee.json"),
-        CommitteeJson.write(TestCommittee.of(1).committee()));
     assertEquals(List.of(1L, 2L), List.of(backUp(0), backUp(0)));
     Files.move(backups, folder.resolve("first"));
     assertEquals(List.of(1L, 2L, 3L), List.of(backUp(0), backUp(0), backUp(0)));
@@ -341,16 +466,13 @@ final class SiteBackupTest {
   @Test
   void aBackupThatTheLostMachineTookAfterARestoreIsNoRollback() throws Exception {
     removeTheLog();
-    Files.writeString(
-        desk.data("gateway-1/committee.json"),
-        CommitteeJson.write(TestCommittee.of(1).committee()));
     assertEquals(1, backUp(0));
     assertTrue(restore(desk, false));
     assertEquals(2, backUp(0));
     ModelHost lost = desk;
 
     desk = new ModelHost(folder.resolve("spare"));
-    var _ = new SiteRestore(desk.host, _ -> {}).run(folder.resolve("stick"), 1L, true);
+    var _ = restoreOn(desk).run(folder.resolve("stick"), 1L, key, true);
     LedgerDatabase.openFile(desk.data("gateway-1/gateway.books"), () -> 0).close();
 
     assertEquals(3, backUp(0));
@@ -358,7 +480,7 @@ final class SiteBackupTest {
 
     // The backups of a machine that has continued its history do stop it.
 
-    var _ = new SiteRestore(desk.host, _ -> {}).run(folder.resolve("stick"), 2L, false);
+    var _ = restoreOn(desk).run(folder.resolve("stick"), 2L, null, false);
     assertEquals(4, backUp(0));
     desk = lost;
     assertThrows(CommandFailure.class, () -> backUp(0));
