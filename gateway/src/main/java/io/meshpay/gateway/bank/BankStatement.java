@@ -1,16 +1,15 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.committee.Committee;
-import java.nio.charset.Charset;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed bank statement, from one or more camt.052, camt.053 or camt.054 files, that can be
@@ -26,11 +25,10 @@ public final class BankStatement {
   /**
    * Parses a statement that may span several files, such as one per day.
    *
-   * @param encoding null to use the encoding that each file declares
    * @throws IllegalArgumentException if a file is not a bank statement; the message says why
    */
   public static BankStatement read(
-      Collection<byte[]> files, @Nullable Charset encoding, Committee committee) {
+      Collection<byte[]> files, EncodingChoice encoding, Committee committee) {
     CamtParser reader = new CamtParser(committee);
     for (byte[] file : files) {
       reader.read(file, encoding);

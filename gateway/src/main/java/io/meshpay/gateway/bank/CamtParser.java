@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SafeXml;
 import io.meshpay.gateway.document.StatementFiles;
 import io.meshpay.gateway.ledger.BankLine;
@@ -10,7 +11,6 @@ import io.meshpay.gateway.list.ShortHash;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.text.SavedText;
 import java.math.BigDecimal;
-import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,10 +64,9 @@ final class CamtParser {
   /**
    * Parses a file and adds its entries to those of earlier files.
    *
-   * @param encoding null to use the encoding that the file declares
    * @throws IllegalArgumentException if the file is not a bank statement; the message says why
    */
-  void read(byte[] file, @Nullable Charset encoding) {
+  void read(byte[] file, EncodingChoice encoding) {
     try {
       XMLStreamReader in = SafeXml.reader(file, encoding);
       boolean isCamt = false;

@@ -3,6 +3,7 @@ package io.meshpay.gateway.command;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.gateway.bank.BankStatement;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.StatementFiles;
@@ -12,11 +13,7 @@ import io.meshpay.gateway.list.CreditList;
 import io.meshpay.gateway.list.MissingHeaderException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +38,9 @@ record CreditInput(CreditList credits, Token token, @Nullable BankStatement stat
     return statement != null;
   }
 
-  /**
-   * Reads files with the options of one command.
-   *
-   * @param encoding null to use the encoding that the file declares
-   */
+  /** Reads files with the options of one command. */
   record Parser(
-      SheetChoice sheet, @Nullable Charset encoding, Committee committee, TokenOption token) {
+      SheetChoice sheet, EncodingChoice encoding, Committee committee, TokenOption token) {
     /**
      * Detects the type of a file and parses it.
      *
@@ -76,8 +69,8 @@ record CreditInput(CreditList credits, Token token, @Nullable BankStatement stat
       Token named = token.of(committee);
       CreditList credits;
       try {
-        credits = CreditList.read(text(file, encoding), named);
-      } catch (IllegalArgumentException | CharacterCodingException e) {
+        credits = CreditList.read(encoding.decode(file), named);
+      } catch (IllegalArgumentException e) {
         StatementFiles.requireNoBankText(file);
         throw e;
       }
@@ -107,15 +100,5 @@ record CreditInput(CreditList credits, Token token, @Nullable BankStatement stat
           committee.tokens().getFirst(),
           BankStatement.read(files, encoding, committee));
     }
-  }
-
-  /**
-   * Decodes a text file with the given encoding or, if that is null, the one that the file
-   * declares.
-   */
-  static String text(byte[] file, @Nullable Charset encoding) throws CharacterCodingException {
-    return encoding == null
-        ? SavedText.decode(file)
-        : SavedText.withoutMark(encoding.newDecoder().decode(ByteBuffer.wrap(file)).toString());
   }
 }

@@ -2,7 +2,8 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.TokenOption;
-import io.meshpay.gateway.document.MacRoman;
+import io.meshpay.command.CharsetConverter;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.list.CreditList;
@@ -12,10 +13,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +93,7 @@ final class CreditInputOptions {
       names = "--encoding",
       paramLabel = "NAME",
       converter = CharsetConverter.class,
-      description = "Character encoding of the file if it is not UTF-8, such as windows-1252.")
+      description = EncodingChoice.HELP)
   @Nullable Charset encoding;
 
   /**
@@ -114,7 +112,10 @@ final class CreditInputOptions {
       throw CommandFailure.usage("--file cannot be combined with --to, --amount or --id");
     }
     return read(
-        list, new CreditInput.Parser(SheetChoice.option(sheet), encoding, committee, token)::read);
+        list,
+        new CreditInput.Parser(
+                SheetChoice.option(sheet), EncodingChoice.option(encoding), committee, token)
+            ::read);
   }
 
   /** Parses the contents of a file. */
@@ -131,12 +132,6 @@ final class CreditInputOptions {
     }
     try {
       return reader.read(bytes);
-    } catch (CharacterCodingException e) {
-      throw CommandFailure.usage(
-          list
-              + " is not UTF-8 text; save it as \"CSV UTF-8\", or specify its encoding, such"
-              + " as --encoding "
-              + (MacRoman.isLikely(bytes) ? "x-MacRoman" : "windows-1252"));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(list + ": " + FailureText.describe(e));
     }
@@ -188,18 +183,6 @@ final class CreditInputOptions {
         return Channel.ofCredit(text);
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(e.getMessage());
-      }
-    }
-  }
-
-  static final class CharsetConverter implements ITypeConverter<Charset> {
-    @Override
-    public Charset convert(String text) {
-      try {
-        return Charset.forName(text);
-      } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-        throw new TypeConversionException(
-            "unknown character encoding '" + text + "': expected a name such as windows-1252");
       }
     }
   }

@@ -1,6 +1,8 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.command.CharsetConverter;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook;
@@ -34,7 +36,7 @@ final class PayeesOption {
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      converter = CreditInputOptions.CharsetConverter.class,
+      converter = CharsetConverter.class,
       description =
           "Character encoding of the payee list if it is not UTF-8, such as windows-1252.")
   @Nullable Charset encoding;
@@ -54,7 +56,7 @@ final class PayeesOption {
     FileKind kind = FileKind.of(bytes);
     if (kind == FileKind.TEXT) {
       SheetChoice.option(sheet).requireNone();
-      return PayeeList.read(CreditInput.text(bytes, encoding));
+      return PayeeList.read(EncodingChoice.option(encoding).decode(bytes));
     }
     if (kind == FileKind.ARCHIVE) {
       Map<String, byte[]> parts = ZipExtractor.unpack(bytes);

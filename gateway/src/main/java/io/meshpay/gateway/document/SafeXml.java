@@ -1,41 +1,23 @@
 package io.meshpay.gateway.document;
 
-import io.meshpay.protocol.text.SavedText;
+import java.io.ByteArrayInputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses untrusted XML safely. Document types (DTDs) are rejected, which rules out external
  * entities (XXE) and unbounded entity expansion.
  */
 public final class SafeXml {
-  /** Byte order marks start with this byte or a higher one; XML without a mark never does. */
-  private static final int BOM_FIRST_BYTE_MIN = 0xEF;
-
-  private static final Pattern DECLARATION =
-      Pattern.compile("\\s*<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([^\"'>]+)[\"']");
-
-  private static final int DECLARATION_MAX = 1_000;
-
   private SafeXml() {}
 
   /**
-   * Creates a reader for a document.
-   *
-   * @param encoding null to use the encoding that the document declares
+   * Creates a reader for a document, in the chosen encoding or else in the one that it declares.
    */
-  public static XMLStreamReader reader(byte[] document, @Nullable Charset encoding)
+  public static XMLStreamReader reader(byte[] document, EncodingChoice encoding)
       throws XMLStreamException {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -45,41 +27,18 @@ public final class SafeXml {
     // defaults. Without a document type there are no other entities.
     factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
     factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
-    return factory.createXMLStreamReader(new StringReader(text(document, encoding).strip()));
-  }
-
-  /**
-   * Decodes a document. A byte order mark overrides the declaration, because an editor may change
-   * the encoding without updating the declaration.
-   */
-  private static String text(byte[] document, @Nullable Charset encoding) {
-    try {
-      return encoding == null && document.length > 0 && (document[0] & 0xFF) >= BOM_FIRST_BYTE_MIN
-          ? SavedText.decode(document)
-          : SavedText.withoutMark(
-              (encoding == null ? declared(document) : encoding)
-                  .newDecoder()
-                  .decode(ByteBuffer.wrap(document))
-                  .toString());
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(
-          "the text does not match its declared encoding; specify the actual one, such"
-              + " as --encoding windows-1252",
-          e);
-    }
-  }
-
-  private static Charset declared(byte[] document) {
-    int length = Math.min(document.length, DECLARATION_MAX);
-    Matcher declaration =
-        DECLARATION.matcher(new String(document, 0, length, StandardCharsets.ISO_8859_1));
-    try {
-      return declaration.lookingAt()
-          ? Charset.forName(declaration.group(1))
-          : StandardCharsets.UTF_8;
-    } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-      throw new IllegalArgumentException("unknown encoding " + declaration.group(1), e);
-    }
+    // The parser would replace or log invalid bytes, so it only reads the declaration from them.
+    // A byte order mark overrides that, because editors change the encoding without updating it.
+    boolean hasMark = document.length > 0 && document[0] < 0;
+    Charset charset =
+        encoding.charset() != null || hasMark
+            ? encoding.charset()
+            : Charset.forName(
+                factory.createXMLStreamReader(new ByteArrayInputStream(document)).getEncoding());
+    String text =
+        new EncodingChoice(charset, encoding.hasOption())
+            .decode(document, "use the file as it was downloaded");
+    return factory.createXMLStreamReader(new StringReader(text.strip()));
   }
 
   /** Returns a parse error as a message for the user. */

@@ -219,7 +219,8 @@ public final class XlsxWorkbook {
   }
 
   private String fileName(Sheet sheet) throws XMLStreamException {
-    XMLStreamReader in = SafeXml.reader(parts.getOrDefault(RELATIONS, new byte[0]), null);
+    XMLStreamReader in =
+        SafeXml.reader(parts.getOrDefault(RELATIONS, new byte[0]), EncodingChoice.NONE);
     while (in.hasNext()) {
       if (SafeXml.next(in) == XMLStreamReader.START_ELEMENT
           && sheet.getId().equals(in.getAttributeValue(null, "Id"))) {
@@ -274,7 +275,10 @@ public final class XlsxWorkbook {
         try {
           List<CellRangeAddress> ranges = new ArrayList<>();
           merged.put(fileName(part.getKey()), ranges);
-          scan(SafeXml.reader(part.getValue(), null), fileName(part.getKey()), ranges);
+          scan(
+              SafeXml.reader(part.getValue(), EncodingChoice.NONE),
+              fileName(part.getKey()),
+              ranges);
         } catch (XMLStreamException e) {
           throw new IllegalArgumentException("the file is corrupt: " + SafeXml.describe(e), e);
         }

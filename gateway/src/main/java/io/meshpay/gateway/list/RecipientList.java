@@ -1,5 +1,6 @@
 package io.meshpay.gateway.list;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Header;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Row;
@@ -74,8 +75,13 @@ public record RecipientList(
    * @throws IllegalArgumentException if the file is not such a list; the message says why
    */
   public static RecipientList read(
-      byte[] file, SheetChoice sheet, Token token, Consumer<String> warnings) throws IOException {
-    List<Row> rows = TABLE.read(file, sheet, warnings).stream().map(RecipientList::named).toList();
+      byte[] file,
+      SheetChoice sheet,
+      EncodingChoice encoding,
+      Token token,
+      Consumer<String> warnings)
+      throws IOException {
+    List<Row> rows = TABLE.read(file, sheet, encoding).stream().map(RecipientList::named).toList();
     if (rows.isEmpty() || rows.size() > RECIPIENTS_MAX) {
       throw new IllegalArgumentException(
           "it must have 1 to " + RECIPIENTS_MAX + " rows below its column titles");

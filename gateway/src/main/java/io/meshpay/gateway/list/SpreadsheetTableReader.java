@@ -1,7 +1,7 @@
 package io.meshpay.gateway.list;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.FileKind;
-import io.meshpay.gateway.document.MacRoman;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.document.XlsxWorkbook.Content;
@@ -11,8 +11,6 @@ import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +19,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -269,12 +266,12 @@ final class SpreadsheetTableReader {
     return collector.finish(" of the sheet \"" + sheet + "\"");
   }
 
-  /** Reads a table from a CSV or XLSX file, and reports to {@code warnings} what it assumes. */
-  List<Row> read(byte[] file, SheetChoice sheet, Consumer<String> warnings) throws IOException {
+  /** Reads a table from a CSV or XLSX file. */
+  List<Row> read(byte[] file, SheetChoice sheet, EncodingChoice encoding) throws IOException {
     FileKind kind = FileKind.of(file);
     if (kind == FileKind.TEXT) {
       sheet.requireNone();
-      return read(text(file, warnings));
+      return read(encoding.decode(file));
     }
     Map<String, byte[]> parts = kind == FileKind.ARCHIVE ? ZipExtractor.unpack(file) : Map.of();
     if (!XlsxWorkbook.isWorkbook(parts)) {
@@ -283,22 +280,6 @@ final class SpreadsheetTableReader {
               + " or as CSV");
     }
     return read(new XlsxWorkbook(parts, sheet));
-  }
-
-  /** Excel's plain "CSV" has the system's code page. */
-  private static String text(byte[] file, Consumer<String> warnings) {
-    try {
-      return SavedText.decode(file);
-    } catch (CharacterCodingException e) {
-      if (MacRoman.isLikely(file)) {
-        throw new IllegalArgumentException(
-            "it is not UTF-8, and seems to be in the Mac Roman encoding; save it as \"CSV UTF-8\"",
-            e);
-      }
-      warnings.accept(
-          "it was read as Western European text; if names look wrong, save it as \"CSV UTF-8\"");
-      return new String(file, Charset.forName("windows-1252"));
-    }
   }
 
   /** Detects the field separator from the header row. */

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.list;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook.Content;
 import io.meshpay.gateway.list.SpreadsheetTableReader.Header;
@@ -136,12 +137,12 @@ public final class StallList {
   /**
    * Reads a list.
    *
-   * @param warnings receives what was ignored or assumed
+   * @param warnings receives what was ignored
    * @throws IllegalArgumentException if the file is not such a list; the message says why
    */
   public List<Line> read(byte[] file, SheetChoice sheet, Token token, Consumer<String> warnings)
       throws IOException {
-    List<Row> rows = table.read(file, sheet, warnings);
+    List<Row> rows = table.read(file, sheet, EncodingChoice.NONE);
     if (rows.isEmpty()) {
       throw new IllegalArgumentException("it has no rows below its column titles; fill it in");
     }

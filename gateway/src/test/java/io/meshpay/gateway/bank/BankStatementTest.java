@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.ledger.LedgerTemplate;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.list.CreditLine;
@@ -255,7 +256,9 @@ final class BankStatementTest {
   private static CreditList readIn(String document, String encoding, @Nullable Charset named)
       throws Exception {
     return BankStatement.read(
-            List.of(document.getBytes(Charset.forName(encoding))), named, COMMITTEE)
+            List.of(document.getBytes(Charset.forName(encoding))),
+            EncodingChoice.option(named),
+            COMMITTEE)
         .reconcile(Objects.requireNonNull(ledger), true)
         .credits();
   }

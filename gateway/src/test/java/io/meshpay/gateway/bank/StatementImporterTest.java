@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.bank.BankBalance.Status;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.ledger.BankBooking.Choice;
 import io.meshpay.gateway.ledger.BankBooking.Decision;
 import io.meshpay.gateway.ledger.Channel;
@@ -86,7 +87,9 @@ final class StatementImporterTest extends BankFixture {
           public void await(long change) {}
         };
     return BankStatement.read(
-            List.of(file.getBytes(StandardCharsets.UTF_8)), null, TestBankImporter.COMMITTEE)
+            List.of(file.getBytes(StandardCharsets.UTF_8)),
+            EncodingChoice.NONE,
+            TestBankImporter.COMMITTEE)
         .book(
             ledger.behind(barrier),
             (credits, hasChanges) -> {
@@ -312,7 +315,9 @@ final class StatementImporterTest extends BankFixture {
     assertEquals("", bookings().list().entries().getFirst().text());
     WaitingList again =
         BankStatement.read(
-                List.of(file.getBytes(StandardCharsets.UTF_8)), null, TestBankImporter.COMMITTEE)
+                List.of(file.getBytes(StandardCharsets.UTF_8)),
+                EncodingChoice.NONE,
+                TestBankImporter.COMMITTEE)
             .match(ledger, new Reconciliation());
     assertEquals("Ticket", again.entries().getFirst().text());
   }
@@ -358,7 +363,8 @@ final class StatementImporterTest extends BankFixture {
   @Test
   void aDryRunStoresNothing() throws Exception {
     byte[] file = longStatement().getBytes(StandardCharsets.UTF_8);
-    BankStatement.read(List.of(file), null, TestBankImporter.COMMITTEE).reconcile(ledger, true);
+    BankStatement.read(List.of(file), EncodingChoice.NONE, TestBankImporter.COMMITTEE)
+        .reconcile(ledger, true);
     assertEquals(List.of(), bookings().list().entries());
   }
 

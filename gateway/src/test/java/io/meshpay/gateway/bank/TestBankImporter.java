@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Credit;
@@ -28,7 +29,7 @@ public record TestBankImporter(PrimaryLedger ledger) {
   public Reconciliation reconcile(boolean isDryRun, String... files) throws LedgerException {
     List<byte[]> bytes =
         Stream.of(files).map(each -> each.getBytes(StandardCharsets.UTF_8)).toList();
-    return BankStatement.read(bytes, null, COMMITTEE).reconcile(ledger, isDryRun);
+    return BankStatement.read(bytes, EncodingChoice.NONE, COMMITTEE).reconcile(ledger, isDryRun);
   }
 
   public Reconciliation read(String... files) throws LedgerException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.command.export.ExportTable;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.StatementFiles;
 import io.meshpay.testing.TestCommittee;
@@ -26,7 +27,7 @@ final class CreditInputTest {
   private static CreditInput read(byte[] file, SheetChoice sheet) throws Exception {
     return new CreditInput.Parser(
             sheet,
-            null,
+            EncodingChoice.option(null),
             TestCommittee.of(1).committee(),
             CommandLine.populateCommand(new TokenOption(), "--token", "USD"))
         .read(file);

@@ -3,7 +3,9 @@ package io.meshpay.gateway.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.gateway.list.RecipientList.Recipient;
@@ -11,21 +13,25 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RecipientListTest {
   private static final Token EUR = new Token(1, "EUR", 2);
 
   private static RecipientList read(String... lines) throws IOException {
     byte[] file = String.join("\r\n", lines).getBytes(StandardCharsets.UTF_8);
-    return RecipientList.read(file, SheetChoice.NONE, EUR, _ -> {});
+    return RecipientList.read(file, SheetChoice.NONE, EncodingChoice.NONE, EUR, _ -> {});
   }
 
   private static List<String> payments(RecipientList list) {
@@ -69,6 +75,20 @@ final class RecipientListTest {
         RecipientIdentity.of("", "NGUYỄN Пётр مُحَمَّد שָׂרָה"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"windows-1252,Zoë", "x-MacRoman,María", "windows-1251,Анна", "Shift_JIS,山田"})
+  void anEncodingIsNamedAndNeverGuessed(Charset charset, String name) throws IOException {
+    byte[] file = ("name,amount\n" + name + ",5\n").getBytes(charset);
+    String refusal =
+        assertThrows(IllegalArgumentException.class, () -> read(file, null)).toString();
+    assertTrue(refusal.contains("not UTF-8") && refusal.contains("--encoding"), refusal);
+    assertEquals(name, read(file, charset).recipients().getFirst().name());
+  }
+
+  private static RecipientList read(byte[] file, @Nullable Charset charset) throws IOException {
+    return RecipientList.read(file, SheetChoice.NONE, EncodingChoice.option(charset), EUR, _ -> {});
+  }
+
   @Test
   void readsAnXlsxWorkbook() throws IOException {
     try (InputStream file =
@@ -77,7 +97,9 @@ final class RecipientListTest {
           List.of(
               new Recipient("line 4", "4711", "Zoë", 1250),
               new Recipient("line 5", "4712", "Ben, the cook", 250)),
-          RecipientList.read(file.readAllBytes(), SheetChoice.NONE, EUR, _ -> {}).recipients());
+          RecipientList.read(
+                  file.readAllBytes(), SheetChoice.NONE, EncodingChoice.NONE, EUR, _ -> {})
+              .recipients());
     }
   }
 

@@ -4,6 +4,7 @@ import static io.meshpay.simulator.event.SiteClient.units;
 import static java.util.Objects.requireNonNull;
 
 import io.meshpay.gateway.bank.BankStatement;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.Claim.Fate;
@@ -209,7 +210,9 @@ final class Bookkeeping {
     } else {
       BankStatement statement =
           BankStatement.read(
-              files.stream().map(Statement::file).toList(), null, world.mesh.committee());
+              files.stream().map(Statement::file).toList(),
+              EncodingChoice.NONE,
+              world.mesh.committee());
       boolean isDryRunFirst = SeededRandom.oneIn(8, random);
       world.gateway.bookCredits(
           ledger -> {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.PayoutEndToEndId;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.InMemoryLedger;
@@ -179,7 +180,7 @@ final class GatewayTreasurer {
               + "</Stmt></BkToCstmrStmt></Document>";
       byte[] file = xml.getBytes(StandardCharsets.UTF_8);
       var _ =
-          BankStatement.read(List.of(file), null, world.epoch().committee())
+          BankStatement.read(List.of(file), EncodingChoice.NONE, world.epoch().committee())
               .reconcile(primary, false);
       imported = Math.max(imported, count);
     }

@@ -12,6 +12,9 @@ import io.meshpay.site.contract.AidRequest.AidCreditList;
 import io.meshpay.site.contract.AidRequest.AidHistory;
 import io.meshpay.site.contract.AidRequest.AidStatus;
 import io.meshpay.site.contract.AidRequest.RecoveredCredit;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +55,7 @@ record AidComparison(Credits credits, String period, List<AidResult> results) {
         isAdditional
             && !resembles(due, missing)
             && !isRetyped(due, missing)
+            && !mayBeMisread(due, missing)
             && (!isRepeat || newcomers.stream().allMatch(AidResult::hasIdAndName));
     boolean isDoubtful = !due.isEmpty() && !missing.isEmpty() && !isOthers;
     boolean isNewPeriod = !isRepeat && missing.isEmpty();
@@ -67,7 +71,7 @@ record AidComparison(Credits credits, String period, List<AidResult> results) {
       boolean isRegular = earlier.matches("[0-9-]+");
       if (isRegular || earlier.equals(periods.last())) {
         List<AidCredit> gone = unseen(credits.of(earlier), seen);
-        if ((isKnown && !isRepeat) || resembles(newcomers, gone)) {
+        if ((!isRepeat && (isKnown || mayBeMisread(newcomers, gone))) || resembles(newcomers, gone)) {
           missing.addAll(gone);
           isDoubtful |= !newcomers.isEmpty() && !gone.isEmpty();
         }
@@ -138,9 +142,26 @@ record AidComparison(Credits credits, String period, List<AidResult> results) {
       traces.addAll(NameTrace.of(each.name()).origins());
     }
     return lines.stream()
-        .map(each -> each.recipient().name())
-        .anyMatch(name ->
-            names.contains(RecipientIdentity.fold(name)) || traces.contains(NameTrace.of(name)));
+            .map(each -> each.recipient().name())
+            .anyMatch(name ->
+                names.contains(RecipientIdentity.fold(name))
+                    || traces.contains(NameTrace.of(name)));
+  }
+
+  /**
+   * Up to version 1.3.0, a list that was not Unicode was read as Windows-1252. A name that this may
+   * have produced says nothing about whose it is, except that their own is not ASCII either.
+   */
+  private static boolean mayBeMisread(List<AidResult> lines, List<AidCredit> credits) {
+    CharsetEncoder ascii = StandardCharsets.US_ASCII.newEncoder();
+    CharsetEncoder western = Charset.forName("windows-1252").newEncoder();
+    return lines.stream()
+            .map(AidResult::recipient)
+            .anyMatch(each -> !ascii.canEncode(each.id().isEmpty() ? each.name() : each.id()))
+        && credits.stream()
+            .map(AidCredit::name)
+            .anyMatch(
+                name -> !ascii.canEncode(name) && western.canEncode(name.replace("\uFFFD", "")));
   }
 
   private static boolean isRetyped(List<AidResult> lines, List<AidCredit> credits) {

@@ -1,10 +1,13 @@
 package io.meshpay.site.command;
 
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.command.CharsetConverter;
 import io.meshpay.command.export.ExportOptions;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.site.contract.AidRequest.Aid;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,13 @@ final class AidOptions extends ExportOptions {
 
   @Option(names = "--sheet", paramLabel = "NAME", description = SheetChoice.HELP)
   @Nullable String sheet;
+
+  @Option(
+      names = "--encoding",
+      paramLabel = "NAME",
+      converter = CharsetConverter.class,
+      description = EncodingChoice.HELP)
+  @Nullable Charset encoding;
 
   @Option(
       names = "--period",

@@ -2,6 +2,7 @@ package io.meshpay.site.command;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.SheetChoice;
 import io.meshpay.gateway.list.ListDifference;
 import io.meshpay.gateway.list.RecipientList;
@@ -65,6 +66,7 @@ final class AidRun {
           RecipientList.read(
               file,
               SheetChoice.option(options.sheet),
+              EncodingChoice.option(options.encoding),
               token,
               each -> output.warn(options.list + ": " + each));
     } catch (IllegalArgumentException e) {

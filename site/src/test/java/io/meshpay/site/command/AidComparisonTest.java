@@ -62,6 +62,14 @@ final class AidComparisonTest {
           5/a/Zoë              | b/Zo?       | true  | NEW MISSING?
           5/a/Al 5/b/Bo        | a/Al c/Cy   | true  | NEW PAID MISSING
           5/a/Al 5/b/Bo        | a/Al /Cy    | true  | NEW PAID MISSING?
+          # Version 1.3.0 has read these lists as Windows-1252.
+          5/a/Àííà             | /Анна       | true  | NEW MISSING?
+          5/a/Œwiœ             | /Świś       | true  | NEW MISSING?
+          5/a/ŽR“c             | /山田       | true  | NEW MISSING?
+          5/a/ŽR“c             | 山1/山田    | true  | NEW MISSING?
+          4/a/ŽR“c             | /山田       | false | NEW MISSING?
+          5/a/Анна             | /Иван       | true  | NEW MISSING
+          5/a/Zoë              | b/René      | true  | NEW MISSING
           # Earlier periods: the latest one, and the latest regular one.
           4/a/Al               | a/Al b/Bo   | false | NEW
           4/a/Al 4/b/Bo        | a/Al        | false | MISSING

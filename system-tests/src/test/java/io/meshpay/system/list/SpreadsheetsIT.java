@@ -167,11 +167,6 @@ final class SpreadsheetsIT {
 
     void growsInTheSpreadsheet() throws SQLException {
       Outcome first = payFirst(saved(sample.first()));
-      if (isAid
-          && office.format() == LibreOffice.Format.WINDOWS_1251
-          && first.json().path("code").asString("").equals("BAD_FILE")) {
-        return; // An aid list has no option for its encoding.
-      }
       Outcome grown = pay("grown", saved(sample.grown()), batch);
       assertFalse(grown.isRefused(), grown::toString);
       assertEquals(first.unpaid(), grown.unpaid(), grown::toString);
@@ -192,7 +187,7 @@ final class SpreadsheetsIT {
 
     private Outcome pay(String step, Version list, List<String> options) throws SQLException {
       List<Row> before = currentRows();
-      CommandRun run = isAid ? aid(list.file(), "--pay", options) : credit(list, options);
+      CommandRun run = isAid ? aid(list.file(), "--pay", encoding(list), options) : credit(list, options);
       String context = list.file() + ": " + run;
       List<Long> unpaid = new ArrayList<>(list.cents());
       List<Row> after = currentRows();
@@ -213,15 +208,19 @@ final class SpreadsheetsIT {
       return outcome;
     }
 
-    private CommandRun credit(Version list, List<String> options) {
+    private List<String> encoding(Version list) {
       boolean isOriginal = list.equals(sample.first()) || list.equals(sample.grown());
       String encoding = isOriginal ? "" : office.format().encoding;
+      return encoding.isEmpty() ? List.of() : List.of("--encoding=" + encoding);
+    }
+
+    private CommandRun credit(Version list, List<String> options) {
       return site.gateway()
           .run(
               "gateway credit --json --timeout=120",
               "--file=" + list.file(),
               "--new-wallets=" + directory.resolve("wallets"),
-              encoding.isEmpty() ? List.of() : List.of("--encoding=" + encoding),
+              encoding(list),
               options);
     }
   }

@@ -5,6 +5,7 @@ import static io.meshpay.gateway.ledger.ActionKind.IMPORT_STATEMENT;
 import io.meshpay.gateway.bank.BankStatement;
 import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.bank.WaitingList;
+import io.meshpay.gateway.document.EncodingChoice;
 import io.meshpay.gateway.document.StatementFiles;
 import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Credit;
@@ -44,7 +45,7 @@ record StatementImport(Custody site) {
       List<byte[]> files =
           StatementFiles.of(
               file, Math.clamp(fitting, ImportStatement.BYTES_MAX, UNPACKED_BYTES_MAX));
-      return BankStatement.read(files, null, site.committee());
+      return BankStatement.read(files, EncodingChoice.NONE, site.committee());
     } catch (IllegalArgumentException e) {
       throw new SiteRefusal(
           "NOT_A_STATEMENT", "cannot import this file: " + FailureText.describe(e));

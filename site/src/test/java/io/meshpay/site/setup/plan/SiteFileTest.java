@@ -293,8 +293,7 @@ final class SiteFileTest {
     }
     Files.writeString(
         directory.resolve("products.csv"),
-        "Preisliste;;\r\nStand;Artikel;Preis in €;Pfand\r\ncrêpes;Süß;3,5;0,5\r\n;;\r\nGrill;Wurst;4,00 €\r\n",
-        Charset.forName("windows-1252"));
+        "Preisliste;;\r\nStand;Artikel;Preis in €;Pfand\r\ncrêpes;Süß;3,5;0,5\r\n;;\r\nGrill;Wurst;4,00 €\r\n");
     site.append("stalls = \"stalls.xlsx\"\nproducts = \"products.csv\"");
     List<Product> sweet = List.of(new Product("Süß", 350, 50));
     String iban = "DE02120300000000202051";
@@ -350,8 +349,8 @@ final class SiteFileTest {
     Files.write(
         directory.resolve("products.csv"),
         "Stand;Artikel;Preis\nGrill;Käse;3,00\nGrill;Öl;1,00\n"
-            .getBytes(Charset.forName("x-MacRoman")));
-    assertOnly("products.csv: ", "Mac Roman");
+            .getBytes(Charset.forName("windows-1252")));
+    assertOnly("products.csv: ", "not UTF-8 text; save it as \"CSV UTF-8\"");
   }
 
   @Test
