@@ -21,40 +21,67 @@ record XmlElement(String name, String text, String currency, List<XmlElement> ch
   /** The nesting limit, which no valid message reaches. */
   private static final int DEPTH_MAX = 50;
 
+  /** The elements in memory at once. A batch of 100,000 payments may be one entry. */
+  private static final int ELEMENTS_MAX = 3_000_000;
+
+  /** The longest text of ISO 20022 has 2,048. */
+  private static final int TEXT_CHARS_MAX = 100_000;
+
   /** Reads the element whose start tag the reader is positioned at, up to its end tag. */
   static XmlElement read(XMLStreamReader in) throws XMLStreamException {
-    return read(in, 0, _ -> true);
+    return read(in, _ -> true);
   }
 
   /** Like {@link #read(XMLStreamReader)}, but shows each child to a test that may drop it. */
   static XmlElement read(XMLStreamReader in, Predicate<XmlElement> keeps)
       throws XMLStreamException {
-    return read(in, 0, keeps);
+    return new TreeReader(in).read(0, keeps);
   }
 
-  private static XmlElement read(XMLStreamReader in, int depth, Predicate<XmlElement> keeps)
-      throws XMLStreamException {
-    if (depth > DEPTH_MAX) {
-      throw new IllegalArgumentException("its elements are nested too deeply");
+  private static final class TreeReader {
+    private final XMLStreamReader in;
+    private int elements;
+
+    TreeReader(XMLStreamReader in) {
+      this.in = in;
     }
-    String name = in.getLocalName();
-    String currency = in.getAttributeValue(null, "Ccy");
-    StringBuilder text = new StringBuilder();
-    List<XmlElement> children = new ArrayList<>();
-    for (int event = SafeXml.next(in);
-        event != XMLStreamReader.END_ELEMENT;
-        event = SafeXml.next(in)) {
-      if (event == XMLStreamReader.START_ELEMENT) {
-        XmlElement child = read(in, depth + 1, _ -> true);
-        if (keeps.test(child)) {
-          children.add(child);
-        }
-      } else if (event == XMLStreamReader.CHARACTERS || event == XMLStreamReader.CDATA) {
-        text.append(in.getText());
+
+    XmlElement read(int depth, Predicate<XmlElement> keeps) throws XMLStreamException {
+      if (depth > DEPTH_MAX) {
+        throw new IllegalArgumentException("its elements are nested too deeply");
       }
+      if (++elements > ELEMENTS_MAX) {
+        throw new IllegalArgumentException(
+            "an entry has more than %,d XML elements; ask the bank to book its payments separately"
+                .formatted(ELEMENTS_MAX));
+      }
+      String name = in.getLocalName();
+      String currency = in.getAttributeValue(null, "Ccy");
+      StringBuilder text = new StringBuilder();
+      List<XmlElement> children = new ArrayList<>();
+      for (int event = SafeXml.next(in);
+          event != XMLStreamReader.END_ELEMENT;
+          event = SafeXml.next(in)) {
+        if (event == XMLStreamReader.START_ELEMENT) {
+          int before = elements;
+          XmlElement child = read(depth + 1, _ -> true);
+          if (keeps.test(child)) {
+            children.add(child);
+          } else {
+            elements = before;
+          }
+        } else if (event == XMLStreamReader.CHARACTERS || event == XMLStreamReader.CDATA) {
+          text.append(in.getText());
+        }
+      }
+      String value = text.toString().strip();
+      if (value.length() > TEXT_CHARS_MAX) {
+        throw new IllegalArgumentException(
+            "line %d: <%s> is longer than %,d characters; download the file again"
+                .formatted(in.getLocation().getLineNumber(), name, TEXT_CHARS_MAX));
+      }
+      return new XmlElement(name, value, currency == null ? "" : currency, List.copyOf(children));
     }
-    return new XmlElement(
-        name, text.toString().strip(), currency == null ? "" : currency, children);
   }
 
   /** Appends the element in a form that does not depend on layout, prefixes or encoding. */

@@ -14,6 +14,7 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import java.util.zip.ZipOutputStream;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
 import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ExcelReaderException;
@@ -82,6 +84,21 @@ public final class XlsxWorkbook {
   private static final Pattern CELL = Pattern.compile("[A-Za-z]{1,3}[0-9]{1,7}");
 
   private static final Pattern RANGE = Pattern.compile(CELL + ":" + CELL);
+
+  /** The start of a cell to the right of column ZZ: up to its column, and from its row on. */
+  private static final Pattern FAR_CELL =
+      Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\br=[\"'])([A-Z]{3})(\\d[^<>]{0,200}>)");
+
+  /** The index of column AAA. */
+  private static final int FIRST_FAR_COLUMN = 26 + 26 * 26;
+
+  private static final int COLUMNS_MAX = 1_000;
+
+  /** Parsing a number takes quadratic time. Spreadsheets store 17 digits and an exponent. */
+  private static final int NUMBER_CHARS_MAX = 100;
+
+  /** Reading a part makes several copies of it. */
+  private static final int HEAP_BYTES_PER_BYTE = 8;
 
   /** Allows more shared strings than fit in a file of the maximum size. */
   private static final int STRING_INDEX_DIGITS_MAX = 7;
@@ -142,7 +159,7 @@ public final class XlsxWorkbook {
 
   /** Reads the extracted {@code parts} of a file. */
   public XlsxWorkbook(Map<String, byte[]> parts, SheetChoice choice) {
-    this.parts = parts;
+    this.parts = new LinkedHashMap<>(parts);
     this.choice = choice;
   }
 
@@ -159,10 +176,12 @@ public final class XlsxWorkbook {
   /**
    * Passes each row to the consumer, and returns the name of the sheet.
    *
-   * @throws IllegalArgumentException if the file is corrupt, if the sheet is not certain, or if the
-   *     consumer throws it
+   * @throws IllegalArgumentException if the file is corrupt or too large, if the sheet is not
+   *     certain, or if the consumer throws it
    */
   public String forEachRow(RowConsumer consumer) throws IOException {
+    requireMemory();
+    parts.replaceAll(XlsxWorkbook::adapted);
     requireBoundedReferences();
     ReadingOptions options = new ReadingOptions(parts.containsKey(STYLES), true);
     try (ReadableWorkbook book =
@@ -181,6 +200,15 @@ public final class XlsxWorkbook {
         | IllegalStateException
         | IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the file is corrupt: " + FailureText.describe(e), e);
+    }
+  }
+
+  private void requireMemory() {
+    long bytes = parts.values().stream().mapToLong(each -> each.length).sum();
+    if (bytes > Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_BYTE) {
+      throw new IllegalArgumentException(
+          "the workbook unpacks to %d MiB, which is too much for this machine's memory; save the list as \"CSV UTF-8\""
+              .formatted(bytes >> 20));
     }
   }
 
@@ -243,7 +271,7 @@ public final class XlsxWorkbook {
       out.setLevel(Deflater.NO_COMPRESSION);
       for (Map.Entry<String, byte[]> each : parts.entrySet()) {
         out.putNextEntry(new ZipEntry(each.getKey()));
-        out.write(transitional(each.getKey(), each.getValue()));
+        out.write(each.getValue());
       }
     }
     return bytes.toByteArray();
@@ -251,9 +279,10 @@ public final class XlsxWorkbook {
 
   /**
    * Rewrites what the library cannot read in a Strict file: the namespace of a sheet's id
-   * (ReadableWorkbook.createSheet in fastexcel), and date cells (RowSpliterator.parseType).
+   * (ReadableWorkbook.createSheet in fastexcel), and date cells (RowSpliterator.parseType). Also
+   * closes the gaps between far columns.
    */
-  private static byte[] transitional(String name, byte[] part) {
+  private static byte[] adapted(String name, byte[] part) {
     if (!name.equals(MAIN_PART) && !name.startsWith("xl/worksheets/")) {
       return part;
     }
@@ -262,12 +291,42 @@ public final class XlsxWorkbook {
             .replace(
                 "purl.oclc.org/ooxml/officeDocument/",
                 "schemas.openxmlformats.org/officeDocument/2006/");
-    return DATE_TYPE.matcher(xml).replaceAll("$1str").getBytes(StandardCharsets.ISO_8859_1);
+    return withoutFarGaps(DATE_TYPE.matcher(xml).replaceAll("$1str"))
+        .getBytes(StandardCharsets.ISO_8859_1);
   }
 
   /**
-   * Rejects huge cell references and string indexes, because the library allocates memory for all
-   * columns and strings up to them.
+   * Moves the filled columns after ZZ next to each other, and drops their empty cells. The library
+   * pads a row up to its last cell, and allocates as much for every later row
+   * (RowSpliterator.next), so a note in column XFD would cost 16,384 cells in each.
+   */
+  private static String withoutFarGaps(String sheet) {
+    Map<String, String> moved = new HashMap<>();
+    return FAR_CELL
+        .matcher(sheet)
+        .replaceAll(cell -> {
+          if (cell.group(3).endsWith("/>")) {
+            return "";
+          }
+          int next = FIRST_FAR_COLUMN + moved.size();
+          if (next > COLUMNS_MAX) {
+            throw tooWide();
+          }
+          return "$1"
+              + moved.computeIfAbsent(cell.group(2), _ -> CellAddress.convertNumToColString(next))
+              + "$3";
+        });
+  }
+
+  private static IllegalArgumentException tooWide() {
+    return new IllegalArgumentException(
+        "a sheet has more than %,d columns; delete those that are not needed"
+            .formatted(COLUMNS_MAX));
+  }
+
+  /**
+   * Rejects huge numbers, cell references and string indexes, because the library allocates memory
+   * for all columns and strings up to them.
    */
   private void requireBoundedReferences() {
     for (Map.Entry<String, byte[]> part : parts.entrySet()) {
@@ -288,21 +347,28 @@ public final class XlsxWorkbook {
 
   private void scan(XMLStreamReader in, String part, List<CellRangeAddress> ranges)
       throws XMLStreamException {
-    boolean isSharedString = false;
+    String type = "n";
+    int cellsOfRow = 0;
     while (in.hasNext()) {
       if (SafeXml.next(in) != XMLStreamReader.START_ELEMENT) {
         continue;
       }
       String reference = in.getAttributeValue(null, "r");
       boolean isValid = true;
-      if (in.getLocalName().equals("c")) {
-        isSharedString = "s".equals(in.getAttributeValue(null, "t"));
-        if (reference != null && "str".equals(in.getAttributeValue(null, "t"))) {
+      if (in.getLocalName().equals("row")) {
+        cellsOfRow = 0;
+      } else if (in.getLocalName().equals("c")) {
+        if (++cellsOfRow > COLUMNS_MAX) {
+          throw tooWide();
+        }
+        type = Objects.requireNonNullElse(in.getAttributeValue(null, "t"), "n");
+        if (reference != null && type.equals("str")) {
           textFormulas.add(part + reference);
         }
         isValid = reference == null || CELL.matcher(reference).matches();
-      } else if (in.getLocalName().equals("v") && isSharedString) {
-        isValid = in.getElementText().strip().length() <= STRING_INDEX_DIGITS_MAX;
+      } else if (in.getLocalName().equals("v") && !type.equals("str")) {
+        int charsMax = type.equals("s") ? STRING_INDEX_DIGITS_MAX : NUMBER_CHARS_MAX;
+        isValid = in.getElementText().strip().length() <= charsMax;
       } else if (in.getLocalName().equals("mergeCell")) {
         String range = String.valueOf(in.getAttributeValue(null, "ref"));
         if (RANGE.matcher(range).matches()) {
@@ -311,7 +377,7 @@ public final class XlsxWorkbook {
       }
       if (!isValid) {
         throw new IllegalArgumentException(
-            "the file is corrupt: a cell reference or string index is out of range");
+            "the file is corrupt: a cell reference, string index or number is out of range");
       }
     }
   }

@@ -153,7 +153,7 @@ public record RecipientList(
       columns.put(ListColumn.NAME, columns.get(ListColumn.ID));
     }
     Header adjusted = new Header(header.titles(), columns, header.isCommaSeparated());
-    return new Row(row.number(), cells, adjusted, row.isHidden());
+    return new Row(row.number(), new SparseCells(cells), adjusted, row.isHidden());
   }
 
   /** An "address" in such a list is where somebody lives. */

@@ -9,9 +9,9 @@ import io.meshpay.gateway.document.ZipExtractor;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -40,6 +40,14 @@ final class SpreadsheetTableReader {
   /** The maximum number of lines above the header, such as a title or a date. */
   private static final int TITLE_LINES_MAX = 20;
 
+  /** The filled cells up to the header's last. Recognizing a title is slow. */
+  private static final int TITLE_CELLS_MAX = 2 * TableLimits.COLUMNS_MAX;
+
+  private static final int TITLE_CHARS_MAX = 100;
+
+  /** The limit in a column that is read. Notes in other columns may be longer. */
+  static final int VALUE_CHARS_MAX = 300;
+
   private static final int UNKNOWN_TITLES_MAX = 5;
 
   private static final String SEPARATORS = ",;\t|";
@@ -63,14 +71,10 @@ final class SpreadsheetTableReader {
    * @param columns the index of each recognized column; empty if the line is not a header
    * @param isCommaSeparated whether an unquoted comma in a value splits its cell
    */
-  record Header(List<String> titles, Map<ListColumn, Integer> columns, boolean isCommaSeparated) {
+  record Header(SparseCells titles, Map<ListColumn, Integer> columns, boolean isCommaSeparated) {
     /** The number of columns up to the last one with a title. */
     int width() {
-      int width = titles.size();
-      while (width > 0 && titles.get(width - 1).isBlank()) {
-        width--;
-      }
-      return width;
+      return titles.width();
     }
 
     String title(int index) {
@@ -86,9 +90,10 @@ final class SpreadsheetTableReader {
    * @param number the line number in the file, starting at 1
    * @param isHidden whether the spreadsheet hides the row, for example with a filter
    */
-  record Row(long number, List<String> cells, Header header, boolean isHidden) {
+  record Row(long number, SparseCells cells, Header header, boolean isHidden) {
     /**
-     * Checks that the row is visible and that its cells line up with the header.
+     * Checks that the row is visible, and that its cells line up with the header and are not too
+     * long.
      *
      * @throws IllegalArgumentException naming the cause
      */
@@ -103,11 +108,20 @@ final class SpreadsheetTableReader {
           amount != null
               && cells.size() > header.titles().size()
               && cells.get(amount + 1).matches("[0-9]{1,3}(\\.[0-9]+)?");
-      if (isAmountSplit || cells.stream().skip(header.width()).anyMatch(cell -> !cell.isBlank())) {
+      if (isAmountSplit || cells.width() > header.width()) {
         throw new IllegalArgumentException(
             "it has more cells than the header has titles; put quotes around a value that"
                 + " contains the separator, such as \"12,50\", or give the extra column a title");
       }
+      header
+          .columns()
+          .forEach((column, index) -> {
+            if (cell(column).length() > VALUE_CHARS_MAX) {
+              throw new IllegalArgumentException(
+                  "its cell under %s is longer than %d characters; shorten it"
+                      .formatted(header.title(index), VALUE_CHARS_MAX));
+            }
+          });
     }
 
     /** Returns the text in a column; empty if there is none. */
@@ -131,21 +145,28 @@ final class SpreadsheetTableReader {
   private final class RowCollector implements XlsxWorkbook.RowConsumer {
     private final List<Row> rows = new ArrayList<>();
     private final List<List<String>> titleLines = new ArrayList<>();
+    private final TableLimits limits = new TableLimits();
     private Header header;
 
     RowCollector(boolean isCommaSeparated) {
-      header = new Header(List.of(), Map.of(), isCommaSeparated);
+      header = new Header(SparseCells.NONE, Map.of(), isCommaSeparated);
     }
 
     @Override
-    public void accept(List<String> cells, long number, boolean isHidden) {
+    public void accept(List<String> texts, long number, boolean isHidden) {
+      SparseCells cells = new SparseCells(texts);
+      limits.add(cells, number);
       if (header.columns().isEmpty()) {
+        if (limits.cells() > TITLE_CELLS_MAX) {
+          throw missingHeader(titleLines.stream(), "");
+        }
         header = new Header(cells, columns(cells), header.isCommaSeparated());
         requireUnambiguous(header);
         if (titleLines.size() <= TITLE_LINES_MAX) {
           titleLines.add(cells);
         }
-      } else if (cells.stream()
+      } else if (cells
+          .filled()
           .anyMatch(cell -> !cell.isBlank() && !UNUSED.matcher(cell.strip()).matches())) {
         Row row = new Row(number, cells, header, isHidden);
         requireNoUnreadAddress(row);
@@ -171,7 +192,7 @@ final class SpreadsheetTableReader {
      */
     @Override
     public void merged(CellRangeAddress range) {
-      Row wanted = new Row(range.getFirstRow() + 1L, List.of(), header, false);
+      Row wanted = new Row(range.getFirstRow() + 1L, SparseCells.NONE, header, false);
       int at = Collections.binarySearch(rows, wanted, Comparator.comparingLong(Row::number));
       if (at < 0 || at + 1 == rows.size() || rows.get(at + 1).number() > range.getLastRow() + 1L) {
         return;
@@ -196,7 +217,7 @@ final class SpreadsheetTableReader {
         List<String> cells = new ArrayList<>(row.cells());
         cells.addAll(Collections.nCopies(Math.max(0, index + 1 - cells.size()), ""));
         cells.set(index, text);
-        rows.set(i, new Row(row.number(), cells, header, row.isHidden()));
+        rows.set(i, new Row(row.number(), new SparseCells(cells), header, row.isHidden()));
       }
     }
 
@@ -233,7 +254,8 @@ final class SpreadsheetTableReader {
       String example,
       int linesMax) {
     this.linesMax = linesMax;
-    this.titled = titled;
+    this.titled =
+        title -> title.isBlank() || title.length() > TITLE_CHARS_MAX ? null : titled.apply(title);
     this.unique = unique;
     this.hasRequiredColumns = hasRequiredColumns;
     this.example = example;
@@ -248,10 +270,10 @@ final class SpreadsheetTableReader {
     char separator = separator(text);
     CSVFormat format =
         CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreEmptyLines(true).get();
-    try (var parsed = format.parse(new StringReader(text))) {
-      RowCollector collector = new RowCollector(separator == ',');
+    RowCollector collector = new RowCollector(separator == ',');
+    try (var parsed = format.parse(collector.limits.reader(text))) {
       for (CSVRecord row : parsed) {
-        collector.accept(row.toList(), parsed.getCurrentLineNumber(), false);
+        collector.accept(Arrays.asList(row.values()), parsed.getCurrentLineNumber(), false);
       }
       return collector.finish("");
     } catch (UncheckedIOException e) {
@@ -284,16 +306,16 @@ final class SpreadsheetTableReader {
 
   /** Detects the field separator from the header row. */
   private char separator(String text) {
-    return text.lines()
-        .limit(TITLE_LINES_MAX + 1L)
+    int headChars = Math.min(text.length(), TITLE_LINES_MAX * TableLimits.LINE_CHARS_MAX);
+    List<String> head = text.substring(0, headChars).lines().limit(TITLE_LINES_MAX + 1L).toList();
+    return head.stream()
         .flatMapToInt(
             line -> SEPARATORS.chars().filter(each -> !columns(split(line, each)).isEmpty()))
         .mapToObj(each -> (char) each)
         .findFirst()
         .orElseThrow(() ->
             missingHeader(
-                text.lines()
-                    .limit(TITLE_LINES_MAX + 1L)
+                head.stream()
                     .flatMap(line -> SEPARATORS.chars().mapToObj(each -> split(line, each))),
                 ""));
   }
@@ -327,7 +349,11 @@ final class SpreadsheetTableReader {
   }
 
   private static List<String> split(String line, int separator) {
-    return List.of(line.replace("\"", "").split(Pattern.quote(Character.toString(separator))));
+    return Pattern.compile(Character.toString(separator), Pattern.LITERAL)
+        .splitAsStream(line.replace("\"", ""))
+        .filter(each -> !each.isEmpty())
+        .limit(TableLimits.COLUMNS_MAX)
+        .toList();
   }
 
   /** Returns the index of each column, or an empty map if required columns are missing. */
@@ -366,7 +392,7 @@ final class SpreadsheetTableReader {
     if (hasAddressColumn && row.cells().size() > row.header().titles().size()) {
       return; // Its cells may have shifted, which is a problem of this row alone.
     }
-    for (int i = 0; i < row.cells().size(); i++) {
+    for (int i : row.cells().filledColumns()) {
       String cell = SavedText.withoutGaps(row.cells().get(i));
       if (!cell.equals(address) && ADDRESS_LIKE.matcher(cell).find()) {
         throw new IllegalArgumentException(

@@ -89,7 +89,6 @@ public final class StallList {
   /** The products of the largest site: 200 for each of its stalls. */
   private static final int LINES_MAX = 200 * StallName.STALLS_MAX;
 
-  private static final int TITLE_CHARS_MAX = 100;
   private static final List<ListColumn> NUMBERS =
       List.of(
           ListColumn.PRICE,
@@ -153,8 +152,8 @@ public final class StallList {
     List<String> ignored = new ArrayList<>();
     for (int i = 0; i < header.width(); i++) {
       String title = header.titles().get(i);
-      ListColumn column = titled(title);
-      if (!header.columns().containsValue(i) && !title.isBlank()) {
+      ListColumn column = header.columns().containsValue(i) ? titled(title) : null;
+      if (column == null && !title.isBlank()) {
         ignored.add(header.title(i));
       } else if (column != null
           && column.content() == Content.AMOUNT
@@ -219,7 +218,7 @@ public final class StallList {
     if (!settingNames.containsKey(ListColumn.IBAN) || !row.cell(ListColumn.IBAN).isEmpty()) {
       return;
     }
-    for (int i = 0; i < row.cells().size(); i++) {
+    for (int i : row.cells().filledColumns()) {
       if (IbanUtil.isValid(SavedText.withoutGaps(row.cells().get(i)).toUpperCase(Locale.ROOT))) {
         throw new IllegalArgumentException(
             "it has an IBAN under %s; move it to a column with the title \"iban\""
@@ -252,9 +251,6 @@ public final class StallList {
   }
 
   private @Nullable ListColumn titled(String title) {
-    if (title.length() > TITLE_CHARS_MAX) {
-      return null;
-    }
     String bare = withUnit(title).replaceFirst("");
     return ListColumn.fold(bare).equals("name")
         ? nameColumn

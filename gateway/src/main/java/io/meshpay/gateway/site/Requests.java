@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A reply commits together with the changes that it reports.
  *   <li>A refusal is stored too, so a late copy of a refused request cannot succeed.
+ *   <li>A refusal beyond the {@link WriteQuota} is neither stored nor sent, so its key stays new.
  *   <li>A refused {@linkplain SiteRefusal#ofProof proof} is no outcome: it asks for more input.
  *   <li>Any other exception stores nothing, and the caller repeats the request.
  *   <li>Copies of a request take turns in one process. Between processes, the first commit wins.
@@ -91,9 +92,11 @@ public final class Requests {
 
   private final TransactionRunner transactions;
   private final KeyedLock locks;
+  private final WriteQuota quota;
   private final List<TransactionRunner.Task> beforeRepeat = new CopyOnWriteArrayList<>();
 
-  public Requests(TransactionRunner transactions, KeyedLock locks) {
+  Requests(TransactionRunner transactions, KeyedLock locks, WriteQuota quota) {
+    this.quota = quota;
     this.transactions = transactions;
     this.locks = locks;
   }
@@ -218,7 +221,15 @@ public final class Requests {
   }
 
   /** Stores a refusal, unless the key has an outcome. */
-  public void refuse(Key key, SiteRefusal refusal) throws LedgerException {
+  public void refuse(Key key, SiteRefusal refusal) throws LedgerException, IOException {
+    if (!has(key.key())) {
+      quota.take(key.caller());
+    }
+    adoptRefusal(key, refusal);
+  }
+
+  /** Like {@link #adopt}, for a request that was refused. */
+  public void adoptRefusal(Key key, SiteRefusal refusal) throws LedgerException {
     store(key, refusal.code(), String.valueOf(refusal.getMessage()));
   }
 

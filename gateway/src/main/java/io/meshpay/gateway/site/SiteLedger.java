@@ -11,7 +11,12 @@ import java.util.function.LongSupplier;
 
 /** A ledger with what all site operations of one process share. */
 public record SiteLedger(
-    PrimaryLedger ledger, LedgerClock clock, KeyedLock locks, Requests requests, Waiting waiting) {
+    PrimaryLedger ledger,
+    LedgerClock clock,
+    KeyedLock locks,
+    Requests requests,
+    WriteQuota quota,
+    Waiting waiting) {
   private static final long POLL_MILLIS = 20;
 
   /** Uses the machine's clocks and threads. */
@@ -23,11 +28,13 @@ public record SiteLedger(
       PrimaryLedger ledger, LongSupplier wallMillis, LongSupplier nanoClock, Waiting waiting)
       throws LedgerException {
     KeyedLock locks = new KeyedLock(waiting, nanoClock);
+    WriteQuota quota = new WriteQuota(nanoClock);
     return new SiteLedger(
         ledger,
         new LedgerClock(ledger.transactions(), wallMillis, nanoClock),
         locks,
-        new Requests(ledger.transactions(), locks),
+        new Requests(ledger.transactions(), locks, quota),
+        quota,
         waiting);
   }
 

@@ -222,6 +222,14 @@ final class BankStatementTest {
     assertEquals(2, ids(read(document(2, statement(paid, paid)))).size());
   }
 
+  @Test
+  void rejectsAnAmountOfAMillionDigits() {
+    String document = document(2, statement(entry("1", "1", ANNA)));
+    String huge = document.replace("</Amt>", "0".repeat(1_000_000) + "</Amt>");
+    String refusal = assertThrows(IllegalArgumentException.class, () -> read(huge)).toString();
+    assertTrue(refusal.contains("<Amt> is longer than"), refusal);
+  }
+
   /** Entities in a document type can refer to files or expand without limit. */
   @Test
   void rejectsDocumentType() {

@@ -300,6 +300,7 @@ final class XlsxWorkbookTest {
         List.of(
             "<c r=\"ZZZZZZ3\"><v>1</v></c>",
             "<c r=\"A3\" t=\"s\"><v>2000000000</v></c>",
+            "<c r=\"A3\"><v>" + "1".repeat(1_000_000) + "</v></c>",
             "<c r=\"A3\" t=\"x\"><v>1</v></c>",
             "<c r=\"A3\">",
             "<c r=\"A3\"><v>&unknown;</v></c>")) {
@@ -307,6 +308,22 @@ final class XlsxWorkbookTest {
           assertThrows(IllegalArgumentException.class, () -> rows(excel(cells)), cells);
       assertTrue(String.valueOf(refused.getMessage()).contains("corrupt"), refused.getMessage());
     }
+  }
+
+  @Test
+  void farColumnsAreReadWithoutTheGapsBetweenThem() throws Exception {
+    String cells =
+        """
+        <c r="A3"><v>1</v></c><c r="BAA3"><v>2</v></c><c r="CAA3" s="1"/><c s="0" r="XFD3"><v>3</v></c>
+        </row><row r="4"><c r="XFD4"><v>4</v></c>\
+        """;
+    assertEquals(
+        List.of("3: 1" + "|".repeat(702) + "2|3", "4: " + "|".repeat(703) + "4"),
+        rows(excel(cells)));
+    String refusal =
+        assertThrows(IllegalArgumentException.class, () -> rows(excel("<c/>".repeat(1_001))))
+            .toString();
+    assertTrue(refusal.contains("columns"), refusal);
   }
 
   @Test

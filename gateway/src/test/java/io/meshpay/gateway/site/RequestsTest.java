@@ -37,7 +37,8 @@ final class RequestsTest {
   private Requests newProcess() {
     return new Requests(
         ledger.transactions(),
-        new KeyedLock((_, millis) -> nanos += TimeUnit.MILLISECONDS.toNanos(millis), () -> nanos));
+        new KeyedLock((_, millis) -> nanos += TimeUnit.MILLISECONDS.toNanos(millis), () -> nanos),
+        new WriteQuota(() -> nanos));
   }
 
   private int postings() throws LedgerException {
@@ -78,6 +79,27 @@ final class RequestsTest {
     assertEquals(1, repeats.get());
     assertRefused(
         SiteRefusal.keyReused(), () -> decide(Requests.Key.of("key", "anna", "top-up", 6)));
+  }
+
+  @Test
+  void aFloodOfRefusalsStoresNoMoreAndChangesNoOutcome() throws Exception {
+    for (int i = 0; i < WriteQuota.BURST_ROWS; i++) {
+      requests.refuse(Requests.Key.of("flood" + i, "anna"), overLimit);
+    }
+    Requests.Key next = Requests.Key.of("next", "anna");
+    Executable refused = () -> requests.decide(next, Reply.class, () -> refuse(overLimit));
+
+    assertThrows(IOException.class, refused);
+    assertFalse(requests.has(next.key()));
+    assertRefused(overLimit, () -> decide(Requests.Key.of("flood0", "anna")));
+    assertEquals(new Outcome<>(new Reply(1), false), decide(KEY));
+    requests.refuse(Requests.Key.of("other", "bert"), overLimit);
+
+    nanos += TimeUnit.SECONDS.toNanos(WriteQuota.ROW_INTERVAL_SECONDS);
+    assertRefused(overLimit, refused);
+    assertRefused(overLimit, () -> decide(next));
+    assertThrows(
+        IOException.class, () -> requests.refuse(Requests.Key.of("last", "anna"), overLimit));
   }
 
   @Test

@@ -20,6 +20,9 @@ public record Token(int id, String symbol, int decimals) {
   private static final Pattern AMOUNT = Pattern.compile("(0|[1-9][0-9]*)(?:\\.([0-9]+))?");
   private static final BigInteger AMOUNT_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
+  /** Parsing a number takes quadratic time. */
+  private static final int AMOUNT_CHARS_MAX = 100;
+
   /** Validates the id, symbol and number of decimals. */
   public Token {
     if (id < 1) {
@@ -44,6 +47,10 @@ public record Token(int id, String symbol, int decimals) {
    * @throws IllegalArgumentException if the text is invalid; the message is suitable for the user
    */
   public long parseAmount(String text) {
+    if (text.length() > AMOUNT_CHARS_MAX) {
+      throw new IllegalArgumentException(
+          "the amount is too long; expected a number such as " + format(1234));
+    }
     var matcher = AMOUNT.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(

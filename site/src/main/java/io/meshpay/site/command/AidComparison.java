@@ -71,7 +71,8 @@ record AidComparison(Credits credits, String period, List<AidResult> results) {
       boolean isRegular = earlier.matches("[0-9-]+");
       if (isRegular || earlier.equals(periods.last())) {
         List<AidCredit> gone = unseen(credits.of(earlier), seen);
-        if ((!isRepeat && (isKnown || mayBeMisread(newcomers, gone))) || resembles(newcomers, gone)) {
+        if ((!isRepeat && (isKnown || mayBeMisread(newcomers, gone)))
+            || resembles(newcomers, gone)) {
           missing.addAll(gone);
           isDoubtful |= !newcomers.isEmpty() && !gone.isEmpty();
         }
@@ -142,10 +143,9 @@ record AidComparison(Credits credits, String period, List<AidResult> results) {
       traces.addAll(NameTrace.of(each.name()).origins());
     }
     return lines.stream()
-            .map(each -> each.recipient().name())
-            .anyMatch(name ->
-                names.contains(RecipientIdentity.fold(name))
-                    || traces.contains(NameTrace.of(name)));
+        .map(each -> each.recipient().name())
+        .anyMatch(name ->
+            names.contains(RecipientIdentity.fold(name)) || traces.contains(NameTrace.of(name)));
   }
 
   /**

@@ -187,7 +187,8 @@ final class SpreadsheetsIT {
 
     private Outcome pay(String step, Version list, List<String> options) throws SQLException {
       List<Row> before = currentRows();
-      CommandRun run = isAid ? aid(list.file(), "--pay", encoding(list), options) : credit(list, options);
+      CommandRun run =
+          isAid ? aid(list.file(), "--pay", encoding(list), options) : credit(list, options);
       String context = list.file() + ": " + run;
       List<Long> unpaid = new ArrayList<>(list.cents());
       List<Row> after = currentRows();

@@ -159,7 +159,7 @@ record DeskImport(DeskLedger desk) {
               : record.isPayout() ? "NOT_PAYABLE" : "CARD_REFUSED";
       desk.site()
           .requests()
-          .refuse(
+          .adoptRefusal(
               DeskRecord.keyOf(entry),
               new SiteRefusal(code, "the gateway has already refused this operation"));
     } else if (isStarted && entry.kind() != EntryKind.TOP_UP) {

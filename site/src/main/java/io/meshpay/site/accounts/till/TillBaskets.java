@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TillBaskets(Custody site, PriceLists prices, CupDeposits deposits) {
   Request.Done report(String login, TillRequest.Basket request)
-      throws SiteRefusal, LedgerException {
+      throws SiteRefusal, LedgerException, IOException {
     Till till = site.till(login);
     ReportedBasket basket = ReportedBasket.of(request);
     boolean isOffset = basket.totalUnits() == 0 && !request.returns().isEmpty();
@@ -42,9 +42,12 @@ record TillBaskets(Custody site, PriceLists prices, CupDeposits deposits) {
     requireListed(till, basket);
     if (isOffset) {
       StallPayment.Dated now = site.plan().businessDays().date(site.ledger().clock().wallMillis());
-      var _ =
-          new SalesIndex(site.ledger().ledger())
-              .record(List.of(StallPayment.offset(till.stall().id(), basket.saleId(), now)));
+      StallPayment offset = StallPayment.offset(till.stall().id(), basket.saleId(), now);
+      SalesIndex index = new SalesIndex(site.ledger().ledger());
+      if (!index.has(offset)) {
+        site.ledger().quota().take(till.caller());
+        var _ = index.record(List.of(offset));
+      }
     }
     record(till, basket.saleId(), basket);
     return new Request.Done();

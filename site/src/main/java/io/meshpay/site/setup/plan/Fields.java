@@ -22,6 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  * matter. A parser rejects a value with an {@link IllegalArgumentException} that gives the remedy.
  */
 final class Fields {
+  /** Allows the longest path. Some parsers take quadratic time. */
+  private static final int VALUE_CHARS_MAX = 4_096;
+
   private static final int QUOTED_CHARS_MAX = 80;
 
   private final JsonNode node;
@@ -187,6 +190,10 @@ final class Fields {
       return null;
     }
     String text = value.isNumber() ? value.numberValue().toString() : value.asString();
+    if (text.length() > VALUE_CHARS_MAX) {
+      reject(key, "%s is longer than %d characters; shorten it".formatted(key, VALUE_CHARS_MAX));
+      return null;
+    }
     try {
       return parser.apply(cleaned(text));
     } catch (IllegalArgumentException e) {

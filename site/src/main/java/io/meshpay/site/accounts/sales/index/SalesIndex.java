@@ -112,6 +112,12 @@ public final class SalesIndex {
         payment.units());
   }
 
+  /** Returns whether the payment is recorded. */
+  public boolean has(StallPayment payment) throws LedgerException {
+    String query = "SELECT 1 FROM stall_payment WHERE payment_id = ? AND stall = ?";
+    return transactions.exists(query, payment.id(), payment.stall());
+  }
+
   /** Returns the stall's payment with this order digest; null if it is not recorded. */
   public @Nullable StallPayment find(String stall, Digest order) throws LedgerException {
     return transactions.first(
