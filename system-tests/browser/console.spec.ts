@@ -271,8 +271,11 @@ test(
 
     await test.step('payouts', async () => {
       await openTab(page, 'Payouts');
-      await press(page, 'End sales', 'End sales', 'Done', 'Settle all stalls');
+      await press(page, 'End sales', 'End sales', 'Done');
+      await expect(page.getByText(/These tills have not reported.*Till 2/)).toBeVisible();
+      await press(page, 'Settle all stalls');
       await expect(line(page, 'Payout')).toContainText('43.20');
+      await page.getByLabel('Settle them anyway').check();
       await inspect(page, 'settle');
       await press(page, 'Settle now', 'Done');
       await expect(page.getByText('Due in cash')).toBeVisible();

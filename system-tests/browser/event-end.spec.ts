@@ -187,6 +187,11 @@ test('balances are used up, cups come back, and a card is paid out from home @ht
   });
 
   await test.step('the bar pays no fee on deposits, and the organiser keeps one', async () => {
+    await expect
+      .poll(async () => JSON.stringify(await site.gatewayApi('/console/payouts', {})), {
+        timeout: 30_000,
+      })
+      .not.toContain('awaitedTills');
     await expect(line(office, 'Bar')).toContainText(/9\.50\s*0\.00\s*4\.00\s*0\.55\s*4\.95/);
     await inspect(office, 'payouts');
     await press(office, 'Final report');

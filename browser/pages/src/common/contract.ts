@@ -844,6 +844,7 @@ export declare namespace PayoutRequest {
   interface Settle {
     key: string;
     stall?: string;
+    withoutReports?: boolean;
   }
   interface Settlements {
     stalls: PayoutRequest.StallResult[];
@@ -862,6 +863,7 @@ export declare namespace PayoutRequest {
     unsettledDepositsUnits: Decimal;
     periods: PayoutRequest.Period[];
     next: PayoutRequest.Period;
+    awaitedTills?: string[];
   }
   interface StallResult {
     stall: string;
@@ -1309,7 +1311,8 @@ export declare namespace TillRequest {
     refundRemainingUnits: Decimal;
   }
   interface Reported {
-    restore: string;
+    restore?: string;
+    salesEnd?: string;
   }
   interface Return {
     orderId: string;
@@ -1347,6 +1350,7 @@ export declare namespace TillRequest {
     returnRemainingUnits: Decimal;
     restores: number;
     reportDue?: string;
+    salesEnd?: string;
     accounting: TillRequest.Accounting;
   }
   interface SignedName {

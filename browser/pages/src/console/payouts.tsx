@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
-import { Button, Facts, Notice, Screen, useSite } from '../common/index.js';
+import { useState } from 'preact/hooks';
+import { Button, Checkbox, Facts, Notice, Screen, useSite } from '../common/index.js';
 import { BankPanel } from './bank.js';
 import { CommandForm } from './command.js';
 import { CrewScreen } from './crew.js';
@@ -26,6 +27,9 @@ const isDue = ({ next, periods, balanceUnits }: Statement): boolean =>
   next.payoutUnits > 0n ||
   next.feeUnits > 0n ||
   periods.some(({ status }) => status === 'pending');
+
+const awaitedTills = (stalls: readonly Statement[]): string =>
+  stalls.flatMap((each) => each.awaitedTills ?? []).join('; ');
 
 export function PayoutsTab(): VNode {
   const t = useText();
@@ -90,6 +94,7 @@ function Preview({ stalls }: { stalls: readonly Statement[] }): VNode {
   const { open } = useSession();
   const takings = useTakingsColumns();
   const due = stalls.filter(isDue);
+  const awaited = awaitedTills(due);
   return (
     <Panel title={t.preview}>
       <Table
@@ -118,6 +123,7 @@ function Preview({ stalls }: { stalls: readonly Statement[] }): VNode {
       {stalls.some((each) => !isDue(each) && each.next.depositsUnits < 0n) && (
         <p class="muted small">{t.returnsNeedNoSettling}</p>
       )}
+      {awaited && <Notice kind="warning">{t.tillsAwaited(awaited)}</Notice>}
       <div class="inline">
         <Changes>
           <Button disabled={due.length === 0} onClick={() => open(<Settle stalls={due} />)}>
@@ -134,11 +140,14 @@ function Settle({ stalls, only }: { stalls: readonly Statement[]; only?: Stateme
   const { money } = useFigures();
   const total = (name: 'feeUnits' | 'payoutUnits'): string =>
     money(sum(stalls.map(({ next }) => next[name])));
+  const awaited = awaitedTills(stalls);
+  const [withoutReports, setWithoutReports] = useState(false);
+  const body = { stall: only?.stall, withoutReports: withoutReports || undefined };
   return (
     <CommandForm
       title={only ? t.settle : t.settleAll}
       label={t.settleNow}
-      command={{ operation: 'settle', body: { stall: only?.stall }, subject: only?.name }}
+      command={{ operation: 'settle', body, subject: only?.name }}
     >
       <Facts
         rows={stalls.map(({ name, next }) => [
@@ -153,6 +162,16 @@ function Settle({ stalls, only }: { stalls: readonly Statement[]; only?: Stateme
         ]}
       />
       <Notice kind="warning">{t.settleHelp}</Notice>
+      {awaited && (
+        <>
+          <Notice kind="warning">{t.tillsAwaited(awaited)}</Notice>
+          <Checkbox
+            label={t.withoutReports}
+            checked={withoutReports}
+            onChange={setWithoutReports}
+          />
+        </>
+      )}
     </CommandForm>
   );
 }

@@ -97,3 +97,17 @@ it('confirms neither on a new device, nor while a repeat is refused', async () =
   await check(new BasketOutbox('stall'), 'second');
   expect(requestTill.mock.calls).toEqual([['reported', 'login', { restore: 'second' }]]);
 });
+
+it('confirms the end of sales after its last basket, and never on a new device', async () => {
+  const outbox = new BasketOutbox('stall');
+  await outbox.confirmSalesEnd('login', 'end');
+  await outbox.noteSelling();
+  await outbox.add(basket('last'));
+  await outbox.confirmSalesEnd('login', 'end');
+  expect(requestTill).not.toHaveBeenCalled();
+
+  reportBasket.mockResolvedValue({ kind: 'ok' });
+  await outbox.send('login');
+  await outbox.confirmSalesEnd('login', 'end');
+  expect(requestTill.mock.calls).toEqual([['reported', 'login', { salesEnd: 'end' }]]);
+});

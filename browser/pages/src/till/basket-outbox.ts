@@ -27,6 +27,7 @@ export class BasketOutbox {
   private readonly sentPrefix: string;
   private readonly restoresKey: string;
   private readonly dueKey: string;
+  private readonly sellingKey: string;
   /** The repeats that a restored gateway has refused, such as those of a product that it has lost. */
   private readonly refusedPrefix: string;
   private hasRetried = false;
@@ -40,6 +41,7 @@ export class BasketOutbox {
     this.restoresKey = `till/restores/${stallAddress}`;
     this.refusedPrefix = `till/refused-baskets/${stallAddress}/`;
     this.dueKey = `till/report-due/${stallAddress}`;
+    this.sellingKey = `till/selling/${stallAddress}`;
   }
 
   async load(): Promise<void> {
@@ -109,6 +111,18 @@ export class BasketOutbox {
     );
     if (left.flat().length === 0 && (await keyValues.get(this.dueKey)) === restore)
       await requestTill('reported', loginCode, { restore });
+  }
+
+  /** Notes that this device is logged in while sales are open. */
+  async noteSelling(): Promise<void> {
+    if (!(await keyValues.get(this.sellingKey))) await keyValues.put(this.sellingKey, true);
+  }
+
+  /** Tells the gateway once the last basket is sent. A device that is new since then cannot know. */
+  async confirmSalesEnd(loginCode: string, salesEnd: string): Promise<void> {
+    const left = await keyValues.entries(this.prefix);
+    if (left.length === 0 && (await keyValues.get(this.sellingKey)))
+      await requestTill('reported', loginCode, { salesEnd });
   }
 
   /** Stops at the first basket that gets no answer, and also sends those that are added meanwhile. */

@@ -137,6 +137,7 @@ export class TillSession {
     this.isGatewayDown = reply.kind !== 'ok' && reply.kind !== 'unauthorized';
     if (reply.kind === 'ok') {
       await this.outbox.repeatAfter(reply.value.restores ?? 0, reply.value.reportDue);
+      if (!reply.value.salesEnded) await this.outbox.noteSelling();
       await this.update(loginOf(this.login.code, reply.value));
       this.marks.forget(delivered);
       void this.marks.send(this.login.code);
@@ -144,12 +145,13 @@ export class TillSession {
     if (reply.kind === 'unauthorized') await this.update({ ...this.login, isRevoked: true });
     this.onChange();
     if (reply.kind === 'ok')
-      void Promise.all([this.sendReports(reply.value.reportDue), this.settleReturns()]);
+      void Promise.all([this.sendReports(reply.value), this.settleReturns()]);
   }
 
-  private async sendReports(dueRestore: string | undefined): Promise<void> {
+  private async sendReports({ reportDue, salesEnd }: LoginResponse): Promise<void> {
     await this.outbox.send(this.login.code);
-    if (dueRestore !== undefined) await this.outbox.confirm(this.login.code, dueRestore);
+    if (reportDue !== undefined) await this.outbox.confirm(this.login.code, reportDue);
+    if (salesEnd !== undefined) await this.outbox.confirmSalesEnd(this.login.code, salesEnd);
   }
 
   isSoldOut(name: string): boolean {

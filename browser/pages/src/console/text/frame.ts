@@ -366,6 +366,7 @@ export const useRefusalReason = defineText(
       'An unfinished import may show these transfers as paid. Import that statement again first.',
     ORDER_CLOSED: 'This bank file is already paid or replaced.',
     STALL_RECOVERED: 'First enter this stall’s fee and bank account under Stalls.',
+    TILLS_AWAITED: 'A till has not reported all its sales. Payouts names it.',
     UNAVAILABLE: 'Its account could not be checked just now. Try again.',
   },
   {
@@ -416,6 +417,7 @@ export const useRefusalReason = defineText(
       'Ein unfertiger Import zeigt diese Überweisungen vielleicht als bezahlt. Importieren Sie den Auszug zuerst noch einmal.',
     ORDER_CLOSED: 'Diese Bankdatei ist bereits ausgeführt oder ersetzt.',
     STALL_RECOVERED: 'Tragen Sie zuerst unter Stände Gebühr und Bankkonto dieses Stands ein.',
+    TILLS_AWAITED: 'Eine Kasse hat noch nicht alle Verkäufe gemeldet. Sie steht unter Auszahlung.',
     UNAVAILABLE: 'Das Konto ließ sich gerade nicht prüfen. Versuchen Sie es erneut.',
   },
 );

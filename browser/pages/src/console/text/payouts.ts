@@ -40,6 +40,9 @@ export const useText = defineText(
     settleNow: 'Settle now',
     settleHelp:
       'This takes your fee and the cup deposits, and sets the rest aside for the payout. Sales since this preview are included. You cannot undo it, and a stall can make refunds only from later sales.',
+    tillsAwaited: (tills: string) =>
+      `These tills have not reported all their sales: ${tills}. Open each on its own device. Until then, their stalls are not settled.`,
+    withoutReports: 'Settle them anyway. Unreported cup deposits stay with the wrong party.',
     unpaid: 'Settled, but not paid yet',
     open: 'Not settled',
     pending: 'Not confirmed yet',
@@ -132,6 +135,9 @@ export const useText = defineText(
     settleNow: 'Jetzt abrechnen',
     settleHelp:
       'Das zieht Ihre Gebühr und das Pfand ab und stellt den Rest zur Auszahlung bereit. Verkäufe seit dieser Vorschau zählen mit. Das lässt sich nicht rückgängig machen, und ein Stand kann nur noch aus späteren Verkäufen erstatten.',
+    tillsAwaited: (tills: string) =>
+      `Diese Kassen haben noch nicht alle Verkäufe gemeldet: ${tills}. Öffnen Sie jede auf ihrem eigenen Gerät. Bis dahin werden ihre Stände nicht abgerechnet.`,
+    withoutReports: 'Trotzdem abrechnen. Nicht gemeldetes Pfand bleibt bei der falschen Seite.',
     unpaid: 'Abgerechnet, aber noch nicht gezahlt',
     open: 'Nicht abgerechnet',
     pending: 'Noch nicht bestätigt',

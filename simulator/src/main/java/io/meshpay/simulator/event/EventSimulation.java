@@ -6,6 +6,7 @@ import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.SiteClient.Call;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.EventTrace;
+import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.Scenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,11 +99,7 @@ public final class EventSimulation {
     if (random.nextBoolean()) {
       world.site.deliverCopies();
     }
-    var _ =
-        world
-            .site
-            .change(Call.console("organiser", "end-sales", "key", world.site.key()))
-            .required();
+    endSales();
     if (SeededRandom.oneIn(6, random)) {
       world.leftovers.bookUnclaimed();
     }
@@ -122,6 +119,7 @@ public final class EventSimulation {
             .required();
     world.haveReturnsEnded = true;
     world.stopFaults();
+    world.stalls.forEach(Stall::reportAll);
     world.site.deliverCopies();
     for (int round = 0; ; round++) {
       treasurer.collectDeposits();
@@ -145,6 +143,15 @@ public final class EventSimulation {
     holdings.countSafe();
     audit.checkReports();
     restore.run();
+  }
+
+  private void endSales() {
+    SplittableRandom lastSale = world.random("last sale");
+    if (world.strikes(Fault.LOSS, 2, lastSale)) {
+      EventWorld.any(world.visitors, lastSale).buyLastTeas(EventWorld.any(world.stalls, lastSale));
+    }
+    var _ = world.site.changeInConsole("organiser", "end-sales").required();
+    world.stalls.stream().filter(each -> !each.isPutAway()).forEach(Stall::reportAll);
   }
 
   private void holdDay() {

@@ -106,6 +106,8 @@ final class Stall {
 
   private final Map<UUID, Basket> baskets = new HashMap<>();
   private final List<Call> sentReports = new ArrayList<>();
+  private final List<Runnable> unsentBaskets = new ArrayList<>();
+  private boolean hasReportedAll;
   private boolean isReturnLimitLow;
   private int mistypedCardPins;
   private final EventWorld world;
@@ -182,6 +184,28 @@ final class Stall {
     report(sale, units, basket);
   }
 
+  /** Itemises a sale of teas while the till cannot reach the gateway, and is then put away. */
+  void itemiseOffline(UUID sale, long units) {
+    Basket basket = new Basket(units / (TEA_UNITS + DEPOSIT_UNITS) * DEPOSIT_UNITS, 0, 0, 0);
+    baskets.put(sale, basket);
+    unsentBaskets.add(() -> report(sale, units, basket));
+  }
+
+  boolean isPutAway() {
+    return !unsentBaskets.isEmpty();
+  }
+
+  /** Sends what is left and says so, as an open till does once sales have ended. */
+  void reportAll() {
+    if (!hasReportedAll) {
+      String salesEnd = world.site.query(call("login")).required().required("salesEnd").asString();
+      unsentBaskets.forEach(Runnable::run);
+      unsentBaskets.clear();
+      var _ = world.site.query(call("reported", "salesEnd", salesEnd)).required();
+      hasReportedAll = true;
+    }
+  }
+
   private void report(UUID sale, long units, Basket basket) {
     int teas = (int) (basket.takenUnits() / DEPOSIT_UNITS);
     long keypadUnits =
@@ -214,7 +238,8 @@ final class Stall {
     JsonNode session = world.site.query(call("login")).required();
     sentReports.forEach(each -> world.site.query(each).required());
     String restore = session.required("reportDue").asString();
-    var _ = world.site.query(call("reported", "restore", restore)).required();
+    String salesEnd = session.path("salesEnd").asString(null);
+    var _ = world.site.query(call("reported", "restore", restore, "salesEnd", salesEnd)).required();
   }
 
   private static List<JsonNode> teaLines(int quantity) {

@@ -161,6 +161,12 @@ final class Treasurer {
       JsonNode period = result.path("settled");
       if (result.path("problemCode").asString("").equals("REFUND_DUE")) {
         payIn(stall);
+      } else if (result.path("problemCode").asString("").equals("TILLS_AWAITED")) {
+        if (!stall.isPutAway()) {
+          throw Invariant.PAID_IN_FULL.violation(stall.id + " waits for a till that has reported");
+        }
+        stall.reportAll();
+        settle(stall.id);
       } else if (period.isObject()
           && (stall.party.iban.isEmpty() || SeededRandom.oneIn(8, random))) {
         Runnable pay = () -> payCash(stall, period);

@@ -256,6 +256,19 @@ final class Visitor {
     }
   }
 
+  /** Buys the day's last teas, at a till that is put away before it has sent their basket. */
+  void buyLastTeas(Stall stall) {
+    long units = 10_00;
+    if (usesCard || phone.balanceUnits() >= 2 * units) {
+      UUID sale = stall.open(units);
+      stall.itemiseOffline(sale, units);
+      TransferOrder payment = pay(stall, sale, units);
+      if (payment != null) {
+        var _ = stall.showPaid(party, payment);
+      }
+    }
+  }
+
   /**
    * Prefers a card that could pay, so that only the sale's state can be the reason to refuse it.
    */

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +52,12 @@ final class SiteSettleCommand extends JsonCommand {
 
   @Option(names = "--dry-run", description = "Show what would be paid, and change nothing.")
   private boolean isDryRun;
+
+  @Option(
+      names = "--without-reports",
+      description =
+          "Also settle stalls whose tills have not reported all their sales. Their unreported deposits stay with the wrong party.")
+  private boolean isWithoutReports;
 
   @Option(
       names = "--out",
@@ -84,12 +91,19 @@ final class SiteSettleCommand extends JsonCommand {
       writeBankFile(token, new BankFile(null, order, null, null, null, null));
     } else if (isDryRun) {
       showStalls(token, preview(before));
+      before.stalls().stream()
+          .filter(each -> stall == null || each.stall().equals(stall))
+          .flatMap(each -> Stream.ofNullable(each.awaitedTills()).flatMap(List::stream))
+          .forEach(each -> lines.add(each + " has not reported all its sales yet."));
       lines.add("This was a dry run, so nothing was paid.");
     } else {
       showStalls(
           token,
           gateway
-              .call(new PayoutRequest.Settle(GatewayConsole.newKey(), stall), Settlements.class)
+              .call(
+                  new PayoutRequest.Settle(
+                      GatewayConsole.newKey(), stall, isWithoutReports ? true : null),
+                  Settlements.class)
               .stalls());
       BankOrderSummary written =
           writeBankFile(token, new BankFile(GatewayConsole.newKey(), null, null, null, null, null));
@@ -159,6 +173,9 @@ final class SiteSettleCommand extends JsonCommand {
     }
     lines.addAll(table.lines().size() > 1 ? table.lines() : List.of("No stall has a new payout."));
     lines.addAll(problems);
+    if (stalls.stream().anyMatch(each -> "TILLS_AWAITED".equals(each.problemCode()))) {
+      lines.add("If such a till is lost or was not used, add --without-reports.");
+    }
   }
 
   /** Returns the order, or null if there was nothing to pay. */

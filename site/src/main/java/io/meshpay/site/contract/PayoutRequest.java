@@ -28,10 +28,13 @@ public sealed interface PayoutRequest {
 
   /**
    * Settles one stall, or all. A repeated key begins no further period. The reply is {@code
-   * complete} if no stall has a problem.
+   * complete} if no stall has a problem. A stall with {@code awaitedTills} has the problem {@code
+   * TILLS_AWAITED}; settle it later with a new key.
+   *
+   * @param withoutReports true settles such a stall too, with the deposits and tips that are known
    */
   @Request.Slow
-  record Settle(@HexKey String key, @Nullable String stall)
+  record Settle(@HexKey String key, @Nullable String stall, @Nullable Boolean withoutReports)
       implements Request<Settlements>, PayoutRequest {}
 
   /** Grants the payment of a settled period from the safe. */
@@ -196,6 +199,8 @@ public sealed interface PayoutRequest {
    * @param unsettledDepositsUnits what it owes the site but lacks; negative for returns beyond its
    *     limit
    * @param next the open period, as it would be settled now
+   * @param awaitedTills those that have not reported their sales since a restore or the end of
+   *     sales; absent if there are none
    */
   record StallFigures(
       String stall,
@@ -209,7 +214,8 @@ public sealed interface PayoutRequest {
       @Decimal long balanceUnits,
       @Decimal long unsettledDepositsUnits,
       List<Period> periods,
-      Period next) {}
+      Period next,
+      @Nullable List<String> awaitedTills) {}
 
   record PrintedStatement(
       @JsonUnwrapped Heading heading,

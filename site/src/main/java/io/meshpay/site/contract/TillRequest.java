@@ -24,8 +24,15 @@ public sealed interface TillRequest {
   @Request.Query
   record Login() implements Request<Session>, TillRequest {}
 
-  /** Says that the till has repeated its baskets and its refunds by item since a restore. */
-  record Reported(String restore) implements Request<Request.Done>, TillRequest {}
+  /**
+   * Says that the till has no basket left to send.
+   *
+   * @param restore the session's {@code reportDue}, once the till has repeated its baskets and its
+   *     refunds by item
+   * @param salesEnd the session's {@code salesEnd}
+   */
+  record Reported(@Nullable String restore, @Nullable String salesEnd)
+      implements Request<Request.Done>, TillRequest {}
 
   /** Needs no login. */
   @Request.Query
@@ -179,6 +186,7 @@ public sealed interface TillRequest {
    * @param restores how many restores of the ledger are confirmed. After another one, the till
    *     reports its baskets again
    * @param reportDue names a restore for which the gateway awaits {@code till/reported}
+   * @param salesEnd names an end of sales for which it does
    * @param soldOut the names of the products that a seller has marked
    */
   record Session(
@@ -194,6 +202,7 @@ public sealed interface TillRequest {
       @Decimal long returnRemainingUnits,
       int restores,
       @Nullable String reportDue,
+      @Nullable String salesEnd,
       Accounting accounting) {}
 
   /**

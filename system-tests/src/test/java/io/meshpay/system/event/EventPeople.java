@@ -146,10 +146,13 @@ final class EventPeople {
   }
 
   void confirmReports(TillLogin till) {
-    JsonNode due = api.call("/till/login", till.code(), Map.of()).path("reportDue");
-    if (due.isString()) {
-      api.call("/till/reported", till.code(), Map.of("restore", due.asString()));
-    }
+    JsonNode session = api.call("/till/login", till.code(), Map.of());
+    Map.of("reportDue", "restore", "salesEnd", "salesEnd")
+        .forEach((due, field) -> {
+          if (session.path(due).isString()) {
+            api.call("/till/reported", till.code(), Map.of(field, session.path(due).asString()));
+          }
+        });
   }
 
   Response returnCups(TillLogin till, Visitor visitor, StallBook stall, int count) {

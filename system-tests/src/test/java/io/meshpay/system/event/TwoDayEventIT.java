@@ -159,6 +159,11 @@ final class TwoDayEventIT {
     assertEquals("RETURNS_ENDED", returnCups(cupReturn, 1));
     assertSalesByDay();
     takeBackFromCrew(1, 2, 3 * CREW_CENTS - 2 * MEAL_CENTS);
+    JsonNode early =
+        people.console("settle", Map.of("key", people.newKey(), "stall", stalls.get(2).id));
+    assertEquals("TILLS_AWAITED", early.at("/stalls/0/problemCode").asString());
+    tills.values().forEach(people::confirmReports);
+    people.confirmReports(printedTill(cupReturn));
     settleAllThroughKills();
     settleAndUploadBankFile();
 

@@ -171,12 +171,14 @@ public final class PayoutOperations {
     List<CustodialStall> chosen =
         stallId == null ? site.stalls() : List.of(site.state().stall(stallId));
     requireTrustedLedger();
+    boolean awaitsTills = !Boolean.TRUE.equals(request.withoutReports());
     List<StallResult> stalls = new ArrayList<>();
     List<StallResult> failed =
         forEach(
             chosen,
             stall -> {
-              PayoutPeriod period = settler.settle(stall.id(), request.key(), caller).orElse(null);
+              PayoutPeriod period =
+                  settler.settle(stall.id(), request.key(), caller, awaitsTills).orElse(null);
               Period settled =
                   period == null ? null : statements.describe(stall, period, period.withdrawal());
               stalls.add(new StallResult(stall.id(), stall.name(), settled, null, null));

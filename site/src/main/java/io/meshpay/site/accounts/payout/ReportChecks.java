@@ -17,7 +17,7 @@ import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Posting;
 import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
-import io.meshpay.site.accounts.till.RepeatedReports;
+import io.meshpay.site.accounts.till.TillReports;
 import io.meshpay.site.contract.CashierRequest.ShiftTotals;
 import io.meshpay.site.contract.CashierRequest.TerminalTotals;
 import io.meshpay.site.contract.DeskNodeRequest.AllShifts;
@@ -211,14 +211,24 @@ record ReportChecks(
     if (site.state().restores() > 0 && !site.allowsLevel3()) {
       return new Finding(NOT_CHECKED, "finalize the upgrade, and then open every till", false);
     }
-    List<String> silent = new RepeatedReports(site).outstanding();
-    return silent.isEmpty()
-        ? Finding.agrees("no till has to report its sales again")
+    TillReports reports = new TillReports(site);
+    List<String> silent = reports.awaitedSinceRestore();
+    if (!silent.isEmpty()) {
+      return new Finding(
+          NOT_CHECKED,
+          "a restore may have lost the deposits and tips of these tills; add lost products again and reload each on its own device, or revoke it: "
+              + String.join("; ", silent),
+          true);
+    }
+    // No money is missing, and a stall is not paid without these unless an organiser says so.
+    List<String> late = reports.awaitedSinceSalesEnd();
+    return late.isEmpty()
+        ? Finding.agrees("no till has to report its sales")
         : new Finding(
             NOT_CHECKED,
-            "a restore may have lost the deposits and tips of these tills; add lost products again and reload each on its own device, or revoke it: "
-                + String.join("; ", silent),
-            true);
+            "these tills have not reported since sales ended; open each on its own device, or revoke it: "
+                + String.join("; ", late),
+            false);
   }
 
   private Finding actionLog() throws LedgerException {

@@ -14,7 +14,9 @@ import io.meshpay.site.accounts.refund.AutomaticRefunds;
 import io.meshpay.site.accounts.sales.index.SalesIndex;
 import io.meshpay.site.accounts.sales.index.StallTotals;
 import io.meshpay.site.accounts.till.CupDeposits;
+import io.meshpay.site.accounts.till.TillReports;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,12 +60,48 @@ record StallSettler(Custody site, AutomaticRefunds refunds, CupDeposits deposits
   /**
    * Settles the open period, or the one that an earlier request with this key has begun.
    *
+   * @param awaitsTills whether a till that owes its report prevents it
    * @return that period; empty if there was nothing to pay out
    */
-  Optional<PayoutPeriod> settle(String stallId, String key, String caller)
+  Optional<PayoutPeriod> settle(String stallId, String key, String caller, boolean awaitsTills)
       throws SiteRefusal, LedgerException, IOException {
     Requests.Key request = Requests.Key.of(SETTLE.key(key, stallId), caller, "settle");
-    return site.accounts().withStall(stallId, account -> settle(stallId, account, request));
+    return site.accounts()
+        .withStall(
+            stallId,
+            account -> {
+              if (awaitsTills) {
+                requireReports(stallId, account, request);
+              }
+              return settle(stallId, account, request);
+            });
+  }
+
+  /**
+   * A basket that arrives after the last payout finds no money to take its deposit from. This comes
+   * before the deposits are moved, so that they include every basket that a report vouches for.
+   */
+  private void requireReports(String stallId, CustodialAccount account, Requests.Key key)
+      throws SiteRefusal, LedgerException, IOException {
+    List<String> awaited = new TillReports(site).awaited(site.state().stall(stallId));
+    if (awaited.isEmpty() || site.actions().find(key.key()) != null) {
+      return;
+    }
+    StallStatement now = read(stallId, account, /* isSettling= */ false);
+    var _ =
+        site.requests()
+            .decide(
+                key,
+                Decided.class,
+                () -> {
+                  if (now.balanceUnits() == 0 && now.next().payoutUnits() == 0) {
+                    return new Decided(0);
+                  }
+                  throw new SiteRefusal(
+                      "TILLS_AWAITED",
+                      "these tills have not reported all their sales, so deposits and tips may be missing: %s. Open each on its own device, and settle again"
+                          .formatted(String.join("; ", awaited)));
+                });
   }
 
   private Optional<PayoutPeriod> settle(String stallId, CustodialAccount account, Requests.Key key)

@@ -10,6 +10,7 @@ import io.meshpay.site.accounts.plan.StallSettings;
 import io.meshpay.site.accounts.sales.index.StallShares;
 import io.meshpay.site.accounts.till.CupDeposits;
 import io.meshpay.site.accounts.till.SettledShares;
+import io.meshpay.site.accounts.till.TillReports;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param shares all deposits that have moved between the stall and the site, and all its tips
  * @param unsettledUnits the deposits that settling would not move, because the stall lacks them;
  *     negative for returns beyond its limit
+ * @param awaitedTills those whose reports may still change these figures
  */
 record StallStatement(
     CustodialStall stall,
@@ -38,7 +40,8 @@ record StallStatement(
     long balanceUnits,
     long paidFeeUnits,
     SettledShares shares,
-    long unsettledUnits) {
+    long unsettledUnits,
+    List<String> awaitedTills) {
   /**
    * @param isSettling whether the deposits have just been settled, so that any that are due now
    *     belong to the next period. It also makes {@link StallPeriods#settled} thorough
@@ -93,7 +96,8 @@ record StallStatement(
         account.balanceUnits(),
         open.feeUnits(),
         SettledShares.of(shares),
-        shares.dueUnits(Long.MAX_VALUE) - dueUnits);
+        shares.dueUnits(Long.MAX_VALUE) - dueUnits,
+        new TillReports(site).awaited(stall));
   }
 
   /** Returns the fee on an amount, rounded down. It cannot overflow. */

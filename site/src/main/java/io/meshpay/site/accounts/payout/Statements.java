@@ -34,7 +34,8 @@ record Statements(Payouts payouts) {
         statement.balanceUnits(),
         statement.unsettledUnits(),
         periods,
-        describe(stall, statement.next(), null));
+        describe(stall, statement.next(), null),
+        statement.awaitedTills().isEmpty() ? null : statement.awaitedTills());
   }
 
   /** A payout goes to the stall's current payee until it is paid or in a bank order. */

@@ -58,7 +58,7 @@ public final class TillOperations {
         .serve(TillRequest.SoldOut.class, till.soldOut::mark)
         .serve(TillRequest.Refund.class, refunds::refund)
         .serve(TillRequest.RefundableItems.class, refunds::refundableItems)
-        .serve(TillRequest.Reported.class, new RepeatedReports(site)::record)
+        .serve(TillRequest.Reported.class, new TillReports(site)::record)
         .serve(TillRequest.Basket.class, baskets::report)
         .serve(TillRequest.Return.class, baskets::returnDeposits);
   }
@@ -68,6 +68,7 @@ public final class TillOperations {
     CustodialStall stall = till.stall();
     SignedName name = signedName(stall);
     SiteState state = site.state();
+    TillReports reports = new TillReports(site);
     return new TillRequest.Session(
         new TillRequest.Terminal(till.terminal().id(), till.terminal().name()),
         new TillRequest.OwnStall(
@@ -83,7 +84,8 @@ public final class TillOperations {
             .toList(),
         site.refundLimit().remainingReturnUnits(stall),
         state.restores() - (state.isRestoreUnconfirmed() ? 1 : 0),
-        new RepeatedReports(site).due(till),
+        reports.dueRestore(till),
+        reports.dueSalesEnd(till),
         accounting(stall));
   }
 

@@ -172,10 +172,10 @@ final class ReportChecksTest extends SiteFixture {
     call(ORGANISER, new CountSafe(key(), 0, 0));
     assertCheck("safe", AGREES, MoneyStatus.UNKNOWN);
     call(ORGANISER, new StallRequest.RevokeTerminal(null, terminalOf(GRILL)));
-    call(BAR, new TillRequest.Reported(first));
+    call(BAR, new TillRequest.Reported(first, null));
     assertTrue(assertCheck("tills", NOT_CHECKED, MoneyStatus.UNKNOWN).endsWith(": bar, Till"));
     String second = requireNonNull(call(BAR, new TillRequest.Login()).reportDue());
-    call(BAR, new TillRequest.Reported(second));
+    call(BAR, new TillRequest.Reported(second, null));
     assertNull(call(BAR, new TillRequest.Login()).reportDue());
     assertCheck("tills", AGREES, MoneyStatus.UNKNOWN);
     recordImport();

@@ -160,7 +160,7 @@ final class TillRefundsTest extends SiteFixture {
   void aRefundCannotSpendTheCupDepositOfAnotherSale() throws Exception {
     listTea();
     sell(5_00);
-    call(ORGANISER, new PayoutRequest.Settle(key(), BAR));
+    call(ORGANISER, new PayoutRequest.Settle(key(), BAR, null));
     sellTea();
 
     assertRefused("INSUFFICIENT_BALANCE", BAR, refund(1, 3_01));
@@ -350,7 +350,7 @@ final class TillRefundsTest extends SiteFixture {
     mesh.duringNextQuery(Executors.callable(() -> mesh.payFromWallet(late)));
 
     for (int i = 0; i < 3; i++) {
-      call(ORGANISER, new PayoutRequest.Settle(key(), BAR));
+      call(ORGANISER, new PayoutRequest.Settle(key(), BAR, null));
     }
 
     assertEquals(7_00, mesh.balance(WALLET));
