@@ -340,6 +340,7 @@ export const useRefusalReason = defineText(
     SALES_ENDED: 'Sales have ended. Resume them under Payouts first.',
     STALL_CLOSED: 'This stall is closed.',
     EXCEEDS_DRAWER: 'The drawer should not hold this much. Is its float recorded?',
+    PAYOUTS_PAUSED: 'Payouts wait for the next backup. Plug in the backup drive, and see Health.',
     RESTORE_UNCONFIRMED: 'First check and confirm the restored gateway.',
     NOT_PAYABLE: 'This payout is already paid, or is on hold. Do not hand out cash.',
     NO_BANK_ACCOUNT: 'First enter your bank account under Payouts.',
@@ -386,6 +387,8 @@ export const useRefusalReason = defineText(
     SALES_ENDED: 'Der Verkauf ist beendet. Setzen Sie ihn zuerst unter Auszahlung fort.',
     STALL_CLOSED: 'Dieser Stand ist geschlossen.',
     EXCEEDS_DRAWER: 'So viel sollte nicht in der Lade sein. Ist das Wechselgeld gebucht?',
+    PAYOUTS_PAUSED:
+      'Auszahlungen warten auf die nächste Sicherung. Schließen Sie das Sicherungslaufwerk an.',
     RESTORE_UNCONFIRMED: 'Prüfen und bestätigen Sie zuerst das wiederhergestellte Gateway.',
     NOT_PAYABLE: 'Diese Auszahlung ist bereits erfolgt oder gesperrt. Geben Sie kein Geld heraus.',
     NO_BANK_ACCOUNT: 'Tragen Sie zuerst unter Auszahlung Ihr Bankkonto ein.',
