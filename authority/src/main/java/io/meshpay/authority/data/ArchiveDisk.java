@@ -28,6 +28,11 @@ record ArchiveDisk(ArchiveMount mount, Disk disk) implements Disk {
   }
 
   @Override
+  public ReadableFile openUncached(String name) throws IOException {
+    return new Reader(mount, mount.call(() -> disk.openUncached(name)));
+  }
+
+  @Override
   public boolean exists(String name) throws IOException {
     return mount.call(() -> disk.exists(name));
   }

@@ -6,7 +6,7 @@ import java.io.IOException;
  * Signals that the journal archive is temporarily unavailable, for example because its disk is not
  * mounted.
  */
-final class ArchiveUnavailableException extends IOException {
+public final class ArchiveUnavailableException extends IOException {
   private static final long serialVersionUID = 1;
 
   ArchiveUnavailableException(String message) {

@@ -65,7 +65,11 @@ public record ReplicaArchive(Path root, Path data, Path folder) {
   public static @Nullable Path find(Path root, Path replica, Path beforeConversion)
       throws IOException {
     Path folder = named(root, replica);
-    return folder == null && hasIdentity(beforeConversion) ? beforeConversion : folder;
+    try {
+      return folder == null && hasIdentity(beforeConversion) ? beforeConversion : folder;
+    } catch (ArchiveUnavailableException hung) {
+      return beforeConversion; // Its readers tolerate a missing archive.
+    }
   }
 
   /** Refuses an archive that has never existed. One that is only unmounted is accepted. */

@@ -3,11 +3,13 @@ package io.meshpay.authority.maintenance;
 import io.meshpay.authority.archive.FallbackDisk;
 import io.meshpay.authority.data.ArchiveIdentity;
 import io.meshpay.authority.data.ArchiveMount;
+import io.meshpay.authority.data.ArchiveUnavailableException;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.StoredJournal;
 import io.meshpay.pipeline.metrics.SingleWriterCounter;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.format.JournalCorruptException;
@@ -160,7 +162,7 @@ public final class HistoryScrubber {
         check.run();
         return;
       } catch (IOException e) {
-        if (descriptors.explains(e)) {
+        if (e instanceof ArchiveUnavailableException || descriptors.explains(e)) {
           passUnchecked.add(part + ": " + FailureText.describe(e));
           return;
         }
@@ -219,8 +221,9 @@ public final class HistoryScrubber {
       return null;
     }
     try {
-      if (ArchiveIdentity.existsIn(ArchiveMount.foreground(wanted).disk())) {
-        return new UncachedDisk(FileDisk.existing(wanted));
+      Disk mounted = ArchiveMount.foreground(wanted).disk();
+      if (ArchiveIdentity.existsIn(mounted)) {
+        return new UncachedDisk(mounted);
       }
     } catch (IOException absent) {
       LOG.debug("cannot open archive {}", wanted, absent);
