@@ -262,7 +262,7 @@ public final class DemoCommand extends BaseCommand {
                   Math.min(WARM_UP_MILLIS_MAX, durationMillis) / 1e3,
                   new LoadStatistics(),
                   progress)
-              .run(demo.committee(), LocalCommittee.TOKEN, demo.files().wallets());
+              .run(demo.committee(), demo.meshKeys(), LocalCommittee.TOKEN, demo.files().wallets());
       gateway.awaitReady();
       boolean isPaidOut = steps.withdraw(amount);
       demo.cluster().check();

@@ -105,9 +105,10 @@ public final class CommitteeBench {
   }
 
   /** Tests a running committee without a web node. */
-  public LoadResult run(Committee committee, Token token, Path wallets)
+  public LoadResult run(Committee committee, @Nullable MeshKeys meshKeys, Token token, Path wallets)
       throws IOException, CommandFailure, InterruptedException {
-    return run(committee, token, wallets, null);
+    ClientOptions network = plan.network().withMeshKeys(meshKeys);
+    return run(committee, network, token, wallets, TargetProcess.find(committee), null, null);
   }
 
   /**
@@ -119,7 +120,8 @@ public final class CommitteeBench {
    */
   LoadResult run(Committee committee, Token token, Path wallets, @Nullable URI relay)
       throws IOException, CommandFailure, InterruptedException {
-    return run(committee, token, wallets, TargetProcess.find(committee), relay, null);
+    return run(
+        committee, plan.network(), token, wallets, TargetProcess.find(committee), relay, null);
   }
 
   /** Tests a local committee without a web node. */
@@ -141,6 +143,7 @@ public final class CommitteeBench {
     try {
       return run(
           local.committee(),
+          plan.network().withMeshKeys(local.meshKeys()),
           LocalCommittee.TOKEN,
           local.files().wallets(),
           processes,
@@ -154,6 +157,7 @@ public final class CommitteeBench {
 
   private LoadResult run(
       Committee committee,
+      ClientOptions network,
       Token token,
       Path wallets,
       List<TargetProcess> authorities,
@@ -165,8 +169,6 @@ public final class CommitteeBench {
     if (relay != null) {
       TargetProcess.findWebNode(relay).ifPresent(processes::add);
     }
-    ClientOptions network =
-        local == null ? plan.network() : plan.network().withMeshKeys(local.meshKeys());
     MeshKeys meshKeys = network.meshKeys();
     MeshSecurity security = meshKeys == null ? null : MeshSecurity.of(committee, meshKeys);
     VerificationSpeed verification = VerificationSpeed.measure();

@@ -43,7 +43,7 @@ final class CommitteeChangeIT {
                 new LocalCommittee.Size(4, PAYERS, BALANCE, AuthorityTuning.FOR_LOAD, List.of()),
                 Commands.SILENT);
         PaymentFlowLoad payers = RecoveryBenchCommand.payers(first, Commands.SILENT)) {
-      Path oldFile = Files.copy(first.files().committee(), folder.resolve("old-committee.json"));
+      Path oldFile = Files.copy(first.files().committee(), folder.resolve("c/old-committee.json"));
       payers.setPaymentTimeout(Duration.ofMinutes(2));
       FutureTask<LocalCommittee> change =
           new FutureTask<>(() ->

@@ -129,7 +129,7 @@ final class MonitoredSite implements AutoCloseable {
     }
     LoadResult load =
         CommitteeBench.closedLoop(2, 3, 0.5, statistics, Commands.SILENT)
-            .run(site.committee(), LocalCommittee.TOKEN, wallets);
+            .run(site.committee(), site.clientOptions().meshKeys(), LocalCommittee.TOKEN, wallets);
     assertTrue(load.isValid(), load.failures().toString());
   }
 

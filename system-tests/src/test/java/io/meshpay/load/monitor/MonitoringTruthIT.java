@@ -408,7 +408,11 @@ final class MonitoringTruthIT {
           disk(4).fill();
           var _ =
               CommitteeBench.closedLoop(16, 3, 0.1, new LoadStatistics(), Commands.SILENT)
-                  .run(site.committee(), LocalCommittee.TOKEN, site.files().wallets());
+                  .run(
+                      site.committee(),
+                      site.clientOptions().meshKeys(),
+                      LocalCommittee.TOKEN,
+                      site.files().wallets());
           return site.authority(4).status().path("state").asString("");
         },
         "DISK_FULL"::equals);
