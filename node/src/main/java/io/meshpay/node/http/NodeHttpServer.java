@@ -114,9 +114,14 @@ public final class NodeHttpServer implements AutoCloseable {
     readers = admitted;
   }
 
-  /** Tests the local address, because a sidecar proxy connects from loopback to the others. */
+  /**
+   * Tests the local address, because a sidecar proxy connects from loopback to the others. A
+   * request that a reverse proxy has forwarded comes from elsewhere.
+   */
   static boolean isOnLoopback(HttpServerRequest request) {
-    return channel(request.connection()).localAddress() instanceof InetSocketAddress local
+    return !request.headers().contains("Forwarded")
+        && !request.headers().contains("X-Forwarded-For")
+        && channel(request.connection()).localAddress() instanceof InetSocketAddress local
         && local.getAddress().isLoopbackAddress();
   }
 
