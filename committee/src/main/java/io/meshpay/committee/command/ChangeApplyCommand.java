@@ -203,13 +203,17 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     json.put("epoch", Long.toString(next.epoch())).put("committeeId", next.id().toHex());
     json.put("carriedOrders", carried).put("unfinishedOrders", unpaid);
     outcome.notStarted().forEach(json.putArray("notStarted")::add);
+    unlisted.forEach(json.putArray("unlisted")::add);
     List<String> lines = new ArrayList<>();
     lines.add(
         "Epoch %d is running as committee %s; pending orders carried over: %d."
             .formatted(next.epoch(), next.id().toHex(), carried));
     lines.add(
-        "Wallets and services follow by themselves. Give %s to new users."
-            .formatted(directory.committee()));
+        unlisted.isEmpty()
+            ? "Wallets and services follow by themselves. Give %s to new users."
+                .formatted(directory.committee())
+            : "Do not distribute %s yet: it lists the previous machines of %s, which did not report its new ones. Run this command again once it votes; if it is no longer a cluster, delete its \"machines\" from the file."
+                .formatted(directory.committee(), String.join(", ", unlisted)));
     if (!outcome.notStarted().isEmpty()) {
       lines.add(
           "Not voting yet: %s. Check with: %s"
@@ -219,11 +223,6 @@ final class ChangeApplyCommand extends ChangeSubcommand {
                       + (interfaceName == null
                           ? ""
                           : " " + Launcher.line("--interface", interfaceName))));
-    }
-    if (!unlisted.isEmpty()) {
-      output.note(
-          "meshpay: the file lists the previous machines of %s, which did not report its new ones. Run this command again once it votes; if it is no longer a cluster, delete its \"machines\" from the file"
-              .formatted(String.join(", ", unlisted)));
     }
     if (unpaid > 0) {
       lines.add(
