@@ -116,7 +116,7 @@ step_trial() {
   stop_payer
   as trial helm uninstall trial
   kubectl delete namespace trial --wait=false
-  rm ./*.wallet* committee.json
+  rm ./*.wallet* committee.json mesh.key
 }
 
 # Erin is the only member of a committee, and adds a gateway and a web node to a new release.
@@ -144,13 +144,8 @@ deploy_released() {
   kubectl create secret generic meshpay-web --from-file secrets/web/desk-token --from-file secrets/web/gateway-certificate.pem
   kubectl create secret tls meshpay-web-tls --cert secrets/web/tls.crt --key secrets/web/tls.key
   for service in authority gateway web; do
-    sed -e 's/image: meshpay:.*/image: meshpay:previous/' -e 's/replicas: 1/replicas: 0/' "$manifests/$service.yaml" | kubectl apply --filename -
-    sed "s/claimName: .*}/claimName: meshpay-$service}/" "$manifests/copy.yaml" | kubectl apply --filename -
-    kubectl wait --for condition=Ready pod/meshpay-copy --timeout 5m
-    tar -cf - "$service" | kubectl exec -i meshpay-copy -- sh -c 'tar -xf - -C /var/lib/meshpay && sync'
-    rm -r "$service"
-    kubectl delete pod meshpay-copy
-    kubectl scale statefulset "meshpay-$service" --replicas 1
+    sed 's/image: meshpay:.*/image: meshpay:previous/' "$manifests/$service.yaml" | kubectl apply --filename -
+    kubectl meshpay move "$service" "meshpay-$service-0"
   done
 }
 
@@ -208,10 +203,10 @@ step_upgrade() {
     log "$action"
     settle
     if [ $action = upgrade ]; then as alice block kubernetes 'timeout 30m'; else as alice helm rollback meshpay --wait --timeout 10m; fi
-    status alice $AUTHORITY ".formatLevel == 2 and (.formatLevelMax > 2) == (\"$action\" == \"upgrade\")"
+    status alice $AUTHORITY ".formatLevel == 3 and (.formatLevelMax > 3) == (\"$action\" == \"upgrade\")"
   done
   as alice block kubernetes 'gateway finalize'
-  wait_for 'the upgrade is finalized' status alice $AUTHORITY '.finalized and .formatLevel > 2'
+  wait_for 'the upgrade is finalized' status alice $AUTHORITY '.finalized and .formatLevel > 3'
   [ "$(field alice pvc/meshpay-authority .metadata.uid)" = "$claim" ] || fail 'the volume was replaced'
 
   log 'an update of the plain manifests restarts nothing by itself'
