@@ -34,8 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
       "  meshpay mesh key use mesh.key",
       "  meshpay mesh key drop mesh.key",
       "",
-      "Wallets and web nodes need the file only once, after \"use\". Renew the status token of"
-          + " Prometheus then too.",
+      "Wallets need the file only after \"use\". Renew the status token of Prometheus then too."
+          + " Web nodes and your own copies need it after \"use\" and after \"drop\".",
       "A running committee without a key gets one by the same steps. Its servers need"
           + " mesh.publicLedger = true until the last."
     })
