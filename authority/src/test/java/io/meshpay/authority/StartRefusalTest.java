@@ -12,6 +12,8 @@ import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.MeshTransport;
 import io.meshpay.mesh.transport.TransportProbe;
 import io.meshpay.node.run.OperatorException;
@@ -134,7 +136,9 @@ final class StartRefusalTest {
 
   @Test
   void rejectsNonLocalAddress() throws Exception {
-    assertRefused(folder.with(Mesh.on("192.0.2.1", 0)), "cannot listen on TCP 192.0.2.1:0: ");
+    AuthorityConfig config = folder.with(Mesh.on("192.0.2.1", 0));
+    Files.writeString(MeshKeyFile.beside(config.committee()), MeshKeys.generate().toText());
+    assertRefused(config, "cannot listen on TCP 192.0.2.1:0: ");
   }
 
   private static Mesh mesh(String transport, @Nullable String networkInterface) {

@@ -129,7 +129,7 @@ final class ChangeCommandTest {
           new AuthorityMember(
               each.name(), each.key(), new Endpoint("127.0.0.1", ports.get(index)), 1));
     }
-    committee = folder.resolve("edited.json");
+    committee = committee.resolveSibling("edited.json");
     Files.writeString(
         committee, CommitteeJson.write(created.withEndpointsOf(members, created.gateways())));
 
