@@ -12,6 +12,8 @@ import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.command.Finding;
 import io.meshpay.command.Finding.Result;
+import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.testing.TestCommittee;
@@ -136,7 +138,11 @@ final class AuthorityCheckTest {
 
   @Test
   void failsForNonLocalAddress() throws Exception {
-    assertRefusedAlike("ports", folder.with(Mesh.on("192.0.2.1", 7400)));
+    AuthorityConfig config = folder.with(Mesh.on("192.0.2.1", 7400));
+    assertRefusedAlike("secrets", config);
+
+    Files.writeString(MeshKeyFile.beside(config.committee()), MeshKeys.generate().toText());
+    assertRefusedAlike("ports", config);
   }
 
   @Test

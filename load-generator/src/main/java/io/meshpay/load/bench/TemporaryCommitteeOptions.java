@@ -44,7 +44,7 @@ final class TemporaryCommitteeOptions {
 
   @Option(
       names = "--quotas",
-      paramLabel = "MODE",
+      paramLabel = "WHEN",
       defaultValue = "auto",
       description =
           "Account quotas: on, off or auto. They throttle accounts that pay often, so auto turns"
