@@ -64,7 +64,7 @@ final class OutputGuard {
   private static final Pattern VALUABLE_CONTENTS =
       Pattern.compile(
           "\\A(SQLite format 3|PGDMP|MPHIST|meshpay-receipt:|-----BEGIN |--\\s+-- PostgreSQL)"
-              + "|\\A\\W*\\{[\\s\\S]*?\"(meshpay-wallet|keyset|sealed|genesisDigest)\""
+              + "|\\A\\W*\\{[\\s\\S]*?\"(meshpay-wallet|keyset|primaryKeyId|sealed|genesisDigest)\""
               + "|\\A\\W*\\{\\s*\"version\"[^}]*\"publicKey\""
               + "|\\A\\W*\\{\\s*\"balances\"\\s*:\\s*\\[\\s*\\{\\s*\"account\""
               + "|(?m:^(wallet|committee|key) *= *\")");
