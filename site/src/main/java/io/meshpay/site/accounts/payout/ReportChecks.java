@@ -223,7 +223,7 @@ record ReportChecks(
     // No money is missing, and a stall is not paid without these unless an organiser says so.
     List<String> late = reports.awaitedSinceSalesEnd();
     return late.isEmpty()
-        ? Finding.agrees("no till has to report its sales")
+        ? Finding.agrees("no till has to report its sales again")
         : new Finding(
             NOT_CHECKED,
             "these tills have not reported since sales ended; open each on its own device, or revoke it: "
