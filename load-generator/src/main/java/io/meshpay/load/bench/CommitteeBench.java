@@ -216,7 +216,7 @@ public final class CommitteeBench {
       LoadResult.StateCheck check = null;
       try {
         progress.show("checking the final state");
-        check = interruption.attempt(() -> check(committee, payers, local, differences));
+        check = interruption.attempt(() -> check(committee, meshKeys, payers, local, differences));
       } catch (IOException e) {
         differences.add("cannot check the state: " + FailureText.describe(e));
       }
@@ -311,6 +311,7 @@ public final class CommitteeBench {
 
   private LoadResult.StateCheck check(
       Committee committee,
+      @Nullable MeshKeys meshKeys,
       PaymentFlowLoad payers,
       @Nullable LocalCommittee local,
       List<String> findings)
@@ -323,7 +324,6 @@ public final class CommitteeBench {
     long confirmed = payers.confirmed();
     if (local == null) {
       // An idle client has only stopped retrying, so compare the authorities directly.
-      MeshKeys meshKeys = plan.network().meshKeys();
       ReplicationLag executed =
           ReplicationLag.compare(committee, meshKeys, payers.accountKeys(), progress);
       if (plan.network().isThrifty() && !executed.gaps().isEmpty()) {

@@ -130,7 +130,7 @@ final class MonitoredSite implements AutoCloseable {
     LoadResult load =
         CommitteeBench.closedLoop(2, 3, 0.5, statistics, Commands.SILENT)
             .run(site.committee(), site.clientOptions().meshKeys(), LocalCommittee.TOKEN, wallets);
-    assertTrue(load.isValid(), load.failures().toString());
+    assertTrue(load.isValid(), load.payments() + " paid; " + load.failures() + "; " + load.check());
   }
 
   /** Kills the servers that are processes, and stops the others. */
