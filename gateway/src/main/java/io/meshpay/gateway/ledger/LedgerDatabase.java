@@ -105,7 +105,7 @@ public final class LedgerDatabase {
   /**
    * Makes a URL require TLS with a verified certificate, unless it is local or has its own setting.
    * The default of pgJDBC and libpq, "prefer", accepts any certificate or none, and would give the
-   * password and the bank details to whoever answers.
+   * password and the bank details to an impostor.
    */
   static String withVerifiedTls(String url) {
     return LOCAL_OR_EXPLICIT.matcher(url).lookingAt()
