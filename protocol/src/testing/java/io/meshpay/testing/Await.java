@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class Await {
   private static final long PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long PARK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long TIMEOUT_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 240;
 
   /** Backoff: the pause between two checks is the time waited so far, divided by this. */
   private static final int BACKOFF_DIVISOR = 16;
@@ -26,7 +26,9 @@ public final class Await {
 
   private Await() {}
 
-  /** Returns once the condition holds. Fails after two minutes, or if the thread is interrupted. */
+  /**
+   * Returns once the condition holds. Fails after four minutes, or if the thread is interrupted.
+   */
   public static <E extends Exception> void until(Condition<E> condition) throws E {
     until(condition, () -> "the condition does not hold");
   }

@@ -55,8 +55,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Checks the paths of encrypted clients through a real cluster of three machines and shards. */
+@Isolated("its many threads starve other tests, and slow responses turn batches into retries")
 class ClusterRoutingIT {
   private static final int SHARDS = 3;
   private static final int ACCOUNTS = 4;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Kills, pauses and partitions the leaders of a cluster, each machine in its own network namespace.
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * fault until every shard that the machine led has signed again. The load saturates two cores,
  * which prolongs it; {@link #failoversBelowCapacity} times failovers at a production load.
  */
-@ResourceLock(NamespaceNetwork.LOCK)
+@Isolated("its six JVMs saturate two cores")
 final class ClusterFaultIT {
   private static final int FAULTS = Integer.getInteger("meshpay.clusterFaults", 3);
   private static final int SPENDERS_PER_SHARD = 3;
