@@ -1,16 +1,12 @@
 package io.meshpay.site.setup.install;
 
-import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.site.setup.bundle.CheckedZip;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +24,7 @@ final class BackupArchive {
           "((gateway|web)-\\d+/(\\w[\\w.-]*/)?)?\\w[\\w.-]*",
           "a site backup");
 
-  private static final CheckedZip ENVELOPE =
-      new CheckedZip("meshpay-site-backup 2", "\\w[\\w.-]*", "a site backup");
-
-  private static final String DATA_KEY = "key";
-  private static final String CONTENTS = "contents";
-  private static final String PLAIN = "plain.zip";
+  private static final EncryptedZip ENCRYPTED = new EncryptedZip("meshpay-site-backup 2", ZIP);
   private static final String REMEDY = "Name an earlier backup with --number";
 
   private BackupArchive() {}
@@ -47,13 +38,7 @@ final class BackupArchive {
   static void writeEncrypted(
       Path archive, Map<String, Path> files, String counter, BackupCipher cipher, Path work)
       throws IOException {
-    ZIP.write(work.resolve(PLAIN), files);
-    byte[] dataKey = cipher.encrypt(work.resolve(PLAIN), work.resolve(CONTENTS));
-    Map<String, Path> outer = new TreeMap<>(files);
-    outer.keySet().retainAll(Set.of(counter));
-    outer.put(DATA_KEY, Files.write(work.resolve(DATA_KEY), dataKey));
-    outer.put(CONTENTS, work.resolve(CONTENTS));
-    ENVELOPE.write(archive, outer);
+    ENCRYPTED.write(archive, files, Set.of(counter), cipher.publicKey(), work);
   }
 
   /**
@@ -62,28 +47,7 @@ final class BackupArchive {
    * @param key the site secret or the desk machine's bundle; only an encrypted archive needs it
    */
   static List<String> extract(Path archive, Path directory, @Nullable Path key) throws IOException {
-    List<String> required = List.of(LEDGER, MachineManifest.FILE);
-    if (!ENVELOPE.isKindOf(archive)) {
-      return ZIP.extract(archive, directory, required, REMEDY);
-    }
-    if (key == null) {
-      throw new IOException(
-          archive.getFileName()
-              + " is encrypted. Add --key with the desk machine's bundle, or with keys/site.secret from the organiser's directory");
-    }
-    Path outer = directory.resolve(".envelope");
-    try {
-      var _ = ENVELOPE.extract(archive, outer, List.of(DATA_KEY, CONTENTS), REMEDY);
-      byte[] dataKey = Files.readAllBytes(outer.resolve(DATA_KEY));
-      BackupCipher.read(key).decrypt(dataKey, outer.resolve(CONTENTS), outer.resolve(PLAIN));
-      return ZIP.extract(outer.resolve(PLAIN), directory, required, REMEDY);
-    } catch (GeneralSecurityException e) {
-      throw new IOException(
-          "%s and %s belong to different sites. Name a backup and a key of this site"
-              .formatted(archive.getFileName(), key),
-          e);
-    } finally {
-      StagedDirectory.deleteTree(outer);
-    }
+    return ENCRYPTED.extract(
+        archive, directory, List.of(LEDGER, MachineManifest.FILE), REMEDY, key);
   }
 }

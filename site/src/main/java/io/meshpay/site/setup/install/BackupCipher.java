@@ -4,6 +4,7 @@ import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.HybridDecrypt;
 import com.google.crypto.tink.HybridEncrypt;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
+import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.StreamingAead;
 import com.google.crypto.tink.hybrid.HpkeParameters;
@@ -34,8 +35,8 @@ import java.security.GeneralSecurityException;
  * every backup, and a refund host needs no new bundle. A separate key could be lost, and would
  * protect nothing more: the machine that has the secret also has all that is in its backups.
  */
-final class BackupCipher {
-  static final String SECRET_FILE = "site.secret";
+public final class BackupCipher {
+  public static final String SECRET_FILE = "site.secret";
 
   private static final byte[] CONTEXT = "MeshPay site backup".getBytes(StandardCharsets.US_ASCII);
   private static final int KEY_BYTES = 32;
@@ -48,7 +49,7 @@ final class BackupCipher {
   }
 
   /** Reads a site secret, or the one in the desk machine's bundle. */
-  static BackupCipher read(Path file) throws IOException {
+  public static BackupCipher read(Path file) throws IOException {
     try {
       if (!Bundle.isBundle(file)) {
         return new BackupCipher(CustodialKeys.read(file));
@@ -63,14 +64,22 @@ final class BackupCipher {
     }
   }
 
+  /** Returns the key with which a machine encrypts, without needing the site secret. */
+  public byte[] publicKey() {
+    try {
+      return X25519.publicFromPrivate(keys.backupKey());
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("any 32 bytes are an X25519 key", e);
+    }
+  }
+
   /** Encrypts a file to a new one, and returns the encrypted data key. */
-  byte[] encrypt(Path plain, Path encrypted) throws IOException {
+  static byte[] encrypt(byte[] publicKey, Path plain, Path encrypted) throws IOException {
     byte[] dataKey = Random.randBytes(KEY_BYTES);
     try (OutputStream file = Files.newOutputStream(encrypted);
         OutputStream out = streaming(dataKey).newEncryptingStream(file, CONTEXT)) {
       Files.copy(plain, out);
-      return keyPair()
-          .getPublicKeysetHandle()
+      return keyset(hpkeKey(publicKey))
           .getPrimitive(HybridConfig2026.get(), HybridEncrypt.class)
           .encrypt(dataKey, CONTEXT);
     } catch (GeneralSecurityException e) {
@@ -86,7 +95,7 @@ final class BackupCipher {
   void decrypt(byte[] encryptedKey, Path encrypted, Path plain)
       throws IOException, GeneralSecurityException {
     byte[] dataKey =
-        keyPair()
+        keyset(privateKey())
             .getPrimitive(HybridConfig2026.get(), HybridDecrypt.class)
             .decrypt(encryptedKey, CONTEXT);
     try (InputStream file = Files.newInputStream(encrypted);
@@ -100,7 +109,7 @@ final class BackupCipher {
   }
 
   @AccessesPartialKey
-  private KeysetHandle keyPair() throws GeneralSecurityException {
+  private static HpkePublicKey hpkeKey(byte[] publicKey) throws GeneralSecurityException {
     HpkeParameters parameters =
         HpkeParameters.builder()
             .setVariant(HpkeParameters.Variant.NO_PREFIX)
@@ -108,12 +117,17 @@ final class BackupCipher {
             .setKdfId(HpkeParameters.KdfId.HKDF_SHA256)
             .setAeadId(HpkeParameters.AeadId.AES_256_GCM)
             .build();
-    byte[] secret = keys.backupKey();
-    HpkePrivateKey key =
-        HpkePrivateKey.create(
-            HpkePublicKey.create(
-                parameters, Bytes.copyFrom(X25519.publicFromPrivate(secret)), null),
-            SecretBytes.copyFrom(secret, InsecureSecretKeyAccess.get()));
+    return HpkePublicKey.create(parameters, Bytes.copyFrom(publicKey), null);
+  }
+
+  @AccessesPartialKey
+  private HpkePrivateKey privateKey() throws GeneralSecurityException {
+    return HpkePrivateKey.create(
+        hpkeKey(publicKey()),
+        SecretBytes.copyFrom(keys.backupKey(), InsecureSecretKeyAccess.get()));
+  }
+
+  private static KeysetHandle keyset(Key key) throws GeneralSecurityException {
     return KeysetHandle.newBuilder()
         .addEntry(KeysetHandle.importKey(key).withRandomId().makePrimary())
         .build();
