@@ -1,6 +1,6 @@
 // Rule 9 of docs/spec/client-rules.md: confirming a certificate.
 import { broadcast } from '../net/retry.js';
-import type { AnyCertificate, SignedLeaf } from '../protocol/index.js';
+import { type AnyCertificate, equalBytes, type SignedLeaf } from '../protocol/index.js';
 import { catchUp, CREDITS_MAX, submit, submitCredits } from './catch-up.js';
 import type { Context } from './context.js';
 import { recertify } from './recertify.js';
@@ -8,6 +8,8 @@ import { isAcknowledgement } from './responses.js';
 
 /** How long the authorities outside the quorum get. Anti-entropy covers the rest. */
 const BACKGROUND_DELIVERY_MILLIS = 3_000;
+/** The credits that one repair has certified again. The next repair continues with older ones. */
+const RECERTIFIED_MAX = 256;
 
 /**
  * Has a stored certificate executed. One of an earlier epoch is certified again first.
@@ -57,9 +59,7 @@ export async function collectAcknowledgements(
 
 /** Submits the newest received payments, which their payers may have failed to confirm. */
 export async function confirmCredits(context: Context): Promise<void> {
-  const credits = context.ledger.credits().slice(0, CREDITS_MAX);
-  const earlier = credits.filter(({ certificate }) => certificate.epoch < context.committee.epoch);
-  await Promise.all(earlier.map(({ certificate }) => confirm(context, certificate)));
+  await recertifyCredits(context);
   const deadline = context.deadline();
   const served = new Set<number>();
   await broadcast(context.authorities, deadline, async (node) => {
@@ -67,4 +67,25 @@ export async function confirmCredits(context: Context): Promise<void> {
     if (context.isQuorum(served.add(node))) deadline.end();
     return true;
   });
+}
+
+/**
+ * Confirms the credits of earlier epochs, newest first, until it reaches some that were executed
+ * there. A gateway completes its own payments, and stops if its account makes one that it has lost.
+ */
+async function recertifyCredits(context: Context): Promise<void> {
+  const { committee, ledger } = context;
+  const earlier = ledger
+    .credits()
+    .filter(({ certificate }) => certificate.epoch < committee.epoch)
+    .filter(({ order }) => !committee.gateways.some(({ key }) => equalBytes(key, order.sender)))
+    .slice(0, RECERTIFIED_MAX);
+  for (let first = 0; first < earlier.length; first += CREDITS_MAX) {
+    const batch = earlier.slice(first, first + CREDITS_MAX);
+    const confirmed = await Promise.all(batch.map((each) => confirm(context, each.certificate)));
+    const wereExecuted = batch.every(
+      ({ order }, i) => confirmed[i] && ledger.entry(order).certificate.epoch < committee.epoch,
+    );
+    if (wereExecuted) return;
+  }
 }

@@ -1,9 +1,10 @@
 import type { AccountInfo } from '../protocol/index.js';
 import { isRecent } from './clock.js';
 import type { Context } from './context.js';
-import { confirm, confirmCredits } from './delivery.js';
+import { confirmCredits } from './delivery.js';
 import { fetchReceipt, fetchReceived, fetchSent } from './fetch.js';
 import { authoritiesWith, balanceIn, type QuorumView, readAccount } from './quorum-read.js';
+import { confirmSent, replayReceipt } from './replay.js';
 import type { SyncResult } from './types.js';
 
 /** How long a full scan that did not explain the balance is not repeated for that same surplus. */
@@ -69,7 +70,8 @@ export class HistorySync {
     let view = await readAccount(context);
     const newest = ledger.sent(ledger.nextSequenceNumber - 1n);
     if (view && newest && view.state.nextSequenceNumber < ledger.nextSequenceNumber) {
-      if (await confirm(context, newest)) view = await readAccount(context);
+      if (await confirmSent(context, view.state.nextSequenceNumber))
+        view = await readAccount(context);
     }
     if (view === undefined) return undefined;
     const { nextSequenceNumber, balances } = view.state;
@@ -78,6 +80,10 @@ export class HistorySync {
       .withdrawals()
       .filter((c) => c.order.sequenceNumber < nextSequenceNumber);
     const isNewestOpen = balances.some(({ locked }) => locked > 0n);
+    const [last] = executed;
+    if (last && isNewestOpen && context.committee.previous) {
+      await replayReceipt(context, last.order.sequenceNumber);
+    }
     for (const { order } of executed.slice(isNewestOpen ? 1 : 0)) {
       if (ledger.receipt(order.sequenceNumber)) continue;
       const receipt = await fetchReceipt(context, order);

@@ -15,6 +15,10 @@ import { catchUp } from './catch-up.js';
 import type { Context } from './context.js';
 import { voteIn } from './responses.js';
 
+/** The order depends on a payment that is missing, which somebody may be delivering just now. */
+const UNPAYABLE = ['SEQUENCE_TOO_HIGH', 'UNKNOWN_ACCOUNT', 'INSUFFICIENT_BALANCE'];
+const REFUSAL_GRACE_MILLIS = 500;
+
 /**
  * Exchanges a stored certificate of an earlier epoch for a current one.
  *
@@ -29,6 +33,7 @@ export async function recertify(
   const deadline = context.deadline();
   const votes = new Map<number, SignedLeaf>();
   const spent = new Set<number>();
+  const refusing = new Set<number>();
   await broadcast(context.authorities, deadline, async (node) => {
     const response = await context.request(
       node,
@@ -38,7 +43,11 @@ export async function recertify(
     const vote = voteIn(committee, node, order, response);
     if (vote !== undefined) votes.set(node, vote);
     if (response?.type === 'error' && response.code === 'SEQUENCE_ALREADY_USED') spent.add(node);
-    else if (response?.type === 'error') await catchUp(context, node, response, deadline);
+    else if (response?.type === 'error') {
+      if (ledger.isSent(order)) await catchUp(context, node, response, deadline);
+      const isRefused = UNPAYABLE.includes(response.code) && context.isQuorum(refusing.add(node));
+      if (isRefused) deadline.endAfter(REFUSAL_GRACE_MILLIS);
+    }
     if (context.isQuorum(votes.keys()) || context.includesHonest(spent)) deadline.end();
     // A voter is asked again, because it may execute the order before a quorum has voted.
     return false;

@@ -13,6 +13,7 @@ import type { Context } from './context.js';
 import { confirm } from './delivery.js';
 import { fetchSent, fetchSentFrom } from './fetch.js';
 import { authoritiesWith, isOwnOrder, type QuorumView, readAccount } from './quorum-read.js';
+import { confirmSent } from './replay.js';
 import { NO_QUORUM, type Obstacle, voteIn } from './responses.js';
 import { completeThaw } from './thawing.js';
 
@@ -145,7 +146,7 @@ async function completeNext(context: Context): Promise<QuorumView | Obstacle | '
 
   const newest = ledger.sent(ledger.nextSequenceNumber - 1n);
   if (newest !== undefined && next < ledger.nextSequenceNumber) {
-    return (await confirm(context, newest)) ? 'again' : NO_QUORUM;
+    return (await confirmSent(context, next)) ? 'again' : NO_QUORUM;
   }
   if (stored !== undefined && stored.sequenceNumber < next) return fetchOne(stored.sequenceNumber);
   if (context.committee.requiresEpochs) {

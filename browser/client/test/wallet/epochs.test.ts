@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import * as p from '../../src/index.js';
 import { keyOf } from '../links.js';
-import { USD, World } from './world.js';
+import { GATEWAY, USD, World } from './world.js';
 
 const payee = keyOf(99);
 const transfer = (amount: bigint): p.Transfer => ({ to: payee.publicKey, token: USD, amount });
@@ -259,4 +259,67 @@ test('no withdrawal or payment to a gateway is signed once every gateway is revo
     code: 'noGateway',
   });
   expect(world.released(key.publicKey)).toEqual([]);
+});
+
+test('a wallet repeats the payments and withdrawals that a restored backup lacks', async () => {
+  const world = new World();
+  const key = world.fundedKey();
+  const { wallet } = world.device(key);
+  const withdraw = (amount: bigint): Promise<p.WithdrawResult> =>
+    world.run(wallet.withdraw({ to: 'cash:00', token: USD, amount }));
+  const restore = world.backUp();
+  for (let i = 0; i < 8; i++) await world.run(wallet.pay(transfer(5n)));
+  for (const amount of [10n, 20n]) expect((await withdraw(amount)).status).toBe('settled');
+  restore();
+  const shownToGateway: bigint[] = [];
+  world.intercept = ({ node, request, forward }) => {
+    if (node === GATEWAY && request.type === 'confirmationRequest') {
+      shownToGateway.push(...amounts(p.ordersOf(request.certificate)));
+    }
+    forward();
+  };
+
+  expect(await withdraw(31n)).toMatchObject({ code: 'insufficientFunds' });
+  expect(shownToGateway).toEqual([10n, 20n]);
+  expect((await withdraw(30n)).status).toBe('settled');
+  expect([balanceOf(world, key), balanceOf(world, payee)]).toEqual([0n, 40n]);
+});
+
+test('a till repeats the sales that a restored backup lacks, without their payers', async () => {
+  const world = new World();
+  const till = world.till(payee);
+  const payers = [world.fundedKey(), world.fundedKey()].map((key) => world.device(key).wallet);
+  await world.run(payers[0]!.pay(transfer(7n)));
+  await world.elapse(100);
+  const restore = world.backUp();
+  for (let i = 0; i < 20; i++) await world.run(payers[i % 2]!.pay(transfer(1n)));
+  await world.run(world.device(world.fundedKey()).wallet.pay(transfer(50n)));
+  await world.run(till.syncHistory());
+  restore();
+
+  for (let i = 0; i < 3; i++) await world.run(till.syncHistory());
+
+  expect(balanceOf(world, payee)).toBe(27n);
+  expect(await till.history()).toHaveLength(22);
+});
+
+test('a lost top-up stays in the history, and its repetition frees the wallet', async () => {
+  const world = new World();
+  const key = p.SigningKey.generate();
+  const { wallet } = world.device(key);
+  for (const each of world.authorities) each.credit(keyOf(5).publicKey, USD.id, 1_000n);
+  const restore = world.backUp();
+  const topUp = world.certify(world.order(keyOf(5), key.publicKey, 50n, 0n));
+  for (const each of world.authorities) each.execute(topUp);
+  await world.run(wallet.syncHistory());
+  await world.run(wallet.pay(transfer(20n)));
+  restore();
+
+  await world.run(wallet.syncHistory());
+  expect(world.executed(keyOf(5).publicKey)).toEqual([]);
+  expect(amounts(await wallet.history()).sort()).toEqual([20n, 50n]);
+
+  world.fund(key.publicKey, 50n);
+  expect((await world.run(wallet.pay(transfer(30n)))).status).toBe('paid');
+  expect(balanceOf(world, payee)).toBe(50n);
 });

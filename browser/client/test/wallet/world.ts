@@ -179,9 +179,8 @@ export class World {
   }
 
   /** Starts the next epoch from the state of the first authority. */
-  change(change: Change = {}): void {
+  change(change: Change = {}, previous = this.authorities): void {
     const { committee, keys } = this.seal(change);
-    const previous = this.authorities;
     this.authorities = keys.map((key, index) => {
       const authority = new SimulatedAuthority(committee, index, key);
       authority.import(previous, change.replaced?.includes(index) ?? false);
@@ -190,6 +189,13 @@ export class World {
     this.authorityKeys = keys;
     this.committee = this.gateway.committee = committee;
     this.isStopped = false;
+  }
+
+  /** Returns a function that starts the next epoch from the present state, with the same gateway. */
+  backUp(): () => void {
+    const copy = new SimulatedAuthority(this.committee, 0, this.authorityKeys[0]!);
+    copy.import(this.authorities, false);
+    return () => this.change({}, [copy]);
   }
 
   /** Closes every socket, as a restart of the web node does. */

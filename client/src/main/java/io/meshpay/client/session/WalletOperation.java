@@ -177,10 +177,31 @@ final class WalletOperation {
         var _ = new WithdrawalSettler(wallet, calls).settle();
       }
     }
-    return switch (calls.query(wallet.account())) {
+    QueryOutcome state = calls.query(wallet.account());
+    if (state instanceof QueryOutcome.Answered account && replay(account.nextSequenceNumber())) {
+      state = calls.query(wallet.account());
+    }
+    return switch (state) {
       case QueryOutcome.NoQuorum none -> unreachable(none);
       case QueryOutcome.Answered account -> pay(signer, account, draft);
     };
+  }
+
+  /**
+   * Has the orders of earlier epochs from this sequence number on certified again, because an epoch
+   * that starts from a backup lacks them. Returns whether any was executed.
+   */
+  private boolean replay(long first) throws IOException {
+    long number = first;
+    for (; number < wallet.nextSequenceNumber(); number++) {
+      Certificate lost = wallet.evidence().sent(wallet.account(), number);
+      if (lost == null
+          || lost.epoch() >= calls.committee().epoch()
+          || !(calls.deliverFirst(lost, wallet.evidence()) instanceof PaymentOutcome.Confirmed)) {
+        break;
+      }
+    }
+    return number > first;
   }
 
   PaymentResult pay(Signer signer, QueryOutcome.Answered account, Draft draft)
@@ -465,6 +486,7 @@ final class WalletOperation {
     if (outcome instanceof PaymentOutcome.Refused refused
         && refused.code() == ErrorCode.SEQUENCE_TOO_HIGH
         && (reconciler.importSent(refused.detail(), order.sequenceNumber(), refused.detail()) > 0
+            || replay(refused.detail())
             || redeliverPredecessor(order))) {
       // The imported certificates can now be sent to the lagging authorities.
       outcome = calls.pay(order, wallet.evidence(), new WalletRecorder(wallet));
