@@ -49,6 +49,7 @@ export const useText = defineText(
 export const useSubject = defineText(
   {
     mesh: 'Network',
+    gap: 'Lost payments',
     statements: 'Bank statements',
     drawers: 'Drawers',
     safe: 'Safe',
@@ -60,6 +61,7 @@ export const useSubject = defineText(
   },
   {
     mesh: 'Netz',
+    gap: 'Verlorene Zahlungen',
     statements: 'Kontoauszüge',
     drawers: 'Kassenladen',
     safe: 'Tresor',

@@ -4,7 +4,7 @@ export const useText = defineText(
   {
     onHold: 'On hold after a restore',
     onHoldHelp:
-      'The backup does not show whether these withdrawals were paid. Nobody can pay them until you decide.',
+      'The backup does not show whether these withdrawals were paid. If the site’s only machine was lost, the money may also have been spent or paid out between the backup and the restore. Nobody can pay them until you decide.',
     recipient: 'Recipient',
     amount: 'Amount',
     method: 'Payment',
@@ -29,7 +29,7 @@ export const useText = defineText(
   {
     onHold: 'Nach einer Wiederherstellung gesperrt',
     onHoldHelp:
-      'Die Sicherung zeigt nicht, ob diese Auszahlungen erfolgt sind. Niemand kann sie auszahlen, bis Sie entscheiden.',
+      'Die Sicherung zeigt nicht, ob diese Auszahlungen erfolgt sind. Ging der einzige Rechner verloren, kann das Geld auch zwischen Sicherung und Wiederherstellung ausgegeben oder ausgezahlt worden sein. Niemand kann sie auszahlen, bis Sie entscheiden.',
     recipient: 'Empfänger',
     amount: 'Betrag',
     method: 'Zahlung',

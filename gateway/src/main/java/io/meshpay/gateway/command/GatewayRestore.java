@@ -113,7 +113,8 @@ final class GatewayRestore extends GatewaySubcommand {
       description =
           "Complete the restore, after you have repeated all credit requests made since"
               + " the backup. New credits are then no longer matched to recovered payments of"
-              + " the same address and amount.")
+              + " the same address and amount. At a site that has lost its authorities, it closes"
+              + " the gap: new withdrawals are no longer put on hold.")
   boolean isFinishing;
 
   @Override
@@ -362,6 +363,9 @@ final class GatewayRestore extends GatewaySubcommand {
     }
     try (PrimaryLedger ledger = ledgerOptions.openExisting()) {
       int closed = new RecoveryRepository(ledger).stopMatchingByAmount();
+      if (new RecoveryRepository(ledger).closeGap()) {
+        output.note("The gap is closed, so new withdrawals are payable without your decision.");
+      }
       output.result(
           Output.object().put("status", "finished").put("closed", closed),
           "The restore is finished. Recovered payments left without a request: " + closed + ".");

@@ -2,6 +2,7 @@ package io.meshpay.gateway.ledger;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,8 @@ public final class RecoveryRepository {
       SELECT number FROM deposit WHERE gateway = ? AND number >= ? AND number < ? %s
       UNION SELECT number FROM other_order WHERE gateway = ? AND number >= ? AND number < ?\
       """;
+
+  static final String GAP = "SELECT revision FROM rollback_marker WHERE id = 'gap'";
 
   private static final String RELEASE =
       "DELETE FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NULL";
@@ -111,6 +114,26 @@ public final class RecoveryRepository {
         isRebuilding
             ? "INSERT INTO rollback_marker VALUES ('rebuilding', 0) ON CONFLICT DO NOTHING"
             : "DELETE FROM rollback_marker WHERE id = 'rebuilding'");
+  }
+
+  /**
+   * Records that the authorities have lost the payments since a backup. Any balance may then have
+   * been spent or paid out already, so every new withdrawal is booked on hold.
+   */
+  public void openGap(Instant start) throws LedgerException {
+    transactions.update(
+        "INSERT INTO rollback_marker VALUES ('gap', ?) ON CONFLICT DO NOTHING",
+        start.getEpochSecond());
+  }
+
+  /** Returns the start of the open gap, or null if there is none. */
+  public @Nullable Instant gapStart() throws LedgerException {
+    return transactions.first(GAP, row -> Instant.ofEpochSecond(row.getLong(1)));
+  }
+
+  /** Returns whether a gap was open. The withdrawals that are on hold remain so. */
+  public boolean closeGap() throws LedgerException {
+    return transactions.update("DELETE FROM rollback_marker WHERE id = 'gap'") > 0;
   }
 
   /** Frees a credit from a sequence number under which it was certainly not paid. */

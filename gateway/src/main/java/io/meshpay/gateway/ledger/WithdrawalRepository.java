@@ -34,7 +34,8 @@ public final class WithdrawalRepository {
   }
 
   /**
-   * Stores the outcome of a withdrawal, unless it already has one.
+   * Stores the outcome of a withdrawal, unless it already has one. A settled one is put on hold
+   * while {@linkplain RecoveryRepository#openGap a gap is open}.
    *
    * @return the stored withdrawal
    */
@@ -60,6 +61,8 @@ public final class WithdrawalRepository {
       if (id != null && !requested.isVoided()) {
         post(connection, id, requested, 1, nowMillis);
         payouts.keep(connection, id, requested);
+        String isInGap = "id = ? AND EXISTS (" + RecoveryRepository.GAP + ")";
+        update(connection, "hold = 'UNVERIFIED', held_millis = ?", isInGap, nowMillis, id);
       }
       if (id != null && isAdopted) {
         storeMeshReceipt(connection, id, requested, nowMillis);

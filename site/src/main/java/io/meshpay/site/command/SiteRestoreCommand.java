@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description = {
       "Restore the gateway and the desk, here or on a replacement. Needs root.",
-      "The keys come from a backup or the desk machine's bundle. With four authority machines, the whole ledger comes from them. They must be running."
+      "The keys come from a backup or the desk machine's bundle. With four authority machines, the whole ledger comes from them. They must be running. If this machine replaces one that ran all authorities, their balances come from the backup too."
     },
     footer = {
       "",

@@ -15,6 +15,7 @@ import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Payout;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.till.TillReports;
@@ -24,7 +25,9 @@ import io.meshpay.site.contract.DeskNodeRequest.AllShifts;
 import io.meshpay.site.contract.DeskNodeRequest.CashierShifts;
 import io.meshpay.site.contract.PayoutRequest.CheckResult;
 import io.meshpay.site.contract.PayoutRequest.ReportCheck;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +67,16 @@ record ReportChecks(
   }
 
   List<ReportCheck> run() throws LedgerException {
-    return List.of(
+    List<ReportCheck> checks = new ArrayList<>();
+    Instant gapStart = new RecoveryRepository(site.ledger().ledger()).gapStart();
+    if (gapStart != null) {
+      String text =
+          "the payments between the backup of %s and its restore are lost, so any balance may be wrong; see \"The only machine is lost\" in docs/event/restore.md"
+              .formatted(gapStart);
+      checks.add(new Finding(NOT_CHECKED, text, true).as("gap", "Lost payments"));
+    }
+    Collections.addAll(
+        checks,
         statements().as("statements", "Bank statements"),
         drawers().as("drawers", "Drawers"),
         safe().as("safe", "Safe"),
@@ -72,6 +84,7 @@ record ReportChecks(
         tills().as("tills", "Tills"),
         actionLog().as("log", "Action log"),
         bounds().as("bounds", "Plausibility"));
+    return checks;
   }
 
   private Finding statements() throws LedgerException {

@@ -1,6 +1,7 @@
 package io.meshpay.site.setup.install;
 
 import io.meshpay.command.file.PrivateFiles;
+import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Link;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
@@ -21,6 +22,7 @@ import java.util.UUID;
  * NOT_INSTALLED -beginClaim-> CLAIMING -refuse-> REFUSED
  * NOT_INSTALLED -markReplacement-> REPLACEMENT
  * any state -admit-> ADMITTED
+ * any state -suspend-> REPLACEMENT
  * </pre>
  *
  * <p>The installer and a restore can also admit a service. The state is read from the files each
@@ -93,6 +95,13 @@ record Admission(Path directory) {
 
   void markReplacement() throws IOException {
     write(INSTALLATION, NO_CLAIM);
+  }
+
+  /** Keeps a service from starting until it is admitted again. */
+  void suspend() throws IOException {
+    markReplacement();
+    Files.deleteIfExists(directory.resolve(ADMITTED));
+    DurableFiles.forceFolder(directory);
   }
 
   void admit() throws IOException {

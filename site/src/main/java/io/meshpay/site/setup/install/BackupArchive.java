@@ -21,7 +21,7 @@ final class BackupArchive {
   static final CheckedZip ZIP =
       new CheckedZip(
           "meshpay-site-backup 1",
-          "((gateway|web)-\\d+/(\\w[\\w.-]*/)?)?\\w[\\w.-]*",
+          "((gateway|web)-\\d+/(\\w[\\w.-]*/)?|authorities/(\\w[\\w.-]*/)*)?\\w[\\w.-]*",
           "a site backup");
 
   private static final EncryptedZip ENCRYPTED = new EncryptedZip("meshpay-site-backup 2", ZIP);

@@ -33,7 +33,7 @@ final class BackupPlace implements AutoCloseable {
 
   /** Opens a directory, or mounts a device. The caller holds the host's lock. */
   static BackupPlace open(LinuxHost host, Path place) throws IOException {
-    if (!place.startsWith("/dev") || Files.isDirectory(place)) {
+    if (!place.startsWith("/dev") || Files.isDirectory(place) || Files.isRegularFile(place)) {
       return new BackupPlace(host, place, false);
     }
     if (!Files.exists(place)) {

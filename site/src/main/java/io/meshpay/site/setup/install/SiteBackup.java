@@ -8,8 +8,10 @@ import io.meshpay.gateway.ledger.LedgerSchema;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.node.file.FormatLevel;
 import io.meshpay.node.file.LastBackup;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.site.health.SiteServices;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Backup;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
@@ -29,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Backs up the gateway's machine while it runs: the ledger, and every other file of the gateway and
- * the web node, so that a backup can set up a replacement without the bundle. It never includes an
- * authority, which must not vote on a copy of its data.
+ * the web node, so that a backup can set up a replacement without the bundle. If all authorities
+ * run here, an encrypted backup also has an {@link AuthorityBackup}.
  */
 public final class SiteBackup {
   static final String STATUS_FILE = "backup-status.json";
@@ -38,7 +40,7 @@ public final class SiteBackup {
   /** The live ledger, temporary files, and markers that are true only on this machine. */
   private static final Pattern EXCLUDED =
       Pattern.compile(
-          ".*\\.(books.*|ledger-marker|writer-id|lock|draft|next|replaced-.*)|"
+          ".*\\.(books.*|ledger-marker|writer-id|used|lock|draft|next|replaced-.*)|"
               + String.join(
                   "|",
                   Admission.ADMITTED,
@@ -181,6 +183,11 @@ public final class SiteBackup {
       }
       // The other files are read after the ledger, so they have everything that it refers to.
       Map<String, Path> files = otherFiles(manifest);
+      boolean isEncrypted = LedgerSchema.levelOf(ledger).allows(FormatLevel.V1_4);
+      IOException problem =
+          isEncrypted && AuthorityBackup.isNeeded(manifest)
+              ? addAuthorities(manifest, files, work)
+              : null;
       files.put(BackupArchive.LEDGER, ledger);
       // While the real disk is not mounted, an old image must not catch up with its count.
       if (isSafePlace) {
@@ -196,7 +203,7 @@ public final class SiteBackup {
         Files.delete(earlier.get(i));
       }
       Path archive = directory.resolve(String.format(Locale.ROOT, "backup-%08d.zip", number));
-      if (LedgerSchema.levelOf(ledger).allows(FormatLevel.V1_4)) {
+      if (isEncrypted) {
         BackupCipher cipher = BackupCipher.read(settings.resolveSibling(BackupCipher.SECRET_FILE));
         BackupArchive.writeEncrypted(archive, files, counter.name(), cipher, work);
       } else {
@@ -209,10 +216,40 @@ public final class SiteBackup {
       if (!isSafePlace) {
         throw notOnOtherDevice(schedule.place());
       }
+      if (problem != null) {
+        throw problem;
+      }
       return number;
     } finally {
       StagedDirectory.deleteTree(work);
     }
+  }
+
+  /**
+   * Copies the files, and then adds the authorities. A restore completes a gateway that is behind
+   * its authorities, but one that is ahead could never pay again.
+   *
+   * @return why the backup lacks them, or null
+   */
+  private @Nullable IOException addAuthorities(
+      MachineManifest manifest, Map<String, Path> files, Path work) throws IOException {
+    int copies = 0;
+    for (Map.Entry<String, Path> each : files.entrySet()) {
+      each.setValue(Files.copy(each.getValue(), work.resolve("copy-" + copies++)));
+    }
+    try {
+      files.putAll(AuthorityBackup.take(host.data(), manifest, work, clock.instant()));
+      return null;
+    } catch (IOException | OperatorException e) {
+      return new IOException(
+          "it lacks the balances, because the authority cannot be copied: "
+              + FailureText.describe(e),
+          e);
+    }
+  }
+
+  static boolean isExcluded(Path file) {
+    return EXCLUDED.matcher(String.valueOf(file.getFileName())).matches();
   }
 
   /**
@@ -237,6 +274,9 @@ public final class SiteBackup {
     manifest.files().stream()
         .filter(entry -> !entry.path().contains("/"))
         .forEach(entry -> files.put(entry.path(), host.data().resolve(entry.path())));
+    if (manifest.describesRefundHost()) { // It has no bundle that would list this file.
+      files.put(SiteServices.FILE, host.data().resolve(SiteServices.FILE));
+    }
     for (Service service : manifest.machine().servicesExcept("authority")) {
       collect(host.data().resolve(service.directory()), files);
     }
@@ -246,8 +286,7 @@ public final class SiteBackup {
   private void collect(Path directory, Map<String, Path> files) throws IOException {
     for (Path file : LinuxHost.list(directory)) {
       String path = host.data().relativize(file).toString();
-      if (BackupArchive.ZIP.accepts(path)
-          && !EXCLUDED.matcher(String.valueOf(file.getFileName())).matches()) {
+      if (BackupArchive.ZIP.accepts(path) && !isExcluded(file)) {
         if (Files.isDirectory(file)) {
           collect(file, files);
         } else {

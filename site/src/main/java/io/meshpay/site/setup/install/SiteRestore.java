@@ -19,6 +19,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +34,8 @@ import tools.jackson.databind.JsonNode;
  * docs/operate/gateway-recovery.md. On the gateway's own machine only missing files are added,
  * because the others are newer, unless the machine was rolled back. On a replacement everything is
  * set up except an authority. No service is stopped and no data is replaced until a quorum has
- * answered. It can be repeated.
+ * answered, unless the whole committee is lost and an {@link AuthorityRestore} replaces it. It can
+ * be repeated.
  */
 public final class SiteRestore {
   private static final String DEFAULT_PLACE = "/dev/disk/by-label/MESHPAY";
@@ -77,9 +80,10 @@ public final class SiteRestore {
     try (var _ = host.lock()) {
       MachineManifest installed = host.hasManifest() ? MachineManifest.read(host.data()) : null;
       Path work = SiteBackup.emptyWorkDirectory(host);
-      try {
-        List<String> paths =
-            extract(installed, from, number, key == null ? ownSecret(installed) : key, work);
+      Path where = from == null ? usualPlace(installed) : from;
+      try (BackupPlace place = BackupPlace.open(host, where)) {
+        Path archive = choose(installed, place, where, number);
+        List<String> paths = unpack(archive, work, key == null ? ownSecret(installed) : key);
         MachineManifest saved = MachineManifest.read(work);
         if (installed != null && !installed.site().id().equals(saved.site().id())) {
           throw InstallationCheck.refusal(
@@ -94,12 +98,12 @@ public final class SiteRestore {
             installed != null
                 && counter.isBehind(counter.readIn(work))
                 && isGatewayAdmitted(installed);
-        return restore(
-            installed == null || isRolledBack ? saved : installed,
-            work,
-            paths,
-            isReplacement,
-            isRolledBack);
+        MachineManifest manifest = installed == null || isRolledBack ? saved : installed;
+        AuthorityRestore authorities = AuthorityRestore.of(host, manifest, archive, work);
+        if (authorities != null) {
+          restoreAuthorities(authorities, manifest, isReplacement, isRolledBack);
+        }
+        return restore(manifest, work, paths, isReplacement, isRolledBack);
       } finally {
         StagedDirectory.deleteTree(work);
       }
@@ -122,7 +126,9 @@ public final class SiteRestore {
   public static List<String> unpack(Path file, Path directory, @Nullable Path key)
       throws IOException {
     if (!Bundle.isBundle(file)) {
-      return BackupArchive.extract(file, directory, key);
+      return BackupArchive.extract(file, directory, key).stream()
+          .filter(each -> !each.startsWith(AuthorityBackup.DIRECTORY + "/"))
+          .toList();
     }
     Bundle bundle = Bundle.read(file);
     bundle.unpack(directory);
@@ -133,52 +139,78 @@ public final class SiteRestore {
         .toList();
   }
 
-  private List<String> extract(
-      @Nullable MachineManifest installed,
-      @Nullable Path from,
-      @Nullable Long number,
-      @Nullable Path key,
-      Path work)
-      throws IOException {
-    if (from != null && Files.isRegularFile(from)) {
-      return unpack(from, work, key);
-    }
-    String usual =
+  private static Path usualPlace(@Nullable MachineManifest installed) {
+    return Path.of(
         installed == null || installed.backup() == null
             ? DEFAULT_PLACE
-            : installed.backup().place();
-    Path where = from == null ? Path.of(usual) : from;
-    try (BackupPlace place = BackupPlace.open(host, where)) {
-      List<Path> sites =
-          installed != null
-              ? List.of(place.directoryOf(installed.site().id()))
-              : LinuxHost.list(place.root()).stream()
-                  .filter(each ->
-                      String.valueOf(each.getFileName()).startsWith(BackupPlace.DIRECTORY_PREFIX))
-                  .toList();
-      if (sites.size() > 1) {
-        throw new IOException(
-            where
-                + " has backups of several sites; first install this site's bundle with --replacement");
-      }
-      List<Path> backups = new ArrayList<>(BackupPlace.backups(place.root()));
-      for (Path site : sites) {
-        backups.addAll(BackupPlace.backups(site));
-      }
-      backups.removeIf(each -> number != null && BackupPlace.numberOf(each) != number);
-      if (backups.isEmpty()) {
-        throw new IOException(
-            "%s has no backup%s of this site; name the backup's file, directory or disk"
-                .formatted(where, number == null ? "" : " " + number));
-      }
-      progress.accept("Restoring " + backups.getLast().getFileName() + ".");
-      return BackupArchive.extract(backups.getLast(), work, key);
+            : installed.backup().place());
+  }
+
+  private Path choose(
+      @Nullable MachineManifest installed, BackupPlace place, Path where, @Nullable Long number)
+      throws IOException {
+    if (Files.isRegularFile(where)) {
+      return where;
     }
+    List<Path> sites =
+        installed != null
+            ? List.of(place.directoryOf(installed.site().id()))
+            : LinuxHost.list(place.root()).stream()
+                .filter(each ->
+                    String.valueOf(each.getFileName()).startsWith(BackupPlace.DIRECTORY_PREFIX))
+                .toList();
+    if (sites.size() > 1) {
+      throw new IOException(
+          where
+              + " has backups of several sites; first install this site's bundle with --replacement");
+    }
+    List<Path> backups = new ArrayList<>(BackupPlace.backups(place.root()));
+    for (Path site : sites) {
+      backups.addAll(BackupPlace.backups(site));
+    }
+    backups.removeIf(each -> number != null && BackupPlace.numberOf(each) != number);
+    if (backups.isEmpty()) {
+      throw new IOException(
+          "%s has no backup%s of this site; name the backup's file, directory or disk"
+              .formatted(where, number == null ? "" : " " + number));
+    }
+    progress.accept("Restoring " + backups.getLast().getFileName() + ".");
+    return backups.getLast();
   }
 
   private boolean isGatewayAdmitted(MachineManifest manifest) throws IOException {
     return Admission.of(host.data(), SiteBackup.gatewayOf(manifest)).state()
         == Admission.State.ADMITTED;
+  }
+
+  private void restoreAuthorities(
+      AuthorityRestore authorities,
+      MachineManifest manifest,
+      boolean isReplacement,
+      boolean isRolledBack)
+      throws IOException, CommandFailure {
+    if (authorities.isDue(isRolledBack)) {
+      if (!isReplacement) {
+        throw InstallationCheck.refusal(
+            "AUTHORITIES_LOST",
+            "this machine lacks the site's latest balances, so they must come from the backup, which loses the later payments. If no other machine has them, and none will ever run this site again, add --replacement");
+      }
+      new InstallationCheck(host, manifest).requireEquipment();
+      progress.accept("Restoring the balances, with new keys.");
+      Installer installer = new Installer(host, false);
+      authorities.stage(installer);
+      installer.writeManifest(manifest, new SystemChanges(host, false));
+      // The gateway's own files may be ahead of those balances, so it becomes a replacement too.
+      Admission.of(host.data(), SiteBackup.gatewayOf(manifest)).suspend();
+      systemctl("stop", manifest.machine().servicesExcept("authority"));
+      authorities.install();
+    }
+    Instant gapStart = authorities.openGap();
+    if (gapStart != null) {
+      progress.accept(
+          "Payments since %s are missing, so every payout will be on hold. Follow \"The only machine is lost\" in docs/event/restore.md."
+              .formatted(gapStart.truncatedTo(ChronoUnit.SECONDS)));
+    }
   }
 
   private Outcome restore(
@@ -289,7 +321,10 @@ public final class SiteRestore {
     if (committee == null) {
       throw CommandFailure.noQuorum(
           "nothing was restored, because no quorum of the authorities of \"%s\" answers. Switch them on, and check that this backup or bundle is not from another site, such as a rehearsal"
-              .formatted(manifest.site().name()));
+                  .formatted(manifest.site().name())
+              + (AuthorityBackup.isNeeded(manifest)
+                  ? ". If they are lost, see \"The only machine is lost\" in docs/event/restore.md"
+                  : ""));
     }
     // A gateway with such a manifest would not look for the log.
     if (manifest.authorities().size() < WitnessGroup.MEMBERS_MIN
