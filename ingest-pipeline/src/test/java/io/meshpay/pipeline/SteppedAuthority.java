@@ -45,6 +45,7 @@ final class SteppedAuthority {
 
   final TestCommittee committee;
   final Pipeline pipeline;
+  final Journal journal;
   private final List<Order> carried;
   private final SnapshotStore snapshots;
   private final AccountStore store;
@@ -104,11 +105,11 @@ final class SteppedAuthority {
     this.disk = disk;
     this.random = random;
     AtomicReference<SteppingDriver> made = new AtomicReference<>();
-    Journal journal = journal();
+    journal = openJournal();
     StateRebuilder.RebuiltState state = rebuild(journal.position());
     store = state.store();
     ledger = state.ledger();
-    pipeline = pipeline(journal, made);
+    pipeline = pipeline(made);
     driver = requireNonNull(made.get());
     receiver = pipeline.receiver(Map.of());
     pipeline.start();
@@ -130,7 +131,7 @@ final class SteppedAuthority {
     return ledger;
   }
 
-  private Journal journal() throws IOException {
+  private Journal openJournal() throws IOException {
     SplittableRandom salts = random.split();
     JournalEnvironment environment =
         new JournalEnvironment(disk, () -> 0, salts::nextLong, Runnable::run);
@@ -143,8 +144,7 @@ final class SteppedAuthority {
     return Journal.open(environment, identity, settings, 0);
   }
 
-  private Pipeline pipeline(Journal journal, AtomicReference<SteppingDriver> made)
-      throws IOException {
+  private Pipeline pipeline(AtomicReference<SteppingDriver> made) throws IOException {
     return new Pipeline(
         new AuthorityIdentity(committee.committee(), 0, committee.memberKey(0)),
         SignatureVerifiers.best(),
