@@ -12,8 +12,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Prevents an authority from voting with lost or outdated data, using a marker file next to its
@@ -35,13 +33,9 @@ import org.slf4j.LoggerFactory;
  * is the more recent of the two.
  *
  * <p>This is a safety net, not a guarantee: copying the key elsewhere leaves the marker behind, and
- * restoring both the key directory and the data directory restores the old marker too. An
- * unwritable marker deliberately does not prevent startup, because keys belong in directories that
- * the service cannot write to.
+ * restoring both the key directory and the data directory restores the old marker too.
  */
 public final class DataLossGuard implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DataLossGuard.class);
-
   /** Refers to the recovery procedure for lost data. */
   public static final String SEE_RECOVERY_DOC =
       "see \"When an authority's data is lost\" in docs/operate/recovery.md";
@@ -113,10 +107,10 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /**
-   * Prevents other processes on this machine from voting with the key until this is closed. If the
-   * file is not writable, no lock is taken and {@link #recordNextId} logs a warning.
+   * Prevents other processes on this machine from voting with the key until this is closed.
    *
-   * @throws DataRefusedException if another authority is voting with the key
+   * @throws DataRefusedException if another authority is voting with the key, or the marker is not
+   *     writable
    */
   public void lock() throws DataRefusedException {
     try {
@@ -124,21 +118,29 @@ public final class DataLossGuard implements AutoCloseable {
     } catch (DataRefusedException inUse) {
       throw inUse;
     } catch (IOException e) {
-      LOG.debug("cannot lock {}", file, e);
+      throw unwritable(e);
     }
   }
 
   /** Performs the check of {@link #lock} without keeping the lock. */
   public void requireUnlocked() throws DataRefusedException {
-    boolean isLocked = false;
+    boolean isLocked;
     try {
       isLocked = disk.exists(file) && disk.isLocked(file);
     } catch (IOException e) {
-      LOG.debug("cannot lock {}", file, e);
+      throw unwritable(e);
     }
     if (isLocked) {
       throw keyInUse();
     }
+  }
+
+  private DataRefusedException unwritable(IOException cause) {
+    return new DataRefusedException(
+        ("cannot write %s, without which lost or outdated data would go undetected: %s. Let the"
+                + " authority write that file, or move the key and the file to a writable disk,"
+                + " and correct the \"key\" setting")
+            .formatted(file, FailureText.describe(cause)));
   }
 
   private DataRefusedException keyInUse() {
@@ -223,8 +225,8 @@ public final class DataLossGuard implements AutoCloseable {
   /**
    * Durably assigns a new id to the data. Call before the first vote and after the last.
    *
-   * @throws DataRefusedException if the key has voted or is voting with other data; the evidence is
-   *     preserved
+   * @throws DataRefusedException if the key has voted or is voting with other data, in which case
+   *     the evidence is preserved; or if the id cannot be written
    */
   public void recordNextId(DataMarkerFiles markers) throws DataRefusedException {
     try {
@@ -247,13 +249,11 @@ public final class DataLossGuard implements AutoCloseable {
     } catch (DataRefusedException refusal) {
       throw refusal;
     } catch (IOException e) {
-      LOG.warn(
-          "cannot record in {} which data this key votes with, so lost or outdated data"
-              + " would go undetected. Make the file writable, or add the line {} manually to"
-              + " detect at least lost data ({})",
-          file,
-          line,
-          FailureText.describe(e));
+      throw new DataRefusedException(
+          ("cannot record in %s and %s which data this key votes with: %s. Free space on their"
+                  + " disks or repair them, and start the authority again")
+              .formatted(file, markers.folder(), FailureText.describe(e)),
+          true);
     }
   }
 

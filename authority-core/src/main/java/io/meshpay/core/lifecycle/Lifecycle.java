@@ -45,9 +45,6 @@ import org.slf4j.LoggerFactory;
  *   <li>No committee change has stopped the epoch ({@link #onChangeStep}).
  * </ol>
  *
- * <p>The lock on the key and the data's ids need a writable marker beside the key. Without one, the
- * key votes with a warning, and only the peers can detect an older copy.
- *
  * <p>A cluster differs in three ways. Its replicas are recovered and stopped independently, any
  * number of times. It begins voting when the other machines have accepted its data, possibly before
  * it has heard the peers or has copied a replica. And a change stops its epoch through the

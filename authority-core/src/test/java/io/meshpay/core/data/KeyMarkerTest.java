@@ -173,12 +173,12 @@ final class KeyMarkerTest {
   }
 
   @Test
-  void markerThatCannotBeLockedDoesNotPreventAStart() throws IOException {
+  void markerThatCannotBeLockedIsRefused() throws IOException {
     disk.replace(MARKER, "");
     try (DataLossGuard guard = guard(KEY_FILE, "tryLock", "isLocked")) {
-      guard.requireUnlocked();
-      guard.lock();
-      guard.recordNextId(markers);
+      assertTrue(refusal(guard::requireUnlocked).startsWith("cannot write " + MARKER));
+      assertTrue(refusal(guard::lock).startsWith("cannot write " + MARKER));
+      assertTrue(refusal(() -> guard.recordNextId(markers)).startsWith("cannot record in"));
     }
     assertEquals(List.of(), markers.ids());
   }

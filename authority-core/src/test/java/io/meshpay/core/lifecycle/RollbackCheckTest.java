@@ -227,9 +227,15 @@ final class RollbackCheckTest {
   }
 
   @Test
-  void unwritableMarkerDoesNotPreventVoting() throws IOException {
+  void keyVotesOnlyOnceItsMarkerIsWritten() throws IOException {
     machine.disk.disk(KEYS).fill();
+    var run = machine.runTo(Phase.RECOVERED);
+    assertTrue(
+        assertThrows(DataRefusedException.class, () -> run.advanceTo(Phase.RUNNING)).isTransient());
+    assertFalse(run.lifecycle.mayVote());
+
+    machine.disk.disk(KEYS).limit(Long.MAX_VALUE);
+    machine.disk.kill();
     assertTrue(machine.runTo(Phase.RUNNING).lifecycle.mayVote());
-    assertFalse(machine.has("ids"));
   }
 }

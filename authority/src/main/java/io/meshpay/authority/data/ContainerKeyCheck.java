@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>The marker of {@link io.meshpay.core.data.DataLossGuard} must last as long as the key. A key
  * from a secret or an image is delivered anew to each container, without the marker. A lost volume
  * would then look like a first start, and an orchestrator would start the authority on it
- * unattended. Existing data still starts with such a key, as it did in 1.0.0.
+ * unattended.
  */
 public final class ContainerKeyCheck {
   /** Set by the image's JVM arguments, which cli/packages/build.sh writes. */

@@ -437,7 +437,7 @@ final class DataLossGuardTest {
   }
 
   @Test
-  void unwritableMarkerDoesNotPreventVoting() throws Exception {
+  void unwritableMarkerPreventsTheStart() throws Exception {
     Path keyFolder = Files.createDirectory(temporary.resolve("keys"));
     AuthorityConfig config = folder.withKey(keyFolder.resolve("a.key"));
     Files.writeString(config.key(), KeyDocument.write(folder.authorityKey));
@@ -445,9 +445,12 @@ final class DataLossGuardTest {
     // A link into a missing directory reads as a missing file and cannot be created.
     Files.createSymbolicLink(
         keyFolder.resolve("a.key.used"), temporary.resolve("missing").resolve("mark"));
-    Authority authority = AuthorityFixture.start(config);
-    assertEquals(AuthorityState.VOTING, authority.state());
-    authority.stop();
-    authority.terminated().get();
+    String message =
+        assertThrows(OperatorException.class, () -> AuthorityFixture.start(config)).getMessage();
+    assertTrue(
+        String.valueOf(message).startsWith("cannot write " + config.key() + ".used"), message);
+
+    Files.createDirectory(temporary.resolve("missing"));
+    startAndStop(config);
   }
 }

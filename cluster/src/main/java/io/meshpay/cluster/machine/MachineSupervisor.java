@@ -56,7 +56,8 @@ final class MachineSupervisor {
     counter = Thread.ofPlatform().name(name + "-runs").unstarted(this::count);
   }
 
-  void start() {
+  void start() throws OperatorException {
+    store(/* isCounting= */ false);
     thread.start();
     counter.start();
   }
@@ -152,7 +153,6 @@ final class MachineSupervisor {
 
   private void count() {
     long countedNanos = System.nanoTime();
-    boolean hasFailed = false;
     boolean wasAdmitted = false;
     try {
       boolean isClosing = false;
@@ -163,26 +163,23 @@ final class MachineSupervisor {
         if (isClosing || isDue || parts.runs().hasNews()) {
           countedNanos = nowNanos;
           wasAdmitted = isAdmitted;
-          hasFailed = !store(wasAdmitted, hasFailed);
+          store(wasAdmitted);
         }
       }
-    } catch (InterruptedException | RuntimeException | Error failure) {
+    } catch (OperatorException | InterruptedException | RuntimeException | Error failure) {
       context.onFailure().accept(failure);
     }
   }
 
-  private boolean store(boolean isCounting, boolean hasFailedBefore) {
+  /** While the count stands still, a copy of the data cannot be told from the original. */
+  private void store(boolean isCounting) throws OperatorException {
     try {
       parts.runs().store(isCounting, System.currentTimeMillis());
-      return true;
     } catch (IOException e) {
-      if (!hasFailedBefore) {
-        LOG.warn(
-            "cannot update the file \"{}\", so a restored replica could go undetected: {}",
-            RunLog.FILE,
-            FailureText.describe(e));
-      }
-      return false;
+      throw OperatorException.refused(
+          ("cannot write %s, without which a restored copy of this machine would go undetected: %s."
+                  + " Free space on its disk or repair it, and start the machine again")
+              .formatted(parts.runs().file(), FailureText.describe(e)));
     }
   }
 

@@ -106,6 +106,10 @@ final class RunLog {
     }
   }
 
+  Path file() {
+    return file;
+  }
+
   /** Returns what this machine tells the others. */
   synchronized RunClaim claim() {
     return new RunClaim(self, incarnation, generation, run, firstCount, count);
@@ -180,6 +184,11 @@ final class RunLog {
     synchronized (this) {
       count += step;
       generation = nextGeneration;
+    }
+    try {
+      DurableFiles.keepRoom(file); // A full disk should pause the machine, and not stop it.
+    } catch (IOException _) {
+      // The next write shows whether there is space by then.
     }
   }
 }

@@ -21,8 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compares a server's optional protections with those that it has run with. A deleted mesh key
@@ -36,7 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class SecurityBaseline {
   public static final String FILE = "security-baseline";
 
-  private static final Logger LOG = LoggerFactory.getLogger(SecurityBaseline.class);
   private static final int BYTES_MAX = 4_096;
   private static final String HEADER =
       "# This server refuses to start without these protections; see docs/safety/security.md.\n";
@@ -132,21 +129,18 @@ public final class SecurityBaseline {
     }
   }
 
-  /**
-   * Adds the protections of a server that has started. A full or read-only disk causes only a
-   * warning, because the server is as protected as it was.
-   */
-  public void record() {
+  /** Adds the protections of a server that has started, which must stop if this fails. */
+  public void record() throws OperatorException {
     try {
       Set<String> names = read();
       if (names.addAll(present)) {
         DurableFiles.replace(file, HEADER + String.join("\n", names) + "\n");
       }
-    } catch (IOException | OperatorException e) {
-      LOG.warn(
-          "cannot write {}, so a later start may not notice a lost secret: {}; make its directory writable",
-          file,
-          FailureText.describe(e));
+    } catch (IOException e) {
+      throw OperatorException.refused(
+          ("cannot write %s, without which a later start would not notice a lost secret: %s. Make"
+                  + " its directory writable, or free space there")
+              .formatted(file, FailureText.describe(e)));
     }
   }
 

@@ -14,6 +14,7 @@ import io.meshpay.node.http.StatusClient;
 import io.meshpay.node.tls.PemFiles;
 import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.node.tls.TlsIdentity;
+import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.FaultyDisk;
 import io.meshpay.system.harness.Poll;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.toml.TomlMapper;
 
@@ -320,6 +322,31 @@ final class FailClosedIT {
           assertRefused(damage, baseline(server), run(server));
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"authority", "gateway", "web"})
+  void aServerThatCannotRecordItsProtectionsStops(String name) throws IOException {
+    try (var _ = damage(baseline(server(name)), Damage.REMOVED)) {
+      assertStopsWithoutWriting(baseline(server(name)), server(name));
+    }
+  }
+
+  @Test
+  void aMachineThatCannotCountItsRunsStops() throws IOException {
+    assertStopsWithoutWriting(server("machine").file("data/runs"), server("machine"));
+  }
+
+  /** A directory in place of the file's draft stops root too. */
+  private static void assertStopsWithoutWriting(Path file, Server server) throws IOException {
+    Path draft = DurableFiles.draftOf(file);
+    Files.deleteIfExists(draft);
+    Files.createDirectory(draft);
+    try {
+      assertRefused("unwritable", "cannot write " + file, run(server));
+    } finally {
+      Files.delete(draft);
     }
   }
 
