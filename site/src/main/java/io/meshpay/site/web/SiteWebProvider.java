@@ -11,7 +11,6 @@ import io.meshpay.site.desk.DeskFiles;
 import io.meshpay.site.desk.GatewayClient;
 import io.meshpay.site.forwarding.GatewayConnection;
 import io.meshpay.site.forwarding.StallFollower;
-import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.site.WebNodeSite;
 import io.meshpay.web.site.WebNodeSite.Host;
@@ -69,9 +68,6 @@ public final class SiteWebProvider implements WebNodeSiteProvider {
     } catch (OperatorException | IOException e) {
       return Finding.error("desk", FailureText.describe(e));
     }
-    return desk.gateway().getScheme().equals("http") && !Loopback.includes(desk.gateway().getHost())
-        ? Finding.warning(
-            "desk", "the API token crosses the network unencrypted; use a tunnel or HTTPS")
-        : Finding.ok("desk", "the gateway at " + desk.gateway() + " accepts the API token");
+    return Finding.ok("desk", "the gateway at " + desk.gateway() + " accepts the API token");
   }
 }

@@ -193,6 +193,7 @@ final class WebToml {
     String largeTopUp = table.optionalText("largeTopUp", AMOUNT_FORM, AMOUNT);
     Path certificate = table.optionalPath("certificate", directory);
     if (gateway != null) {
+      requireEncrypted(table, "gateway", gateway, "the API token that issues money");
       if (certificate != null && !gateway.getScheme().equals("https")) {
         throw table.wrong(
             "gateway",
@@ -248,12 +249,7 @@ final class WebToml {
       return null;
     }
     boolean isTls = url.getScheme().equals("https");
-    if (!isTls && !Loopback.includes(url.getHost())) {
-      throw table.wrong(
-          "url",
-          TomlText.quoted(url.toString()),
-          "an https URL, because logins and PINs would otherwise cross the network unencrypted");
-    }
+    requireEncrypted(table, "url", url, "logins and PINs");
     if (desk != null && !(isTls && desk.getScheme().equals("https"))) {
       throw table.wrong(
           "desk",
@@ -265,6 +261,17 @@ final class WebToml {
         table.path("tokenFile", directory),
         isTls ? table.path("certificate", directory) : null,
         desk);
+  }
+
+  private static void requireEncrypted(TomlTable table, String key, URI url, String secrets)
+      throws OperatorException {
+    if (!url.getScheme().equals("https") && !Loopback.includes(url.getHost())) {
+      throw table.wrong(
+          key,
+          TomlText.quoted(url.toString()),
+          "an https URL, because %s would otherwise cross the network unencrypted"
+              .formatted(secrets));
+    }
   }
 
   static String write(WebConfig config) {

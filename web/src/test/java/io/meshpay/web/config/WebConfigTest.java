@@ -91,6 +91,7 @@ final class WebConfigTest {
           desk.balanceCap = '0.00'              | a positive amount
           desk.tokenFile = 'token'              | desk.gateway is missing
           desk.gateway = 'http://127.0.0.1:1'   | desk.tokenFile is missing
+          desk.gateway = 'http://10.0.0.1:7500' | must be an https URL
           gateway.url = 'http://10.0.0.1:7500'  | must be an https URL
           gateway.certificate = 'g.pem'         | gateway.url is missing
           gateway = {url = 'https://10.0.0.1', tokenFile = 't'} | gateway.certificate is missing
