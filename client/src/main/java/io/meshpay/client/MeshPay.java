@@ -41,6 +41,8 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.Outcome;
@@ -472,10 +474,18 @@ public final class MeshPay implements AutoCloseable {
    * later.
    *
    * @return the payments that are new to the wallet, oldest first
+   * @throws NotPaidException with the code {@code HISTORY_UNAVAILABLE} if older payments may be
+   *     missing. Nothing is collected; the next call goes on without them if they are still
+   *     unavailable
    */
   public synchronized List<Payment> collect()
       throws NotPaidException, IOException, WalletException {
-    List<Certificate> collected = incoming.takeIn(epochMicros.getAsLong());
+    List<Certificate> collected;
+    try {
+      collected = incoming.takeIn(epochMicros.getAsLong());
+    } catch (IncomingPayments.GapException gap) {
+      throw new NotPaidException(ErrorCode.HISTORY_UNAVAILABLE.name(), FailureText.describe(gap));
+    }
     if (collected == null) {
       throw results.unanswered(
           NotPaidException.NO_ANSWER,

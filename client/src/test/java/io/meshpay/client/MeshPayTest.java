@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.testing.FakeAuthority;
 import io.meshpay.client.testing.FakeCommitteeServer;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the {@link MeshPay} API as a till would use it. */
 @Tag("slow")
@@ -257,6 +260,42 @@ final class MeshPayTest {
       server.setMute(1, true);
       assertEquals("NO_QUORUM", refusal(() -> stall.paid(request)));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void collectFindsPrunedPaymentsAtAnotherAuthority(int archive) throws Exception {
+    try (MeshPay guest = open("guest");
+        MeshPay stall = open("stall")) {
+      List<Payment> paid = payTwiceAndPruneTheFirst(guest);
+      server.authority(archive).pruneHistory(0);
+
+      assertEquals(paid, stall.collect());
+    }
+  }
+
+  @Test
+  void collectReportsAGapBeforeItGoesOn() throws Exception {
+    try (MeshPay guest = open("guest");
+        MeshPay stall = open("stall")) {
+      List<Payment> paid = payTwiceAndPruneTheFirst(guest);
+
+      assertEquals("HISTORY_UNAVAILABLE", refusal(stall::collect));
+      assertEquals(List.of(), stall.history(10));
+      assertEquals(List.of(paid.getLast()), stall.collect());
+      assertEquals(List.of(), stall.collect());
+    }
+  }
+
+  private List<Payment> payTwiceAndPruneTheFirst(MeshPay guest) throws Exception {
+    List<Payment> paid =
+        List.of(guest.pay(STALL_ADDRESS, "1 USD"), guest.pay(STALL_ADDRESS, "2 USD"));
+    for (int i = 0; i < 4; i++) {
+      FakeAuthority authority = server.authority(i);
+      Await.until(() -> authority.next(GUEST.publicKey()) == 2);
+      authority.pruneHistory(1);
+    }
+    return paid;
   }
 
   @Test

@@ -61,6 +61,19 @@ public final class IncomingPayments {
   /** A payment that a final thaw has made, and for which no receipt can be issued. */
   public record Thawed(TransferOrder order, ThawCertificate thaw) {}
 
+  /** No authority has listed all payments back to one that the wallet has. */
+  public static final class GapException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private GapException() {
+      super(
+          ("older incoming payments may be missing: no authority serves them, or more than %d are"
+                  + " new. Nothing was collected. Have the operators mount their archives; or call"
+                  + " again to collect the newer ones, and compare them with the balance")
+              .formatted(HistoryPager.PAYMENTS_MAX));
+    }
+  }
+
   private final ClientCalls calls;
   private final PublicKey account;
   private final WalletAccess wallet;
@@ -68,6 +81,8 @@ public final class IncomingPayments {
 
   /** The signals of the threads that are waiting. */
   private final Set<ArrivalSignal> signals = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean isGapReported;
 
   /** Checks for the result that a caller of {@link #await} is waiting for. */
   @FunctionalInterface
@@ -133,6 +148,8 @@ public final class IncomingPayments {
    * @param nowMicros microseconds since 1970
    * @return the payments that are new to the wallet, oldest first; null if no authority responded,
    *     in which case the wallet is unchanged
+   * @throws GapException if storing the payments would hide older ones from all later calls. The
+   *     wallet is unchanged, and the next call accepts the gap
    */
   public @Nullable List<Certificate> takeIn(long nowMicros) throws IOException, WalletException {
     return takeIn(HistoryQuestion.ANY, nowMicros);
@@ -145,8 +162,17 @@ public final class IncomingPayments {
    */
   public @Nullable List<Certificate> takeIn(int authority, long nowMicros)
       throws IOException, WalletException {
-    Fetched fetched = takeInNew(authority, nowMicros);
-    return fetched == null ? null : fetched.certificates();
+    Fetched fetched = fetchNew(authority);
+    if (fetched == null) {
+      return null;
+    }
+    if (!fetched.isComplete() && !fetched.certificates().isEmpty() && !isGapReported) {
+      isGapReported = true;
+      throw new GapException();
+    }
+    store(fetched, nowMicros);
+    isGapReported = false;
+    return fetched.certificates();
   }
 
   /** Returns the payments without a receipt that this object has found. No wallet stores them. */
@@ -163,6 +189,14 @@ public final class IncomingPayments {
   }
 
   @Nullable Fetched takeInNew(int authority, long nowMicros) throws IOException, WalletException {
+    Fetched fetched = fetchNew(authority);
+    if (fetched != null) {
+      store(fetched, nowMicros);
+    }
+    return fetched;
+  }
+
+  private @Nullable Fetched fetchNew(int authority) throws IOException, WalletException {
     Fetched fetched =
         authority == HistoryQuestion.ANY || authority >= calls.committee().members().size()
             ? null
@@ -174,7 +208,13 @@ public final class IncomingPayments {
     if (fetched == null) {
       return null;
     }
-    store(fetched, nowMicros);
+    // Another authority may still serve the pages that this one has pruned.
+    for (int i = 0; !fetched.isComplete() && i < calls.committee().members().size(); i++) {
+      Fetched other = fetch(query(i, PAGE_PAYMENTS), CHECK_TIMEOUT_DIVISOR, UNTIL_KNOWN);
+      if (other != null && other.isComplete()) {
+        return other;
+      }
+    }
     return fetched;
   }
 

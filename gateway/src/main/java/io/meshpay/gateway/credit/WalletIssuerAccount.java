@@ -7,15 +7,19 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.Redemption;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.order.Order;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The {@link IssuerAccount} that pays credits from a gateway's {@link MeshPay} wallet. */
 record WalletIssuerAccount(MeshPay meshpay) implements IssuerAccount {
+  private static final Logger LOG = LoggerFactory.getLogger(WalletIssuerAccount.class);
 
   @Override
   public String address() {
@@ -46,8 +50,22 @@ record WalletIssuerAccount(MeshPay meshpay) implements IssuerAccount {
   @Override
   public List<Redemption> redemptions(boolean isFullScan)
       throws NotPaidException, IOException, WalletException {
-    List<Payment> fresh = meshpay.collect();
+    List<Payment> fresh = collect();
     return isFullScan ? storedRedemptions() : redemptionsAmong(fresh);
+  }
+
+  /** A gap must not stop credits. Reports and restores find it by the account's balance. */
+  private List<Payment> collect() throws NotPaidException, IOException, WalletException {
+    try {
+      return meshpay.collect();
+    } catch (NotPaidException e) {
+      if (!e.code().equals(ErrorCode.HISTORY_UNAVAILABLE.name())) {
+        throw e;
+      }
+      LOG.warn(
+          "the ledger may lack older refunds, which no authority serves; run \"meshpay gateway status\"");
+      return meshpay.collect();
+    }
   }
 
   @Override
