@@ -11,7 +11,6 @@ import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** A site whose plan and secret have been read, as its gateway sees it. */
@@ -51,9 +50,6 @@ public interface GatewaySite {
    * @param recoveredStalls the ids of the stalls that the backup lacks
    */
   record Restored(List<PublicKey> accounts, List<String> recoveredStalls) {}
-
-  /** Returns the file of the site secret, which belongs in every backup. */
-  Path secretFile();
 
   /** Refuses while the gateway's whole machine may be an old disk image. */
   void requireCurrentMachine() throws SiteRefusal, IOException;

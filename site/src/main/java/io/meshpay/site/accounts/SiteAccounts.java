@@ -131,13 +131,9 @@ public final class SiteAccounts implements GatewaySite {
   }
 
   @Override
-  public Path secretFile() {
-    return files.secretFile();
-  }
-
-  @Override
   public void requireCurrentMachine() throws SiteRefusal, IOException {
-    new RollbackClearance(secretFile().toAbsolutePath().resolveSibling("").normalize()).require();
+    new RollbackClearance(files.secretFile().toAbsolutePath().resolveSibling("").normalize())
+        .require();
   }
 
   @Override

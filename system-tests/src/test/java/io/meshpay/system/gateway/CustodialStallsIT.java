@@ -596,13 +596,12 @@ final class CustodialStallsIT {
         assertEquals(List.of(100L, 200L), List.of(balance(stall), balance(keys.feeAccount())));
       }
 
+      assertFalse(Files.exists(Path.of(backup + ".site-secret")), "a backup cannot spend");
+      byte[] secret = Files.readAllBytes(secretFile);
       Files.writeString(secretFile, CustodialKeys.generateSecret());
       String refusal = operator.attempt(List.of("run")).path("message").asString();
       assertTrue(refusal.startsWith("cannot use the site secret"), refusal);
-      Files.write(
-          secretFile,
-          Files.readAllBytes(Path.of(backup + ".site-secret")),
-          StandardOpenOption.TRUNCATE_EXISTING);
+      Files.write(secretFile, secret, StandardOpenOption.TRUNCATE_EXISTING);
       JsonNode restored = operator.run("restore", "--from=" + backup);
       assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
 
