@@ -61,7 +61,8 @@ final class AccountMapTest extends RestartTestBase {
 
   @Test
   void rebuildsInMemoryMapAtEveryStart() throws Exception {
-    AuthorityConfig inMemory = folder.with(new Limits(1000, 64, 300_000, 256, 1, 5_000, false));
+    AuthorityConfig inMemory =
+        folder.with(new Limits(1000, 64, 300_000, 256, 1, 5_000, false, false, 10, true));
     Authority first = AuthorityFixture.start(inMemory);
     TransferCertificate unconfirmed = executeOneAndCertifyAnother(first);
     String digest = stateDigest(first);
@@ -79,7 +80,7 @@ final class AccountMapTest extends RestartTestBase {
 
   @Test
   void mapsOfManyShardsAreLeftToTheKernel() {
-    Limits large = new Limits(1_200_000, 64, 300_000, 256, 1, 5_000, true);
+    Limits large = AuthorityFixture.limits(1_200_000, 1, 5_000);
     assertTrue(AccountMap.isHeldInMemory(large, 1));
     assertFalse(AccountMap.isHeldInMemory(large, 1_000_000));
   }
@@ -87,7 +88,7 @@ final class AccountMapTest extends RestartTestBase {
   /** Such a map is written only at shutdown. */
   @Test
   void reusesLargeMapAfterCleanStop() throws Exception {
-    AuthorityConfig large = folder.with(new Limits(1_200_000, 64, 300_000, 256, 1, 60_000));
+    AuthorityConfig large = folder.with(AuthorityFixture.limits(1_200_000, 1, 60_000));
     Authority first = AuthorityFixture.start(large);
     TransferCertificate unconfirmed = executeOneAndCertifyAnother(first);
     assertTrue(first.stop());
@@ -126,7 +127,7 @@ final class AccountMapTest extends RestartTestBase {
   @Test
   void rejectsAccountLimitBelowExistingAccounts() throws Exception {
     TransferCertificate unconfirmed = payAndStop();
-    AuthorityConfig tight = folder.with(new Limits(1, 64, 300_000, 256, 1, 5_000));
+    AuthorityConfig tight = folder.with(AuthorityFixture.limits(1, 1, 5_000));
     OperatorException thrown =
         assertThrows(OperatorException.class, () -> AuthorityFixture.start(tight));
     assertTrue(thrown.isConfiguration());
@@ -138,8 +139,7 @@ final class AccountMapTest extends RestartTestBase {
   @Test
   void rebuildsMapWhenAccountLimitChanges() throws Exception {
     TransferCertificate unconfirmed = payAndStop();
-    Authority second =
-        AuthorityFixture.start(folder.with(new Limits(2000, 64, 300_000, 256, 1, 5_000)));
+    Authority second = AuthorityFixture.start(folder.with(AuthorityFixture.limits(2000, 1, 5_000)));
     assertResumes(second, unconfirmed);
     assertTrue(second.stop());
   }

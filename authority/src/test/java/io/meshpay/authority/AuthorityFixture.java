@@ -72,7 +72,7 @@ public final class AuthorityFixture {
             Mesh.on("127.0.0.1", port),
             new Http("127.0.0.1", 0),
             JOURNAL,
-            new Limits(1000, 64, 300_000, 256, 1, 5_000),
+            limits(1000, 1, 5_000),
             // A verifier benchmark would add a second to each start.
             new AuthorityConfig.Verifier(SignatureVerifiers.best().name(), 1 << 16));
     Files.writeString(config.committee(), CommitteeJson.write(committee));
@@ -187,7 +187,24 @@ public final class AuthorityFixture {
                 byDefault.transport(),
                 Mesh.DATAGRAM_BYTES_LOW,
                 byDefault.connectionsMax(),
-                byDefault.idleSeconds())));
+                byDefault.idleSeconds(),
+                byDefault.heartbeatMillis(),
+                byDefault.isLedgerPublic())));
+  }
+
+  /** Returns small limits without account quotas, because tests pay from few accounts. */
+  public static Limits limits(long accountsMax, int leavesMax, long shutdownMillis) {
+    return new Limits(
+        accountsMax,
+        64,
+        300_000,
+        256,
+        leavesMax,
+        shutdownMillis,
+        /* accountsOnDisk= */ true,
+        /* accountQuotas= */ false,
+        Limits.DEFAULT.sharedOrdersPerSecond(),
+        /* batches= */ true);
   }
 
   public static Authority start(AuthorityConfig config)

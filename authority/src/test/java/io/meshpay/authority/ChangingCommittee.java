@@ -10,7 +10,6 @@ import io.meshpay.authority.check.Findings;
 import io.meshpay.authority.command.ChangeApproval;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityConfig.Http;
-import io.meshpay.authority.config.AuthorityConfig.Limits;
 import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.epoch.ChangeLinks;
@@ -106,11 +105,11 @@ final class ChangingCommittee implements AutoCloseable {
               folder.resolve("genesis.json"),
               folder.resolve("authority.key"),
               folder.resolve("data"),
-              new Mesh("127.0.0.1", null, port, "auto", 1400, 100, 120, 50),
+              new Mesh("127.0.0.1", null, port, "auto", 1400, 100, 120, 50, false),
               // A connection could take an ephemeral port while it is closed between two epochs.
               new Http("127.0.0.1", FreePorts.onLoopback(1).getFirst()),
               AuthorityFixture.JOURNAL,
-              new Limits(1000, 64, 300_000, 256, 1, 10_000),
+              AuthorityFixture.limits(1000, 1, 10_000),
               new AuthorityConfig.Verifier(SignatureVerifiers.best().name(), 1 << 16));
     }
 
@@ -125,7 +124,7 @@ final class ChangingCommittee implements AutoCloseable {
               config.mesh(),
               config.http(),
               journal,
-              new Limits(accountsMax, 64, 300_000, 256, 1, 10_000),
+              AuthorityFixture.limits(accountsMax, 1, 10_000),
               config.verifier());
     }
 

@@ -2,7 +2,6 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityConfig.Http;
-import io.meshpay.authority.config.AuthorityConfig.Limits;
 import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
@@ -101,7 +100,7 @@ final class CrashFixture {
             Mesh.on("127.0.0.1", 0),
             new Http("127.0.0.1", 0),
             JOURNAL.with(policy),
-            new Limits(1000, 64, 300_000, 256, 16, 5_000),
+            AuthorityFixture.limits(1000, 16, 5_000),
             new AuthorityConfig.Verifier(SignatureVerifiers.best().name(), 1 << 16));
     data = settings.data();
     Files.writeString(settings.committee(), CommitteeJson.write(committee));

@@ -150,7 +150,9 @@ final class StartRefusalTest {
         transport,
         byDefault.datagramBytesMax(),
         byDefault.connectionsMax(),
-        byDefault.idleSeconds());
+        byDefault.idleSeconds(),
+        byDefault.heartbeatMillis(),
+        byDefault.isLedgerPublic());
   }
 
   /**

@@ -125,51 +125,18 @@ public record AuthorityConfig(
     public static final int HEARTBEAT_MILLIS_HIGH = 60_000;
     public static final int HEARTBEAT_MILLIS_DEFAULT = 250;
 
-    /** Creates settings for a private ledger. */
-    public Mesh(
-        String host,
-        @Nullable String networkInterface,
-        int port,
-        String transport,
-        int datagramBytesMax,
-        int connectionsMax,
-        int idleSeconds,
-        int heartbeatMillis) {
-      this(
-          host,
-          networkInterface,
-          port,
-          transport,
-          datagramBytesMax,
-          connectionsMax,
-          idleSeconds,
-          heartbeatMillis,
-          false);
-    }
-
-    /** Creates settings with the default heartbeat interval. */
-    public Mesh(
-        String host,
-        @Nullable String networkInterface,
-        int port,
-        String transport,
-        int datagramBytesMax,
-        int connectionsMax,
-        int idleSeconds) {
-      this(
-          host,
-          networkInterface,
-          port,
-          transport,
-          datagramBytesMax,
-          connectionsMax,
-          idleSeconds,
-          HEARTBEAT_MILLIS_DEFAULT);
-    }
-
     /** Returns the default settings for an address. */
     public static Mesh on(String host, int port) {
-      return new Mesh(host, null, port, "auto", 1400, 10_000, 120);
+      return new Mesh(
+          host,
+          null,
+          port,
+          "auto",
+          1400,
+          10_000,
+          120,
+          HEARTBEAT_MILLIS_DEFAULT,
+          /* isLedgerPublic= */ false);
     }
   }
 
@@ -235,40 +202,6 @@ public record AuthorityConfig(
 
     public static final int SHARED_ORDERS_HIGH = 1_000_000;
     private static final int SHARED_ORDERS_DEFAULT = 10;
-
-    /** Creates limits without account quotas. */
-    public Limits(
-        long accountsMax,
-        int accountsCached,
-        long clockSkewMillis,
-        int ringSlots,
-        int leavesMax,
-        long shutdownMillis,
-        boolean accountsOnDisk) {
-      this(
-          accountsMax,
-          accountsCached,
-          clockSkewMillis,
-          ringSlots,
-          leavesMax,
-          shutdownMillis,
-          accountsOnDisk,
-          false,
-          SHARED_ORDERS_DEFAULT,
-          true);
-    }
-
-    /** Creates limits with the account map on disk, and without account quotas. */
-    public Limits(
-        long accountsMax,
-        int accountsCached,
-        long clockSkewMillis,
-        int ringSlots,
-        int leavesMax,
-        long shutdownMillis) {
-      this(
-          accountsMax, accountsCached, clockSkewMillis, ringSlots, leavesMax, shutdownMillis, true);
-    }
 
     /** Returns these limits with another size of the ring. */
     public Limits withRingSlots(int slots) {

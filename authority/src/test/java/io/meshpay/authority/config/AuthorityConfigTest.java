@@ -64,13 +64,14 @@ final class AuthorityConfigTest {
             Path.of("/somewhere/genesis.json"),
             Path.of("/somewhere/authority-1/my \"key\" \\ of\tgold.key"),
             FOLDER,
-            new Mesh("::1", "mesh0", 1, "io_uring", 600, 7, 8),
+            new Mesh(
+                "::1", "mesh0", 1, "io_uring", 600, 7, 8, Mesh.HEARTBEAT_MILLIS_DEFAULT, false),
             new Http("localhost", 2),
             new JournalConfig("none", true, 1 << 20, 1, 1 << 21)
                 .with(
                     new SegmentPolicy(
                         "archive", Path.of("/mnt/archive"), 3, List.of("mill", "harbour"))),
-            new Limits(3, 64, 4, 32, 5, 600, false),
+            new Limits(3, 64, 4, 32, 5, 600, false, false, 10, true),
             new AuthorityConfig.Verifier("tink", 1 << 20));
     String toml = config.toToml(FOLDER);
     assertEquals(config, AuthorityConfig.parse(toml, FOLDER, "a.toml"));

@@ -9,7 +9,6 @@ import io.meshpay.authority.Authority;
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.TestClient;
 import io.meshpay.authority.TestPayments;
-import io.meshpay.authority.config.AuthorityConfig.Limits;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -57,7 +56,7 @@ final class OpeningBalancesTest {
 
   @Test
   void rejectsMoreBalancesThanAccountLimit() throws Exception {
-    AuthorityConfig tight = folder.with(new Limits(1, 64, 0, 256, 1, 5_000));
+    AuthorityConfig tight = folder.with(AuthorityFixture.limits(1, 1, 5_000));
     assertFirstStartRefused(tight, "2 balances, more than limits.accountsMax = 1");
     assertStarts();
   }

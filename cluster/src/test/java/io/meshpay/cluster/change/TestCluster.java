@@ -86,10 +86,11 @@ final class TestCluster {
               home.resolve("genesis.json"),
               home.resolve("authority.key"),
               home.resolve("data"),
-              new AuthorityConfig.Mesh("127.0.0.1", null, 7400, "auto", 1400, 100, 120, 50),
+              new AuthorityConfig.Mesh("127.0.0.1", null, 7400, "auto", 1400, 100, 120, 50, false),
               new AuthorityConfig.Http("127.0.0.1", 7401),
               new JournalConfig("commit", false, 1 << 20, 3_600, 1 << 22),
-              new AuthorityConfig.Limits(2200, 64, 300_000, 256, 1, 10_000),
+              new AuthorityConfig.Limits(
+                  2200, 64, 300_000, 256, 1, 10_000, true, /* accountQuotas= */ false, 10, true),
               AuthorityConfig.Verifier.DEFAULT,
               new ClusterSection(
                   home.resolve("cluster.toml"), machine.name(), home.resolve("cluster.tls"), null));

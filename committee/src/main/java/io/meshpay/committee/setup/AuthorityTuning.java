@@ -115,7 +115,8 @@ public record AuthorityTuning(
         defaults.datagramBytesMax(),
         defaults.connectionsMax(),
         idleSeconds,
-        networkInterface == null ? defaults.heartbeatMillis() : HEARTBEAT_MILLIS_ON_MESH);
+        networkInterface == null ? defaults.heartbeatMillis() : HEARTBEAT_MILLIS_ON_MESH,
+        defaults.isLedgerPublic());
   }
 
   /** Returns the HTTP settings for the given address. */
