@@ -3,6 +3,7 @@ package io.meshpay.gateway.credit;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.LedgerLocations;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -22,6 +23,9 @@ import java.util.function.LongSupplier;
  *
  * <p>The requests that a revoked gateway has paid will be repeated at the remaining ones, so their
  * ledgers must contain its payments too, unless the operator has decided otherwise.
+ *
+ * <p>A gateway joins the ledger of an active one only at a location where that one has used it. In
+ * a copy, each would assign the unpaid credits to itself, and the mesh shows that only afterwards.
  */
 public final class LedgerGuard implements CreditIssuer.Guard {
   /** The error code of a ledger that must be restored. */
@@ -46,6 +50,7 @@ public final class LedgerGuard implements CreditIssuer.Guard {
   private final Map<String, Long> checkedBelow = new HashMap<>();
 
   private long markerDueNanos;
+  private boolean isLocationRecorded;
 
   /**
    * Creates the guard of one gateway.
@@ -89,6 +94,13 @@ public final class LedgerGuard implements CreditIssuer.Guard {
     List<String> gateways = recovery.gateways();
     boolean isNew = !gateways.contains(self);
     if (isNew) {
+      requireOriginal(gateways);
+    }
+    if (!isLocationRecorded) {
+      new LedgerLocations(ledger).recordCurrent();
+      isLocationRecorded = true;
+    }
+    if (isNew) {
       recovery.register(self);
     }
     if (isNew || nanoClock.getAsLong() - markerDueNanos >= 0 || !marker.exists()) {
@@ -109,6 +121,22 @@ public final class LedgerGuard implements CreditIssuer.Guard {
     for (GatewayMember gateway : mesh.committee().gateways()) {
       if (mesh.isRevoked(gateway) && gateways.contains(Address.format(gateway.key()))) {
         StrandedCredits.recover(ledger, mesh, gateway);
+      }
+    }
+  }
+
+  private void requireOriginal(List<String> gateways) throws LedgerException, NotPaidException {
+    for (GatewayMember other : mesh.committee().gateways()) {
+      if (gateways.contains(Address.format(other.key()))
+          && !mesh.isRevoked(other)
+          && new LedgerLocations(ledger).isCopy()) {
+        throw new NotPaidException(
+            LEDGER_BEHIND,
+            ("this is a copy of the ledger of %1$s, so both gateways would pay its credits. Set"
+                    + " books.place to the ledger that %1$s uses or to a new one, and delete this"
+                    + " gateway's .ledger-marker file. If the ledger has moved here, start %1$s with"
+                    + " it first")
+                .formatted(other.name()));
       }
     }
   }

@@ -39,7 +39,8 @@ final class WithdrawalClaim {
     return text(connection, "SELECT storage FROM withdrawal_claim").equals(storage(connection));
   }
 
-  private static String storage(Connection connection) throws SQLException {
+  /** Returns the identity of the file or database. */
+  static String storage(Connection connection) throws SQLException {
     if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
       return text(connection, POSTGRESQL_IDENTITY);
     }

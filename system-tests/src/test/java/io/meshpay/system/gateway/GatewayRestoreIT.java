@@ -37,8 +37,8 @@ final class GatewayRestoreIT {
   static void start() throws Exception {
     site =
         TestSite.committee(folder.resolve("committee"))
-            .wallets(8)
-            .gateways(11)
+            .wallets(9)
+            .gateways(13)
             .start(TestSite::authorities);
   }
 
@@ -126,6 +126,25 @@ final class GatewayRestoreIT {
 
     gateway(10, 0, "restore", "--from", neighbour, "--shared-with=gateway-11");
     assertEquals(1, credit(10, 0, 8, "neighbour").path("creditedBefore").asInt());
+  }
+
+  @Test
+  void aCopyOfAnActiveGatewaysLedgerPaysNothing() throws Exception {
+    Path original = site.gateway(12).file("gateway.books");
+    Path copy = folder.resolve("active.books");
+    credit(12, 0, 9, "paid");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(original, () -> 0)) {
+      ledger.book(List.of(new Credit("unpaid", site.address(9), "USD", 500, "")));
+    }
+    gateway(12, 0, "backup", "--to", copy);
+
+    CommandRun withCopy = site.gateway(13).run("gateway resume", "--books=" + copy);
+    gateway(12, 0, "resume");
+
+    assertGain(9, 15);
+    assertTrue(withCopy.err().contains("a copy of the ledger of gateway-12"), withCopy.toString());
+    Files.delete(site.gateway(13).file("gateway.ledger-marker"));
+    assertEquals(1, credit(13, 0, 9, "shared", "--books=" + original).path("paidOut").asInt());
   }
 
   @Test
