@@ -256,7 +256,7 @@ machines=(desk north east south)
 mkdir "$host$site/handover"
 for machine in "${machines[@]}"; do prints 'is closed' at "$machine" meshpay site close handover --yes; done
 replace_machine west
-prints 'with new keys' at west meshpay site close handover --host --without stage --backup "$site/backups"
+prints 'with new keys' at west meshpay site close handover --host --key keys/site.secret --without stage --backup "$site/backups"
 cut_power ""
 switch_on west north
 wait_for 'the refund host is ready' is_ready west

@@ -12,6 +12,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.contract.StallRequest;
+import io.meshpay.site.setup.bundle.Bundle;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.close.HandoverDisk;
 import io.meshpay.site.setup.close.KeyRotation;
@@ -37,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "End the event, and move the site to one host for the refund period. Needs root.",
       "Run it on each machine, the desk's first, with the same USB disk. The machine stops for good,"
-          + " and its data is copied to the disk. Then run it with --host on the refund host."
+          + " and its data is encrypted to the disk. Then run it with --host and --key on the refund host."
           + " You can repeat either step after an interruption."
     },
     footer = {"", "docs/event/organise.md describes the refund period."})
@@ -70,7 +71,7 @@ final class SiteCloseCommand extends JsonCommand {
       names = "--key",
       paramLabel = "FILE",
       description =
-          "With a backup as --desk: keys/site.secret from the organiser's directory, which decrypts it.")
+          "With --host: what decrypts the disk, either keys/site.secret from the organiser's directory or the desk machine's bundle (default: a bundle as --desk, or this machine's site secret). Without --host, it is needed only if the desk machine and its disk are lost.")
   private @Nullable Path key;
 
   @Option(
@@ -94,8 +95,8 @@ final class SiteCloseCommand extends JsonCommand {
   @Override
   protected int run(Output output)
       throws IOException, CommandFailure, OperatorException, InterruptedException {
-    if (!isHost && (isGiven("--without") || desk != null || key != null || isGiven("--backup"))) {
-      throw usageError("--without, --desk, --key and --backup need --host");
+    if (!isHost && (isGiven("--without") || desk != null || isGiven("--backup"))) {
+      throw usageError("--without, --desk and --backup need --host");
     }
     if (!backupPlace.matches(MachineManifest.ABSOLUTE_PATH)) {
       throw usageError("--backup needs an absolute path without spaces");
@@ -117,7 +118,7 @@ final class SiteCloseCommand extends JsonCommand {
           "Close %s of %s permanently? Payments stop until the refund host runs."
               .formatted(manifest.name(), manifest.site().name()));
     }
-    HandoverDisk disk = new HandoverDisk(directory);
+    HandoverDisk disk = new HandoverDisk(directory, key);
     handover.run(disk, output::note);
     List<String> missing = disk.missing(manifest);
     ObjectNode json = Output.object().put("status", "closed").put("machine", manifest.name());
@@ -125,9 +126,9 @@ final class SiteCloseCommand extends JsonCommand {
     output.printableResult(
         json,
         List.of(
-            manifest.name() + " is closed. Guard the disk: its keys control all the money.",
+            manifest.name() + " is closed.",
             missing.isEmpty()
-                ? "Copy its files to the refund host, and run there: sudo meshpay site close DIR --host"
+                ? "Copy the disk's files to the refund host, and keys/site.secret separately. Then run there: sudo meshpay site close DIR --host --key site.secret"
                 : "Repeat this command with the same disk on: " + String.join(", ", missing)));
   }
 
@@ -137,7 +138,7 @@ final class SiteCloseCommand extends JsonCommand {
     MachineManifest manifest =
         new RefundHost(host.data(), ServiceControl.systemd(host), output::note)
             .open(
-                new HandoverDisk(directory),
+                new HandoverDisk(directory, diskKey(host)),
                 new RefundHost.Options(
                     lost, desk, key, backupPlace, AuthorityPorts.DEFAULT_BASE_PORT));
     Committee committee =
@@ -155,6 +156,13 @@ final class SiteCloseCommand extends JsonCommand {
             "Point the name of %s at this host, and allow its port and port 80 through the firewall."
                 .formatted(url),
             "Then run: sudo meshpay site certificate, and sudo meshpay site check"));
+  }
+
+  private @Nullable Path diskKey(LinuxHost host) throws IOException {
+    if (key != null) {
+      return key;
+    }
+    return desk != null && Bundle.isBundle(desk) ? desk : MachineHandover.siteSecret(host.data());
   }
 
   private static void endSales() throws CommandFailure, InterruptedException {

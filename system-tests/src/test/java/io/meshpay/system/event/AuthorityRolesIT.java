@@ -221,7 +221,8 @@ final class AuthorityRolesIT {
   /** The refund host is a machine that still has the directory of its former authority. */
   private void close() throws Exception {
     site.stop(site.servers());
-    HandoverDisk disk = new HandoverDisk(Files.createDirectory(directory.resolve("usb")));
+    HandoverDisk disk =
+        new HandoverDisk(Files.createDirectory(directory.resolve("usb")), bundle("desk"));
     Path host = directory.resolve("east");
     ServiceControl control =
         new ServiceControl() {

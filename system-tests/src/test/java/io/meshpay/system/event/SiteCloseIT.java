@@ -1,5 +1,6 @@
 package io.meshpay.system.event;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,7 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.file.FormatLevelFile;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -44,6 +46,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -106,7 +110,7 @@ final class SiteCloseIT {
       people.withdrawToBank(early, EventBank.iban(200));
       Committee old = CommitteeFile.read(site.file("gateway-1/committee.json"));
 
-      HandoverDisk disk = new HandoverDisk(Files.createDirectory(directory.resolve("usb")));
+      HandoverDisk disk = newDisk();
       Path host = Files.createDirectory(directory.resolve("host"));
       closeMachines(site, disk, host);
       MachineManifest manifest = open(host, disk, "west");
@@ -156,7 +160,7 @@ final class SiteCloseIT {
       takeOverTwice(site);
 
       site.stop(site.servers());
-      HandoverDisk disk = new HandoverDisk(Files.createDirectory(directory.resolve("usb")));
+      HandoverDisk disk = newDisk();
       close("desk", disk);
       StagedDirectory.deleteTree(directory.resolve("desk"));
       Files.delete(disk.directory().resolve("desk.closed.zip"));
@@ -297,8 +301,14 @@ final class SiteCloseIT {
     assertEquals(
         "SITE_CLOSED",
         CommandRun.runJson(1, "site", "report", "--dir", closed).path("code").asString());
-    close("north", disk);
+    closeOnlyToTheSitesKey("north", disk);
+    Path level = directory.resolve("east/authority-2/data").resolve(FormatLevelFile.NAME);
+    Files.delete(level);
     close("east", disk);
+    assertEquals(
+        List.of(true, true, false),
+        List.of(isEncrypted(disk, "desk"), isEncrypted(disk, "north"), isEncrypted(disk, "east")),
+        "before it is finalized, a machine writes the format of 1.3.0");
     assertRefused("INCOMPLETE", host, disk, "west");
     assertRefused("NO_QUORUM", host, disk, "west", "south");
     close("south", disk);
@@ -309,18 +319,50 @@ final class SiteCloseIT {
         "NAME_TAKEN", assertThrows(CommandFailure.class, () -> close("twin", disk)).code());
     assertTrue(Files.exists(twin.resolve("authority-3")));
 
-    Path archive = disk.directory().resolve("east.closed.zip");
+    Path archive = disk.directory().resolve("north.closed.zip");
     byte[] damaged = Files.readAllBytes(archive);
-    damaged[100] ^= 0x55; // In the first file, which is the key.
+    damaged[100] ^= 0x55;
     Files.write(archive, damaged);
     String message = assertThrows(IOException.class, () -> open(host, disk, "west")).getMessage();
-    assertTrue(String.valueOf(message).contains("on east again"), message);
-    close("east", disk);
+    assertTrue(String.valueOf(message).contains("on north again"), message);
+    close("north", disk);
+
+    HandoverDisk found = new HandoverDisk(disk.directory(), null);
+    message = assertThrows(IOException.class, () -> open(host, found, "west")).getMessage();
+    assertTrue(String.valueOf(message).contains("is encrypted. Add --key"), message);
   }
 
+  /** A machine refuses a public key that was changed on the disk, and can do without it. */
+  private void closeOnlyToTheSitesKey(String machine, HandoverDisk disk) throws Exception {
+    Path file = disk.directory().resolve("site.public-key");
+    byte[] intact = Files.readAllBytes(file);
+    byte[] changed = intact.clone();
+    changed[0] ^= 1;
+    Files.write(file, changed);
+    assertEquals("NO_KEYS", assertThrows(CommandFailure.class, () -> close(machine, disk)).code());
+    Path data = directory.resolve(machine);
+    assertFalse(Files.exists(data.resolve("closed")));
+
+    new MachineHandover(data, control(data)).run(disk, _ -> {});
+
+    assertArrayEquals(intact, Files.readAllBytes(file));
+  }
+
+  private static boolean isEncrypted(HandoverDisk disk, String machine) throws IOException {
+    try (ZipFile zip = new ZipFile(disk.directory().resolve(machine + ".closed.zip").toFile())) {
+      return zip.stream().map(ZipEntry::getName).toList().equals(List.of("contents", "key"));
+    }
+  }
+
+  private HandoverDisk newDisk() throws IOException {
+    return new HandoverDisk(
+        Files.createDirectory(directory.resolve("usb")), directory.resolve("keys/site.secret"));
+  }
+
+  /** Closes a machine as the organiser does, without the site secret. */
   private void close(String machine, HandoverDisk disk) throws Exception {
     Path data = directory.resolve(machine);
-    new MachineHandover(data, control(data)).run(disk, _ -> {});
+    new MachineHandover(data, control(data)).run(new HandoverDisk(disk.directory(), null), _ -> {});
   }
 
   private static MachineManifest open(Path host, HandoverDisk disk, String... lost)

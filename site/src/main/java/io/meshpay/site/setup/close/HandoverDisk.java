@@ -1,33 +1,54 @@
 package io.meshpay.site.setup.close;
 
+import com.google.crypto.tink.subtle.Bytes;
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.command.file.PrivateFiles;
+import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.site.setup.bundle.CheckedZip;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
+import io.meshpay.site.setup.install.BackupCipher;
+import io.meshpay.site.setup.install.EncryptedZip;
 import io.meshpay.site.setup.install.LinuxHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory, usually on a USB disk, that carries the closed machines to the refund host. It has
  * an archive for each machine, and claims that keep two machines from using one name.
+ *
+ * <p>The archives are encrypted like backups. Only the gateway's machine has the site secret, so it
+ * leaves the public key on the disk for the others. They verify it with the witness key, because a
+ * key that was swapped on the disk would get them to hand their data to a stranger.
+ *
+ * @param key the site secret or the desk machine's bundle, which decrypts the archives
  */
-public record HandoverDisk(Path directory) {
+public record HandoverDisk(Path directory, @Nullable Path key) {
+  private static final String PUBLIC_KEY_FILE = "site.public-key";
+  private static final int PUBLIC_KEY_BYTES = 32;
   private static final String SUFFIX = ".closed.zip";
   private static final CheckedZip ZIP =
       new CheckedZip(
           "meshpay-site-handover 1",
           "((authority|gateway|web)-\\d+/(\\w[\\w.-]*/)*)?\\w[\\w.-]*",
           "a closed machine");
+  private static final EncryptedZip ENCRYPTED = new EncryptedZip("meshpay-site-handover 2", ZIP);
 
   /** Returns whether the refund host needs a machine. Any other one has only a web node. */
   public static boolean isNeeded(Machine machine) {
@@ -57,18 +78,68 @@ public record HandoverDisk(Path directory) {
     return ZIP.accepts(path);
   }
 
-  void write(String machine, Map<String, Path> files) throws IOException {
+  /** Returns the site's public key from the disk, or else that of {@link #key}. */
+  byte[] publicKey(byte[] witnessKey) throws IOException, CommandFailure {
+    Path file = directory.resolve(PUBLIC_KEY_FILE);
+    byte[] stored = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    byte[] publicKey = Arrays.copyOf(stored, PUBLIC_KEY_BYTES);
+    if (MessageDigest.isEqual(stored, authenticated(publicKey, witnessKey))) {
+      return publicKey;
+    }
+    if (key == null) {
+      throw CommandFailure.refused(
+          "NO_KEYS",
+          ("nothing was changed: %s is missing, damaged or of another site, so the data cannot be"
+                  + " encrypted. Repeat this command on the desk machine first; if that is lost, add"
+                  + " --key with its bundle, or with keys/site.secret from the organiser's directory")
+              .formatted(file));
+    }
+    return BackupCipher.read(key).publicKey();
+  }
+
+  void writePublicKey(byte[] publicKey, byte[] witnessKey) throws IOException {
+    DurableFiles.replace(directory.resolve(PUBLIC_KEY_FILE), authenticated(publicKey, witnessKey));
+  }
+
+  private static byte[] authenticated(byte[] publicKey, byte[] witnessKey) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(witnessKey, mac.getAlgorithm()));
+      mac.update(PUBLIC_KEY_FILE.getBytes(StandardCharsets.US_ASCII));
+      return Bytes.concat(publicKey, mac.doFinal(publicKey));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+    }
+  }
+
+  /** Writes an archive that release 1.3.0 can read. */
+  void writeUnencrypted(String machine, Map<String, Path> files) throws IOException {
     ZIP.write(archive(machine), files);
+  }
+
+  /**
+   * @param work a path on the machine's own disk, which is deleted afterwards
+   */
+  void write(String machine, Map<String, Path> files, byte[] publicKey, Path work)
+      throws IOException {
+    StagedDirectory.deleteTree(work);
+    OwnerOnlyFiles.createDirectory(work);
+    try {
+      ENCRYPTED.write(archive(machine), files, Set.of(), publicKey, work);
+    } finally {
+      StagedDirectory.deleteTree(work);
+    }
   }
 
   /** Unpacks and verifies a machine's archive, and returns its manifest. */
   MachineManifest extract(String machine, Path target) throws IOException {
     var _ =
-        ZIP.extract(
+        ENCRYPTED.extract(
             archive(machine),
             target,
             List.of(MachineManifest.FILE),
-            "Run \"meshpay site close\" on %s again".formatted(machine));
+            "Run \"meshpay site close\" on %s again".formatted(machine),
+            key);
     return MachineManifest.read(target);
   }
 

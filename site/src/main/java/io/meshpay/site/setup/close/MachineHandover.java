@@ -1,17 +1,22 @@
 package io.meshpay.site.setup.close;
 
 import io.meshpay.authority.command.HandedOverData;
+import io.meshpay.authority.data.FormatGate;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.committee.setup.CommitteeLayout;
+import io.meshpay.gateway.ledger.LedgerSchema;
 import io.meshpay.gateway.replication.ClosedLog;
 import io.meshpay.gateway.replication.LogUnavailableException;
 import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.node.file.FormatLevel;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.site.health.SiteServices;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Machine;
 import io.meshpay.site.setup.bundle.MachineManifest.Role;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
+import io.meshpay.site.setup.install.BackupCipher;
 import io.meshpay.site.setup.install.RemovableDisk;
 import io.meshpay.site.witness.WitnessClient;
 import io.meshpay.site.witness.WitnessGroup;
@@ -69,6 +74,20 @@ public final class MachineHandover {
     }
   }
 
+  /** Returns the site secret of a gateway's machine, closed or not; null on any other machine. */
+  public static @Nullable Path siteSecret(Path data) throws IOException {
+    if (!Files.exists(data.resolve(MachineManifest.FILE))) {
+      return null;
+    }
+    return MachineManifest.read(data).machine().service("gateway").stream()
+        .flatMap(each ->
+            Stream.of(data, data.resolve(CLOSED)).map(root -> root.resolve(each.directory())))
+        .map(each -> each.resolve(BackupCipher.SECRET_FILE))
+        .filter(Files::exists)
+        .findFirst()
+        .orElse(null);
+  }
+
   public MachineManifest manifest() {
     return manifest;
   }
@@ -91,6 +110,7 @@ public final class MachineHandover {
       saveClosedLog(progress);
       requireGatewayFirst(disk);
     }
+    byte[] publicKey = HandoverDisk.isNeeded(manifest.machine()) ? publicKey(disk) : null;
     ClosingLedger ledger = isClosed() ? null : openLedger();
     if (ledger != null) {
       ledger.requireCurrent();
@@ -100,6 +120,9 @@ public final class MachineHandover {
           "NAME_TAKEN",
           "the disk holds another machine named %s, so nothing was changed. Use an empty directory for each site, and close only the machine that was in use last"
               .formatted(manifest.name()));
+    }
+    if (publicKey != null) {
+      disk.writePublicKey(publicKey, MachineManifest.readWitnessKey(data));
     }
     if (ledger != null) {
       ledger.endLog();
@@ -120,8 +143,38 @@ public final class MachineHandover {
         HandedOverData.forbidVotes(retired.resolve(CommitteeLayout.AUTHORITY_DATA));
       }
     }
-    if (HandoverDisk.isNeeded(manifest.machine())) {
-      disk.write(manifest.name(), files());
+    if (publicKey == null) {
+      return;
+    }
+    if (formatLevel().allows(FormatLevel.V1_4)) {
+      disk.write(manifest.name(), files(), publicKey, data.resolve("handover.draft"));
+    } else {
+      disk.writeUnencrypted(manifest.name(), files());
+      progress.accept(
+          "This machine's upgrade was not finalized, so its data is not encrypted. Guard the disk: its keys control the money.");
+    }
+  }
+
+  private byte[] publicKey(HandoverDisk disk) throws IOException, CommandFailure {
+    Path secret = siteSecret(data);
+    return secret == null
+        ? disk.publicKey(MachineManifest.readWitnessKey(data))
+        : BackupCipher.read(secret).publicKey();
+  }
+
+  /** Returns the level of the closed ledger, or else of the closed authority. */
+  private FormatLevel formatLevel() throws IOException {
+    Service gateway = manifest.machine().service("gateway").orElse(null);
+    if (gateway != null) {
+      ClosingLedger ledger = ClosingLedger.of(closed.resolve(gateway.settingsFile()));
+      return ledger == null ? FormatLevel.LATEST : LedgerSchema.levelOf(ledger.file());
+    }
+    Path authority =
+        closed.resolve(manifest.machine().service("authority").orElseThrow().directory());
+    try (FormatGate gate = new FormatGate(authority.resolve(CommitteeLayout.AUTHORITY_DATA))) {
+      return gate.level();
+    } catch (OperatorException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 
