@@ -54,11 +54,6 @@ public final class LedgerBackup {
         backup, temporary -> dump(LedgerDatabase.withVerifiedTls(url), user, password, temporary));
   }
 
-  /** Copies a secret that belongs with a backup to a new file that only its owner can read. */
-  public static void ofSecret(Path secret, Path backup) throws IOException, LedgerException {
-    create(backup, temporary -> Files.write(temporary, Files.readAllBytes(secret)));
-  }
-
   /** Reads whose ledger a backup file is, without changing it. */
   public static LedgerOwner ownerOf(Path backup) throws IOException, LedgerException {
     try (Connection connection = connect(backup)) {
