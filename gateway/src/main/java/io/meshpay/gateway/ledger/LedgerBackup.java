@@ -140,11 +140,22 @@ public final class LedgerBackup {
   private static void snapshot(Path source, Path target) throws IOException, LedgerException {
     try (Connection connection = connect(source)) {
       var _ = Sql.query(connection, "SELECT 1 FROM credit LIMIT 1", _ -> true);
+      // VACUUM would copy a damaged index of idempotency keys, and their credits could be repeated.
+      if (!isIntact(connection)) {
+        throw new LedgerException(
+            source + " is damaged, so it was not copied. Restore an earlier backup", null);
+      }
       Sql.update(connection, "VACUUM INTO ?", target.toString());
     } catch (SQLException e) {
       throw new LedgerException(
           "cannot copy " + source + " as a ledger: " + FailureText.describe(e), e);
     }
+  }
+
+  /** Returns whether a ledger file's structure is valid, and its indexes agree with its rows. */
+  public static boolean isIntact(Connection connection) throws SQLException {
+    return Sql.query(connection, "PRAGMA integrity_check(1)", row -> row.getString(1))
+        .equals(List.of("ok"));
   }
 
   private static void dump(

@@ -73,8 +73,7 @@ public record LedgerFile(Path file, Path writerFile, Map<String, Path> siteFiles
       return null;
     }
     try (Connection connection = connect()) {
-      if (!Sql.query(connection, "PRAGMA integrity_check(1)", row -> row.getString(1))
-          .equals(List.of("ok"))) {
+      if (!LedgerBackup.isIntact(connection)) {
         return null;
       }
     } catch (SQLException e) {

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,6 +64,21 @@ final class FileLedgerTest extends PrimaryLedgerContract {
     try (PrimaryLedger restored = openRestored(old)) {
       assertEquals(kept, restored.transactions().read(LedgerSchema::version));
     }
+  }
+
+  @Test
+  void aFileWithADamagedIdempotencyKeyIsNeitherRestoredNorBackedUp() throws Exception {
+    var _ = ledger().book(List.of(new Credit("slip-1", "mp1guest", "USD", 500, "")));
+    Path file = folder.resolve("backup");
+    backUp(file);
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf("slip-1")] ^= 1;
+    Files.write(file, bytes);
+
+    String refusal = assertThrows(LedgerException.class, () -> openRestored(file)).toString();
+    assertTrue(refusal.contains("is damaged"), refusal);
+    assertFalse(Files.exists(folder.resolve("restored.books")));
+    assertThrows(LedgerException.class, () -> LedgerBackup.ofFile(file, folder.resolve("copy")));
   }
 
   @Test
