@@ -33,6 +33,13 @@ public record EncodingChoice(@Nullable Charset charset, boolean hasOption) {
    * @throws IllegalArgumentException if it has another encoding; the message says what to do
    */
   public String decode(byte[] file) {
+    // A code page reads almost any bytes, so a script's option would garble a list that has been
+    // saved as UTF-8 since. Its byte-order mark would also hide the first column's title.
+    if (charset != null && !charset.name().contains("UTF") && isUnicodeBeyondAscii(file)) {
+      throw new IllegalArgumentException(
+          "it is Unicode text, which --encoding %s would garble; leave that option out"
+              .formatted(charset));
+    }
     return decode(file, "save it as \"CSV UTF-8\" or as an Excel workbook (.xlsx)");
   }
 
@@ -51,6 +58,14 @@ public record EncodingChoice(@Nullable Charset charset, boolean hasOption) {
                       ? ", or name its encoding with --encoding, such as windows-1252 or x-MacRoman"
                       : ""),
           e);
+    }
+  }
+
+  private static boolean isUnicodeBeyondAscii(byte[] file) {
+    try {
+      return SavedText.decode(file).length() < file.length;
+    } catch (CharacterCodingException _) {
+      return false;
     }
   }
 }

@@ -85,6 +85,18 @@ final class RecipientListTest {
     assertEquals(name, read(file, charset).recipients().getFirst().name());
   }
 
+  @ParameterizedTest
+  @CsvSource({"UTF-8,'\ufeff',Al", "UTF-8,'',Zoë", "UTF-16,'',Al"})
+  void aCodePageDoesNotGarbleUnicode(Charset charset, String mark, String name) throws IOException {
+    Charset western = Charset.forName("windows-1252");
+    byte[] file = (mark + "id,name,amount\n7," + name + ",5\n").getBytes(charset);
+    String refusal =
+        assertThrows(IllegalArgumentException.class, () -> read(file, western)).toString();
+    assertTrue(refusal.contains("leave that option out"), refusal);
+    assertEquals(name + " (7)", read(file, charset).recipients().getFirst().label());
+    assertEquals(1, read("name,amount\nAl,5".getBytes(western), western).recipients().size());
+  }
+
   private static RecipientList read(byte[] file, @Nullable Charset charset) throws IOException {
     return RecipientList.read(file, SheetChoice.NONE, EncodingChoice.option(charset), EUR, _ -> {});
   }
