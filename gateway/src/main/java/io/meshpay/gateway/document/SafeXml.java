@@ -1,8 +1,8 @@
 package io.meshpay.gateway.document;
 
-import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -12,6 +12,8 @@ import javax.xml.stream.XMLStreamReader;
  * entities (XXE) and unbounded entity expansion.
  */
 public final class SafeXml {
+  private static final int HEAD_BYTES = 1_000;
+
   private SafeXml() {}
 
   /**
@@ -27,18 +29,31 @@ public final class SafeXml {
     // defaults. Without a document type there are no other entities.
     factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
     factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
-    // The parser would replace or log invalid bytes, so it only reads the declaration from them.
-    // A byte order mark overrides that, because editors change the encoding without updating it.
+    // A byte order mark overrides the declaration, which editors do not update.
     boolean hasMark = document.length > 0 && document[0] < 0;
     Charset charset =
-        encoding.charset() != null || hasMark
-            ? encoding.charset()
-            : Charset.forName(
-                factory.createXMLStreamReader(new ByteArrayInputStream(document)).getEncoding());
+        encoding.charset() != null || hasMark ? encoding.charset() : declared(factory, document);
     String text =
         new EncodingChoice(charset, encoding.hasOption())
             .decode(document, "use the file as it was downloaded");
     return factory.createXMLStreamReader(new StringReader(text.strip()));
+  }
+
+  /**
+   * The parser gets no bytes: it would replace or log invalid ones, and refuse common names such as
+   * "utf8" and "Cp1252".
+   */
+  private static Charset declared(XMLInputFactory factory, byte[] document)
+      throws XMLStreamException {
+    String head =
+        new String(document, 0, Math.min(document.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+    String name =
+        factory.createXMLStreamReader(new StringReader(head.strip())).getCharacterEncodingScheme();
+    Charset charset = name == null ? StandardCharsets.UTF_8 : Charset.forName(name, null);
+    if (charset == null) {
+      throw new XMLStreamException("it declares an unknown encoding");
+    }
+    return charset;
   }
 
   /** Returns a parse error as a message for the user. */

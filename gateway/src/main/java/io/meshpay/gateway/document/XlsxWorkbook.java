@@ -85,9 +85,13 @@ public final class XlsxWorkbook {
 
   private static final Pattern RANGE = Pattern.compile(CELL + ":" + CELL);
 
-  /** The start of a cell to the right of column ZZ: up to its column, and from its row on. */
+  /**
+   * The start of a cell to the right of column ZZ, or all of an empty one: up to its column, and
+   * from its row on.
+   */
   private static final Pattern FAR_CELL =
-      Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\br=[\"'])([A-Z]{3})(\\d[^<>]{0,200}>)");
+      Pattern.compile(
+          "(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\br=[\"'])([A-Z]{3})(\\d[^<>]{0,200}>(</[\\w:]{0,21}c>)?)");
 
   /** The index of column AAA. */
   private static final int FIRST_FAR_COLUMN = 26 + 26 * 26;
@@ -305,7 +309,7 @@ public final class XlsxWorkbook {
     return FAR_CELL
         .matcher(sheet)
         .replaceAll(cell -> {
-          if (cell.group(3).endsWith("/>")) {
+          if (cell.group(3).endsWith("/>") || cell.group(4) != null) {
             return "";
           }
           int next = FIRST_FAR_COLUMN + moved.size();

@@ -70,7 +70,10 @@ final class TableLimits {
                   .formatted(lastLine, LINE_CHARS_MAX));
         }
         int count = super.read(buffer, offset, length);
-        charsOfRow += count;
+        // The parser skips empty lines, of which a spreadsheet may save a million.
+        for (int i = offset; i < offset + count; i++) {
+          charsOfRow += buffer[i] == '\r' || buffer[i] == '\n' ? 0 : 1;
+        }
         return count;
       }
     };

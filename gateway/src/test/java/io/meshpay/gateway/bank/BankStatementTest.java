@@ -254,6 +254,8 @@ final class BankStatementTest {
     assertEquals(plain, read("\r\n\r\n" + document.replace("\n", "\r\n")));
     assertEquals(plain, readIn(document, "UTF-16", null));
     assertEquals(plain, readIn(document.replace("UTF-8", "windows-1252"), "windows-1252", null));
+    assertEquals(plain, readIn("\n" + document.replace("UTF-8", "Cp1252"), "windows-1252", null));
+    assertEquals(plain, read(document.replace("UTF-8", "utf8")));
     Charset windows = Charset.forName("windows-1252");
     assertEquals(plain, readIn(document, "windows-1252", windows), "as --encoding says");
     IllegalArgumentException refused =

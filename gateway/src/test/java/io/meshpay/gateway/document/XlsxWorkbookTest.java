@@ -315,7 +315,7 @@ final class XlsxWorkbookTest {
     String cells =
         """
         <c r="A3"><v>1</v></c><c r="BAA3"><v>2</v></c><c r="CAA3" s="1"/><c s="0" r="XFD3"><v>3</v></c>
-        </row><row r="4"><c r="XFD4"><v>4</v></c>\
+        </row><row r="4"><c r="DAA4" s="1"></c><c r="XFD4"><v>4</v></c>\
         """;
     assertEquals(
         List.of("3: 1" + "|".repeat(702) + "2|3", "4: " + "|".repeat(703) + "4"),

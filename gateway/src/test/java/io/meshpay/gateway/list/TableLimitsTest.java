@@ -64,4 +64,9 @@ final class TableLimitsTest {
 
     assertEquals(10, list.lines().size());
   }
+
+  @Test
+  void emptyLinesCountForNoLimit() throws IOException {
+    assertEquals(2, read("Anna,5" + "\r\n".repeat(100_000) + "Ben,7").lines().size());
+  }
 }
