@@ -302,8 +302,7 @@ public final class Pipeline implements AutoCloseable {
 
   /**
    * Returns the position up to which the journal is durable. The ledger may be ahead, but no
-   * response reveals that state, except for the acknowledgements that the commit stage sends before
-   * the mark. Thread-safe.
+   * response reveals that state. Thread-safe.
    */
   public long durablePosition() {
     return journal.durablePosition();

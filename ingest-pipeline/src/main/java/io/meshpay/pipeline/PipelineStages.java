@@ -68,8 +68,8 @@ final class PipelineStages {
     apply = apply(state);
     append = new JournalStage(state.port(), timings);
     fsync = new FsyncStage(state.journal(), state.port(), timings);
-    defersMark = state.port().defersMark();
     commit = commit(member, state);
+    defersMark = state.port().defersMark();
   }
 
   private VerifyStage verify(Committee committee, SignatureVerifier verifier) {
@@ -108,10 +108,8 @@ final class PipelineStages {
                 responses,
                 domain == Domain.VOTE_ROOT ? ownRoots::add : (_, _) -> {},
                 counters);
-    long power = member.committee().power(index -> index == member.authority());
     return new CommitStage(
         state.journal(),
-        defersMark && power <= member.committee().faultyMax(),
         new ResponseBatch(refusals, signers, limits.batchSlotsMax(), counters),
         listeners.onJournalBroken(),
         paid,

@@ -45,7 +45,6 @@ final class SteppedAuthority {
 
   final TestCommittee committee;
   final Pipeline pipeline;
-  final Journal journal;
   private final List<Order> carried;
   private final SnapshotStore snapshots;
   private final AccountStore store;
@@ -105,11 +104,11 @@ final class SteppedAuthority {
     this.disk = disk;
     this.random = random;
     AtomicReference<SteppingDriver> made = new AtomicReference<>();
-    journal = openJournal();
+    Journal journal = journal();
     StateRebuilder.RebuiltState state = rebuild(journal.position());
     store = state.store();
     ledger = state.ledger();
-    pipeline = pipeline(made);
+    pipeline = pipeline(journal, made);
     driver = requireNonNull(made.get());
     receiver = pipeline.receiver(Map.of());
     pipeline.start();
@@ -131,7 +130,7 @@ final class SteppedAuthority {
     return ledger;
   }
 
-  private Journal openJournal() throws IOException {
+  private Journal journal() throws IOException {
     SplittableRandom salts = random.split();
     JournalEnvironment environment =
         new JournalEnvironment(disk, () -> 0, salts::nextLong, Runnable::run);
@@ -144,7 +143,8 @@ final class SteppedAuthority {
     return Journal.open(environment, identity, settings, 0);
   }
 
-  private Pipeline pipeline(AtomicReference<SteppingDriver> made) throws IOException {
+  private Pipeline pipeline(Journal journal, AtomicReference<SteppingDriver> made)
+      throws IOException {
     return new Pipeline(
         new AuthorityIdentity(committee.committee(), 0, committee.memberKey(0)),
         SignatureVerifiers.best(),

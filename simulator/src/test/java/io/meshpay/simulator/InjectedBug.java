@@ -190,9 +190,6 @@ enum InjectedBug {
   A_RESPONSE_PRECEDES_ITS_MARK(
       "corrupt-commit",
       new Patch("io.meshpay.pipeline.response.CommitStage", Journal.class, "forceMark", "nothing")),
-  A_VOTE_PRECEDES_ITS_MARK(
-      "corrupt-commit",
-      new Patch("", "io.meshpay.pipeline.response.CommitStage", "mayPrecedeMark", "yes")),
   A_SHARD_TAKES_A_CORRUPT_LAST_COMMIT_FOR_A_TORN_WRITE(
       InjectedBugSearch.CORRUPT_SHARD,
       new Patch(DurableMark.class.getName(), DiskFile.class, "force", "nothing")),

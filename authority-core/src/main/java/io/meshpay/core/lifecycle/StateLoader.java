@@ -147,7 +147,7 @@ public final class StateLoader {
           journal.recovery().offset(),
           journal.recovery().file(),
           cleanStop == null
-              ? "a torn write from the last stop, on which no vote depends"
+              ? "a torn write from the last stop, which was never acknowledged"
               : "the last stop was clean, so these bytes are not an interrupted write;"
                   + " check the disk");
     }

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  *   <li>{@code archive.toml}: present if old segments are archived, see {@link ArchiveIdentity};
  *   <li>{@code clean-stop.toml}: present after a clean stop, see {@link CleanStop}; while the
  *       authority runs, {@code clean-stop.toml.draft} reserves space for it;
- *   <li>{@code durable}: the journal position that covers every sent vote, see {@link DurableMark};
+ *   <li>{@code durable}: the journal position that covers every response, see {@link DurableMark};
  *       it stays after a clean stop, so that a start needs no free space for it;
  *   <li>{@code ids}: identifies the data with which the key last voted, see {@link DataLossGuard};
  *       {@code ids.draft} reserves space for the next update;

@@ -228,9 +228,6 @@ public final class HistoryReader implements Closeable {
     if (failure != null) {
       throw new IOException("the index has failed: " + FailureText.describe(failure), failure);
     }
-    if (journal != null) {
-      journal.awaitPostponedMark(); // A client may already ask for the payment that it covers.
-    }
     long durable = durablePosition();
     long to = Math.min(durable, feed.fedPosition() + POSITIONS_PER_PASS);
     feed.feed(source.indexingReader(), to);

@@ -211,22 +211,6 @@ final class HistoryServiceTest {
     }
   }
 
-  @Test
-  void listsPaymentThatWasAcknowledgedBeforeItsMark() throws Exception {
-    TransferOrder order = fixture.order(folder.payer, 1, 0);
-    fixture.append(state.journal(), order);
-    state.journal().commit();
-    fixture.append(state.journal(), fixture.certificate(order, folder.authorityKey));
-    state.journal().write();
-    state.journal().force();
-    assertEquals(List.of(), assertInstanceOf(SyncResponse.class, ask()).certificates());
-
-    state.journal().postponeMark();
-
-    assertEquals(1, assertInstanceOf(SyncResponse.class, ask()).certificates().size());
-    assertEquals(2, state.journal().durablePosition());
-  }
-
   private int listedFrom(long position, long requestId) throws InterruptedException {
     return assertInstanceOf(
             ExecutionsResponse.class, ask(new ExecutionsRequest(requestId, position)))

@@ -60,7 +60,6 @@ public final class Ingress {
     Slot slot = queue.slot(place);
     slot.kind = kind;
     slot.link = link;
-    slot.isFromClient = origin == RequestOrigin.CLIENT;
     slot.isFromCoordinator = origin == RequestOrigin.COORDINATOR;
     slot.requestId = requestId(buffer, offset);
     slot.message.putBytes(0, buffer, offset, length);
@@ -94,7 +93,6 @@ public final class Ingress {
       Slot slot = queue.slot(first + i);
       batch.fill(slot, i);
       slot.link = link;
-      slot.isFromClient = true;
       slot.arrivedNanos = arrivedNanos;
     }
     queue.slot(first).batchHeader.ordersMax = ordersMax;

@@ -61,9 +61,6 @@ public final class Slot {
   /** What the orders of a batch share. Valid only in its first slot. */
   public final OrderBatchHeader batchHeader = new OrderBatchHeader();
 
-  /** Whether neither anti-entropy nor a coordinator delivered the request; set at admission. */
-  public boolean isFromClient;
-
   /** Whether the coordinator of a committee change delivered the request; set at admission. */
   public boolean isFromCoordinator;
 
@@ -89,7 +86,7 @@ public final class Slot {
   /** Whether the request changed the ledger and must be journaled; set by the apply stage. */
   public boolean hasChange;
 
-  /** Whether the change executes its payer's pending transfer; set by the apply stage. */
+  /** Whether the change executes its payer's pending order; set by the apply stage. */
   public boolean executesPendingOrder;
 
   /**
@@ -212,7 +209,6 @@ public final class Slot {
     batchSize = 0;
     link = null;
     task = null;
-    isFromClient = false;
     isFromCoordinator = false;
     unsignedResponse = null;
     refusal = null;

@@ -16,20 +16,9 @@ import java.util.function.Consumer;
  * The second half of a group commit. It fsyncs the journal's mark, which covers all that {@link
  * FsyncStage} has finished. Only then does it batch-sign the responses and send them, with one
  * flush per link.
- *
- * <p>One kind of batch is answered before its mark, which saves a payment an fsync at low load: one
- * that only executes pending transfers for clients. If the power fails before the mark, and the
- * disk also corrupts those fsynced records, the transfers are pending again. No vote is lost, and
- * anti-entropy fetches the certificates from the other members that acknowledged them.
- *
- * <p>All other acknowledgements wait. Those of thaws and receipts make them final, those to
- * anti-entropy advance its cursors, and a transfer that was not pending would leave no trace for a
- * thaw or a committee change. The durable position advances only with the mark, so peers never see
- * a position that could be reused.
  */
 public final class CommitStage implements BatchHandler {
   private final Journal journal;
-  private final boolean acknowledgesBeforeMark;
   private final ResponseBatch replies;
   private final Consumer<JournalFailedException> onJournalBroken;
   private final RecentRecipients paid;
@@ -39,20 +28,14 @@ public final class CommitStage implements BatchHandler {
   private long announcedPosition;
   private boolean isBroken;
 
-  /**
-   * @param acknowledgesBeforeMark whether a batch may be answered before its mark. Every quorum
-   *     must then have another honest member
-   */
   public CommitStage(
       Journal journal,
-      boolean acknowledgesBeforeMark,
       ResponseBatch replies,
       Consumer<JournalFailedException> onJournalBroken,
       RecentRecipients paid,
       PipelineCounters counters,
       PipelineTimings timings) {
     this.journal = journal;
-    this.acknowledgesBeforeMark = acknowledgesBeforeMark;
     this.replies = replies;
     this.onJournalBroken = onJournalBroken;
     this.paid = paid;
@@ -70,12 +53,7 @@ public final class CommitStage implements BatchHandler {
 
   @Override
   public void handle(Slot[] batch, int size) {
-    boolean precedesMark = mayPrecedeMark(batch, size);
-    if (precedesMark) {
-      journal.postponeMark();
-    } else {
-      commit();
-    }
+    commit();
     if (isBroken) {
       refuseNonDurable(batch, size);
     }
@@ -84,23 +62,12 @@ public final class CommitStage implements BatchHandler {
     long endedNanos = timings.now();
     timings.step(Step.REPLY, repliesNanos, endedNanos);
     timings.committed(size);
-    if (precedesMark) {
-      commit();
-    }
     if (paid.isWatched()) {
       recordRecipients(batch, size);
     }
     for (int i = 0; i < size; i++) {
       end(batch[i], endedNanos);
     }
-  }
-
-  private boolean mayPrecedeMark(Slot[] batch, int size) {
-    boolean isAllowed = acknowledgesBeforeMark && !journal.isBroken();
-    for (int i = 0; i < size && isAllowed; i++) {
-      isAllowed = batch[i].executesPendingOrder && batch[i].isFromClient;
-    }
-    return isAllowed;
   }
 
   private void commit() {

@@ -324,22 +324,15 @@ public final class EpochChecker {
 
   /** Checks the recovered state of a restarted authority. */
   public void checkAfterRestart(int authority, Ledger ledger, AccountView view) {
-    requireNothingLost(authority, ledger, view, false, Invariant.NOTHING_FORGOTTEN);
+    requireNothingLost(authority, ledger, view, Invariant.NOTHING_FORGOTTEN);
   }
 
-  /**
-   * Checks the state that an authority would recover after a power loss now.
-   *
-   * @param isCorrupt whether the disk also corrupts the last commit. An acknowledged transfer may
-   *     then be pending again, if the committee tolerates the fault of this authority
-   */
-  public void checkDurable(int authority, Ledger ledger, AccountView view, boolean isCorrupt) {
-    boolean isTolerated = committee.power(index -> index == authority) <= committee.faultyMax();
-    requireNothingLost(authority, ledger, view, isCorrupt && isTolerated, Invariant.DURABLE_VOTE);
+  /** Checks the state that an authority would recover after a power loss now. */
+  public void checkDurable(int authority, Ledger ledger, AccountView view) {
+    requireNothingLost(authority, ledger, view, Invariant.DURABLE_VOTE);
   }
 
-  private void requireNothingLost(
-      int authority, Ledger ledger, AccountView view, boolean mayBePendingAgain, Invariant rule) {
+  private void requireNothingLost(int authority, Ledger ledger, AccountView view, Invariant rule) {
     Map<PublicKey, Acknowledged> accounts = acknowledgedByAuthority.get(authority);
     if (accounts == null) {
       return;
@@ -347,11 +340,7 @@ public final class EpochChecker {
     accounts.forEach((account, acknowledged) -> {
       ledger.readAccount(Buffers.of(account.toBytes()), 0, view);
       long next = view.nextSequenceNumber();
-      boolean isPendingAgain =
-          mayBePendingAgain
-              && view.pendingKind() == OrderKind.TRANSFER
-              && executors.getOrDefault(pending(view), new BitSet()).get(authority);
-      if (next + (isPendingAgain ? 1 : 0) < acknowledged.executedBelow) {
+      if (next < acknowledged.executedBelow) {
         throw rule.violation(
             "%s is at #%d of %s, but acknowledged the execution of #%d"
                 .formatted(

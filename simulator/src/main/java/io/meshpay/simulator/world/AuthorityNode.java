@@ -469,7 +469,7 @@ final class AuthorityNode {
       }
       Ledger ledger =
           left.recover(left.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.NORMAL)).ledger();
-      epoch.checker().checkDurable(index, ledger, new AccountView(left.tokens()), corruptsTail);
+      epoch.checker().checkDurable(index, ledger, new AccountView(left.tokens()));
     } catch (IOException e) {
       if (!corruptsTail || !(e instanceof DataRefusedException)) {
         throw Invariant.DURABLE_VOTE.violation(name() + " could not restart: " + e, e);

@@ -30,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * a record before the fsync, unless a later group confirms that it was durable.
  *
  * <p>Corruption of the last fsynced groups looks like a torn write. Only {@code knownDurable} tells
- * them apart: the journal's {@code DurableMark} provides it, and covers every vote that was sent.
+ * them apart: the journal's {@code DurableMark} provides it, and covers every response.
  */
 public final class TailRecovery {
   /** Large enough for any record. */

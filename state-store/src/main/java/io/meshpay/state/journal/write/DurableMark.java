@@ -14,16 +14,16 @@ import java.nio.ByteOrder;
  * corrupt last group from a torn write, and would discard votes that it has already sent.
  *
  * <p>The mark is fsynced after the records that it covers, and before any response that depends on
- * them, except for acknowledgements that may be forgotten (see {@link Journal#postponeMark}). So a
- * record up to the mark must be valid, and a later one may be discarded. The mark is never ahead: a
- * missing or corrupt one loses nothing by itself.
+ * them. So a record up to the mark must be valid, and no response depends on a later one. The mark
+ * is never ahead: a missing or corrupt one loses nothing by itself.
  *
  * <p>A slot holds the position and its complement, as two little-endian 64-bit integers. Two slots
- * take turns, so a power failure can tear only one on which no vote depends yet.
+ * take turns, so a power failure can tear only one on which no response depends yet.
  *
  * <p>A mark among the records would share their next fsync. It was rejected because it would also
  * share their sector, and be lost with them. A mark that is fsynced beside its records could be
- * ahead after a power failure, which would prevent the start.
+ * ahead after a power failure, which would prevent the start. Acknowledging a certificate before
+ * the mark would save a payment one fsync, but a corrupt commit could then undo its execution.
  */
 public final class DurableMark implements Closeable {
   public static final String FILE = "durable";

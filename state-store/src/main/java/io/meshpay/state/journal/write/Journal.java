@@ -56,7 +56,6 @@ public final class Journal implements ChangeSink, Closeable {
   private long lastFsyncNanos;
   private boolean isRotationRequested;
   private volatile long writtenBytes;
-  private volatile long postponedPosition;
   private volatile @Nullable DurableMark mark;
   private volatile @Nullable Throwable failure;
 
@@ -479,25 +478,6 @@ public final class Journal implements ChangeSink, Closeable {
     }
   }
 
-  /** Notes that fsynced changes are acknowledged before the next {@link #forceMark}. */
-  public void postponeMark() {
-    postponedPosition = fsyncedPosition();
-  }
-
-  /**
-   * Waits until all acknowledged changes are {@linkplain #durablePosition durable}, unless the
-   * journal has failed. Thread-safe.
-   */
-  public void awaitPostponedMark() {
-    try {
-      if (durablePosition() < postponedPosition) {
-        forceMark();
-      }
-    } catch (JournalFailedException _) {
-      // The thread that postponed the mark sees the same failure, and reports it.
-    }
-  }
-
   /**
    * Keeps a mark from now on, and closes it with the journal. Only a journal whose end can be
    * restored from elsewhere, such as a Raft log, may do without one.
@@ -541,7 +521,7 @@ public final class Journal implements ChangeSink, Closeable {
     return position;
   }
 
-  /** Returns the last position that recovery can never discard. Thread-safe. */
+  /** Returns the last position on which a response may depend. Thread-safe. */
   public long durablePosition() {
     DurableMark current = mark;
     return current == null ? fsyncedPosition() : current.position();
