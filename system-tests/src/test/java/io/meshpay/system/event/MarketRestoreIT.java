@@ -11,6 +11,8 @@ import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.site.setup.bundle.MachineManifest;
+import io.meshpay.site.setup.bundle.MachineManifest.Machine;
+import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteBackup;
 import io.meshpay.site.setup.install.SiteRestore;
@@ -19,14 +21,15 @@ import io.meshpay.system.event.ExpectedBooks.StallBook;
 import io.meshpay.system.harness.Commands;
 import io.meshpay.system.harness.FileTrees;
 import io.meshpay.system.harness.Poll;
-import io.meshpay.system.harness.Server;
 import io.meshpay.system.harness.TestSite;
+import io.meshpay.testing.LongRun;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +39,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** A market loses its only machine, and pays everybody from the backup. The test is its systemd. */
+@ParameterizedClass
+@MethodSource("isRefundHost")
 final class MarketRestoreIT {
   private static final String EVENT =
       """
@@ -67,25 +75,45 @@ final class MarketRestoreIT {
   private Path directory;
 
   private final StallBook tea = new StallBook("tea", 1_000, EventBank.iban(100));
+  @Parameter private boolean isRefundHost;
   private TestSite site;
   private EventPeople people;
   private int programsLeft = Integer.MAX_VALUE;
 
+  static List<Boolean> isRefundHost() {
+    return LongRun.pick(List.of(false), List.of(false, true));
+  }
+
+  /** A refund host has four authorities, and no bundle. */
   @BeforeEach
-  void start() throws Exception {
-    site = TestSite.event(directory, EVENT, "desk");
-    MachineManifest built = MachineManifest.read(directory.resolve("desk"));
+  void install() throws Exception {
+    List<String> machines = isRefundHost ? List.of("desk", "b", "c", "d") : List.of("desk");
+    site = TestSite.event(directory, EVENT, machines.toArray(String[]::new));
+    Path desk = directory.resolve("desk");
+    MachineManifest built = MachineManifest.read(desk);
+    List<Service> services = new ArrayList<>();
+    for (Machine machine : built.machines()) {
+      for (Service each : machine.services()) {
+        Path from = directory.resolve(machine.name()).resolve(each.directory());
+        Files.move(from, desk.resolve(each.directory()));
+        services.add(each);
+      }
+    }
+    String name = isRefundHost ? MachineManifest.REFUND_HOST : built.name();
     Files.write(
         site.file(MachineManifest.FILE),
         new MachineManifest(
                 built.site(),
-                built.name(),
-                built.machines(),
+                name,
+                List.of(
+                    new Machine(
+                        name, built.machine().address(), built.machine().roles(), services)),
                 built.network(),
                 built.accessPoint(),
                 new MachineManifest.Backup(directory.resolve("stick").toString(), 15, 96),
-                built.files())
+                isRefundHost ? List.of() : built.files())
             .toJson());
+    site.moveTo(desk);
     people = new EventPeople(site.start(), new ExpectedBooks(), Seed.random());
   }
 
@@ -118,7 +146,8 @@ final class MarketRestoreIT {
     restore("spare", true);
     Committee next = CommitteeFile.read(site.file("authority-1/committee.json"));
     assertEquals(old.epoch() + 1, next.epoch());
-    assertEquals(-1, old.indexOf(next.members().getFirst().key()));
+    assertEquals(old.members().size(), next.members().size());
+    next.members().forEach(each -> assertEquals(-1, old.indexOf(each.key())));
     assertRefused("ALREADY_RESTORED", "rival", true);
     backUp("spare");
     Poll.until(() -> CommitteeFile.read(site.file("web-1/committee.json")).id().equals(next.id()));
@@ -255,11 +284,9 @@ final class MarketRestoreIT {
       site.moveTo(data);
     }
     try {
-      for (Server each : site.servers()) {
-        if (units.stream().anyMatch(unit -> unit.endsWith("@" + each.name() + ".service"))) {
-          site.start(List.of(each));
-        }
-      }
+      String names = String.join(" ", units);
+      site.start(
+          site.servers().stream().filter(each -> names.contains("@" + each.name())).toList());
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
