@@ -683,7 +683,7 @@ final class ArchitectureTest {
                       not(
                           nameMatching(
                               "io\\.meshpay\\.authority\\.(audit\\.AuditCommand"
-                                  + "|command\\.(AuthorityCommand|HandedOverData)"
+                                  + "|command\\.(AuthorityCommand|BackupSuccession|HandedOverData)"
                                   + "|config\\.(AuthorityConfig|JournalConfig)).*"))));
 
   @ArchTest

@@ -1,11 +1,8 @@
 package io.meshpay.site.setup.install;
 
+import io.meshpay.authority.command.BackupSuccession;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.data.DataBackup;
-import io.meshpay.authority.epoch.BackupSuccession;
-import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.site.setup.bundle.MachineManifest;
 import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import java.io.IOException;
@@ -38,37 +35,23 @@ final class AuthorityBackup {
   /** Copies the running authorities, and returns the files by their paths in the archive. */
   static Map<String, Path> take(Path data, MachineManifest manifest, Path work, Instant now)
       throws IOException, OperatorException {
-    Committee newest = null;
     List<AuthorityConfig> configs = new ArrayList<>();
     for (Service service : manifest.machine().services()) {
       if (service.command().equals("authority")
           && Files.exists(data.resolve(service.settingsFile()))) {
         configs.add(AuthorityConfig.read(data.resolve(service.settingsFile())));
-        Committee known = EpochStore.read(configs.getLast()).newest();
-        newest = newest == null || known.epoch() > newest.epoch() ? known : newest;
       }
-    }
-    if (newest == null) {
-      throw new IOException("no authority is installed");
     }
     Path root = Files.createDirectory(work.resolve(DIRECTORY));
     Files.writeString(root.resolve(TIME), now.toString());
-    TreeMap<Long, AuthorityConfig> byPosition = new TreeMap<>();
-    for (AuthorityConfig config : configs) {
-      if (MachineManifest.namesOf(newest).contains(config.name())) {
-        byPosition.put(BackupSuccession.position(config, newest), config);
-        Path copy = Files.createDirectory(root.resolve(config.name()));
-        for (Path file : LinuxHost.list(data.resolve(config.name()))) {
-          if (Files.isRegularFile(file) && !SiteBackup.isExcluded(file)) {
-            Files.copy(file, copy.resolve(file.getFileName()));
-          }
+    for (AuthorityConfig member : BackupSuccession.backUp(configs, root.resolve(DATA))) {
+      Path copy = Files.createDirectory(root.resolve(member.name()));
+      for (Path file : LinuxHost.list(data.resolve(member.name()))) {
+        if (Files.isRegularFile(file) && !SiteBackup.isExcluded(file)) {
+          Files.copy(file, copy.resolve(file.getFileName()));
         }
       }
     }
-    if (byPosition.isEmpty()) {
-      throw new IOException("no member of the committee is on this machine");
-    }
-    var _ = DataBackup.update(byPosition.lastEntry().getValue().data(), root.resolve(DATA), newest);
     Map<String, Path> files = new TreeMap<>();
     try (Stream<Path> tree = Files.walk(root)) {
       tree.filter(Files::isRegularFile)

@@ -1,8 +1,7 @@
 package io.meshpay.site.setup.install;
 
+import io.meshpay.authority.command.BackupSuccession;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.config.KeyRing;
-import io.meshpay.authority.epoch.BackupSuccession;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.committee.setup.CommitteeLayout;
@@ -161,9 +160,7 @@ final class AuthorityRestore {
       Path directory = host.data().resolve(each.directory());
       if (Files.exists(directory)) {
         host.run("systemctl", "stop", SystemSettings.unitOf(each));
-        try (KeyRing keys = new KeyRing(directory.resolve(CommitteeLayout.AUTHORITY_KEY), null)) {
-          keys.keepOnly(null, Long.MAX_VALUE);
-        }
+        BackupSuccession.eraseKeys(directory.resolve(CommitteeLayout.AUTHORITY_KEY));
         DurableFiles.move(directory, Path.of(directory + ".replaced-" + epoch));
       }
       DurableFiles.move(staged.resolve(each.directory()), directory);

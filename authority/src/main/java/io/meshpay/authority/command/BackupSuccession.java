@@ -1,12 +1,14 @@
-package io.meshpay.authority.epoch;
+package io.meshpay.authority.command;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.config.OpeningBalances;
+import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochOpening;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.authority.data.RebuildLog;
+import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
@@ -50,10 +52,41 @@ public final class BackupSuccession {
 
   private BackupSuccession() {}
 
-  /** Returns the position of an authority's journal in this epoch, or 0 if it has none. */
-  public static long position(AuthorityConfig config, Committee committee) throws IOException {
-    Path folder = directories(config, committee).folder(committee.epoch());
-    return DurableMark.read(FileDisk.forInspection(folder));
+  /**
+   * Backs up the data of the member with the longest journal, even while it runs.
+   *
+   * @return those of the authorities that are in the newest committee
+   */
+  public static List<AuthorityConfig> backUp(List<AuthorityConfig> authorities, Path to)
+      throws OperatorException, IOException {
+    TreeMap<Long, Committee> byEpoch = new TreeMap<>();
+    for (AuthorityConfig config : authorities) {
+      Committee known = EpochStore.read(config).newest();
+      byEpoch.put(known.epoch(), known);
+    }
+    List<AuthorityConfig> members = new ArrayList<>();
+    TreeMap<Long, Path> byPosition = new TreeMap<>();
+    for (AuthorityConfig config : authorities) {
+      Committee newest = byEpoch.lastEntry().getValue();
+      if (newest.members().stream().anyMatch(each -> each.name().equals(config.name()))) {
+        members.add(config);
+        Path folder = directories(config, newest).folder(newest.epoch());
+        byPosition.put(DurableMark.read(FileDisk.forInspection(folder)), config.data());
+      }
+    }
+    if (members.isEmpty()) {
+      throw new IOException("no member of the committee is on this machine");
+    }
+    var _ =
+        DataBackup.update(byPosition.lastEntry().getValue(), to, byEpoch.lastEntry().getValue());
+    return members;
+  }
+
+  /** Erases the key of a replaced authority, and the next keys beside it. */
+  public static void eraseKeys(Path key) throws IOException {
+    try (KeyRing keys = new KeyRing(key, null)) {
+      keys.keepOnly(null, Long.MAX_VALUE);
+    }
   }
 
   /**
