@@ -24,6 +24,7 @@ import io.meshpay.site.setup.install.SiteBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,12 @@ final class SiteCloseCommand extends JsonCommand {
     Committee committee =
         new KeyRotation(host.data(), manifest, lost, CommandFactory.of(spec), output::note).run();
     endSales();
+    try {
+      // Phones would refuse a committee that is restored from before the new keys.
+      var _ = new SiteBackup(host, InstantSource.system()).run();
+    } catch (CommandFailure e) {
+      output.warn(e.getMessage());
+    }
     String url = manifest.site().url();
     output.printableResult(
         Output.object()

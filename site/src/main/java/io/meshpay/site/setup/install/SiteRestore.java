@@ -5,6 +5,7 @@ import io.meshpay.command.file.PrivateFiles;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.replication.LedgerFile;
 import io.meshpay.gateway.replication.LogWriter;
+import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
@@ -232,7 +233,11 @@ public final class SiteRestore {
     List<Service> services = manifest.machine().servicesExcept("authority");
     Files.deleteIfExists(LedgerFile.replacedMarkerBeside(gateway.wallet(host.data())));
     Path ownCommittee = gateway.committeeFile(host.data());
-    boolean isOwnNewer = isOwnMachine && !isRolledBack && Files.exists(ownCommittee);
+    boolean isOwnNewer =
+        isOwnMachine
+            && !isRolledBack
+            && Files.exists(ownCommittee)
+            && Files.exists(MeshKeyFile.beside(ownCommittee));
     connect(manifest, work, isOwnNewer ? ownCommittee : gateway.committeeFile(work));
     Installer installer = new Installer(host, false);
     SystemChanges changes = new SystemChanges(host, false);
@@ -251,11 +256,13 @@ public final class SiteRestore {
       boolean isSetting =
           manifest.files().stream()
               .anyMatch(each -> each.path().equals(path) && each.policy() == Policy.REPLACE);
+      // The site secret never changes, so one that differs is damaged.
+      boolean mayBeNewer = !path.endsWith("/" + BackupCipher.SECRET_FILE);
       if (!List.of(BackupArchive.LEDGER, MachineManifest.FILE, counter.name()).contains(path)) {
         putBack(
             work.resolve(path),
             host.data().resolve(path),
-            !isRolledBack && (isOwnMachine || isSetting));
+            mayBeNewer && !isRolledBack && (isOwnMachine || isSetting));
       }
     }
     installer.restrictData();

@@ -172,6 +172,23 @@ final class SiteBackupTest {
   }
 
   @Test
+  void aRestorePutsBackALostMeshKeyAndADamagedSiteSecret() throws Exception {
+    Path meshKey = Files.writeString(desk.data("gateway-1/mesh.key"), "saved");
+    Files.writeString(desk.data("gateway-1/committee.json"), "saved");
+    var _ = backUp(0);
+    Files.delete(meshKey);
+    Files.writeString(desk.data("gateway-1/site.secret"), "damaged");
+    desk.meshCommands = _ -> new Exit(0, "");
+    CurrentCommittee needsKey =
+        (file, _) -> Files.exists(file.resolveSibling("mesh.key")) ? committee : null;
+
+    var _ = new SiteRestore(desk.host, _ -> {}, needsKey).run(null, null, key, false);
+
+    assertEquals("saved", Files.readString(meshKey));
+    assertEquals(-1, Files.mismatch(key, desk.data("gateway-1/site.secret")));
+  }
+
+  @Test
   void aReplacementNeedsConfirmationAndAdmitsOnlyARestoredGateway() throws Exception {
     var _ = backUp(0);
     ModelHost spare = new ModelHost(folder.resolve("spare"));
