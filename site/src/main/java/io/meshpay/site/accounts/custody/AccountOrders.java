@@ -2,6 +2,7 @@ package io.meshpay.site.accounts.custody;
 
 import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.message.Settlement;
@@ -302,8 +303,9 @@ final class AccountOrders {
     }
   }
 
+  /** While a gap is open, phones and tills deliver this account's lost orders at any time. */
   private void suspectRollback() throws LedgerException {
-    if (!mayHaveLostOrder) {
+    if (!mayHaveLostOrder && new RecoveryRepository(site.ledger().ledger()).gapStart() == null) {
       site.actions().suspectRollback();
     }
   }

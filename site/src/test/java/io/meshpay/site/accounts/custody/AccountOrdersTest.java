@@ -15,6 +15,7 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteLedger;
 import io.meshpay.protocol.certificate.Certificate;
@@ -33,6 +34,7 @@ import io.meshpay.site.accounts.key.CustodialKeys;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.testing.TestCommittee;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -272,6 +274,18 @@ final class AccountOrdersTest extends SiteFixture {
     orders.noteGap(1);
     assertFalse(isSuspended());
     orders.noteGap(2);
+    assertTrue(isSuspended());
+  }
+
+  @Test
+  void anOrderThatReturnsFromAnOpenGapIsNoRollback() throws Exception {
+    RecoveryRepository recovery = new RecoveryRepository(ledger());
+    recovery.openGap(Instant.EPOCH);
+    certify(1, fee(0, 5));
+    assertFalse(isSuspended());
+
+    assertTrue(recovery.closeGap());
+    certify(2, fee(1, 5));
     assertTrue(isSuspended());
   }
 
