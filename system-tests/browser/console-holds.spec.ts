@@ -56,7 +56,10 @@ test(
     await openTab('Payouts');
     await expect(page.getByText('On hold after a restore')).toBeVisible();
     await inspect();
-    await expect(page.getByRole('row', { name: /Visitor\D+2\.00/ })).toContainText('At the desk');
+    const cash = page.getByRole('row', { name: /Visitor.*\s2\.00/ });
+    await expect(cash).toContainText('At the desk');
+    await expect(cash).toContainText(/\d:\d\d/);
+    await expect(cash).toContainText(formatAddress(key.publicKey).slice(-6));
     await press(/^Not paid, release it: #\d+ Visitor$/);
     await expect(page.getByText('At the desk', { exact: true })).toBeVisible();
     await press('Not paid, release it', 'Done', /^Not paid, release it: #\d+ Bakery/);

@@ -712,6 +712,7 @@ export declare namespace PayoutRequest {
     units: Decimal;
     status: PayoutRequest.PayoutStatus;
     method?: PayoutRequest.PayoutMethod;
+    signedMillis?: number;
   }
   interface HoldPaid {
     key: string;

@@ -1,6 +1,7 @@
+import { parseAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { Checkbox, Facts, Notice } from '../common/index.js';
+import { Address, Checkbox, Facts, Notice, useFormat } from '../common/index.js';
 import { CommandForm } from './command.js';
 import type { HeldWithdrawal } from './responses.js';
 import { useFigures } from './session.js';
@@ -28,7 +29,10 @@ export function HoldsPanel(props: {
         columns={[t.recipient, t.amount, t.method, '']}
         rowKeys={held.map(({ account, number }) => `${account}/${number}`)}
         rows={held.map((each) => [
-          nameOf(each),
+          <>
+            {nameOf(each)}
+            <Origin held={each} />
+          </>,
           money(each.units),
           isAtDesk(each) ? t.atDesk : each.method && t[each.method],
           <span class="inline">
@@ -44,6 +48,17 @@ export function HoldsPanel(props: {
         ])}
       />
     </Panel>
+  );
+}
+
+/** The desk shows the same address, and the time tells a lost withdrawal from a new one. */
+function Origin({ held }: { held: HeldWithdrawal }): VNode {
+  const { dateTime } = useFormat();
+  return (
+    <div class="muted small">
+      {held.signedMillis !== undefined && `${dateTime(held.signedMillis)} · `}
+      <Address address={parseAddress(held.account)} short />
+    </div>
   );
 }
 
@@ -82,6 +97,7 @@ function Resolve(props: {
           [t.method, payment()],
         ]}
       />
+      <Origin held={held} />
       <p>{method === 'bank' ? t.checkBank : stallName ? t.checkSafe : t.checkDesk}</p>
       {props.hasTerminal && !isRelease && isAtDesk(held) && (
         <Checkbox label={t.onTerminal} checked={onTerminal} onChange={setOnTerminal} />

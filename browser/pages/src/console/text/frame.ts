@@ -28,7 +28,7 @@ export const useText = defineText(
       'The gateway was restored from a backup. Cards, refunds and payouts are paused until you have checked it.',
     restoredTitle: 'Have you checked the stalls and cards?',
     restoredHelp:
-      'Changes since the backup may be missing. Revoke lost tills and logins again. Under Stalls, check fees, limits, prices and bank accounts. At the cash desk, repeat every card block, replacement and PIN that the log lacks. Confirm only after that.',
+      'Changes since the backup may be missing. Revoke lost tills and logins again. Under Stalls, check fees, limits, prices and bank accounts. At the cash desk, repeat every card block, replacement and PIN that the log lacks. If the site’s only machine was lost, open every till, so that it submits its card sales again. Confirm only after that.',
     unfinished: (action: string) => `A request is unfinished: ${action}.`,
     earlierRequest:
       'This is an earlier request that was still unfinished. Your new one has not been sent.',
@@ -110,7 +110,7 @@ export const useText = defineText(
       'Das Gateway wurde aus einer Sicherung wiederhergestellt. Karten, Erstattungen und Auszahlungen ruhen, bis Sie es geprüft haben.',
     restoredTitle: 'Haben Sie die Stände und Karten geprüft?',
     restoredHelp:
-      'Änderungen seit der Sicherung fehlen womöglich. Sperren Sie verlorene Kassen und Anmeldungen erneut. Prüfen Sie unter Stände Gebühren, Limits, Preise und Bankkonten. Wiederholen Sie am Schalter jede Kartensperre, Ersatzkarte und PIN, die im Protokoll fehlt. Bestätigen Sie erst danach.',
+      'Änderungen seit der Sicherung fehlen womöglich. Sperren Sie verlorene Kassen und Anmeldungen erneut. Prüfen Sie unter Stände Gebühren, Limits, Preise und Bankkonten. Wiederholen Sie am Schalter jede Kartensperre, Ersatzkarte und PIN, die im Protokoll fehlt. Ging der einzige Rechner verloren, öffnen Sie jede Kasse, damit sie ihre Kartenzahlungen erneut einreicht. Bestätigen Sie erst danach.',
     unfinished: (action) => `Ein Auftrag ist noch offen: ${action}.`,
     earlierRequest:
       'Das ist ein früherer Auftrag, der noch offen war. Ihr neuer wurde nicht gesendet.',

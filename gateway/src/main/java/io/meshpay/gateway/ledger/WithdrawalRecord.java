@@ -6,6 +6,7 @@ import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.text.SavedText;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A withdrawal that a gateway has settled or voided.
@@ -64,13 +65,19 @@ public record WithdrawalRecord(
 
   /** Returns the recipient in the signed order, which a ledger rebuilt from the mesh has too. */
   public String signedRecipient() {
+    WithdrawalOrder order = order();
+    return order == null ? recipient : SavedText.printable(order.externalRecipient());
+  }
+
+  /** Returns the signed order, or null if the certificate cannot be read. */
+  public @Nullable WithdrawalOrder order() {
     try {
       return Receipt.parse(certificate.getBytes(StandardCharsets.UTF_8)).certificate().order()
               instanceof WithdrawalOrder order
-          ? SavedText.printable(order.externalRecipient())
-          : recipient;
+          ? order
+          : null;
     } catch (MalformedMessageException e) {
-      return recipient;
+      return null;
     }
   }
 }

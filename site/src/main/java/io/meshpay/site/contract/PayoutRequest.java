@@ -315,7 +315,11 @@ public sealed interface PayoutRequest {
 
   record ReturnedTransfer(String withdrawal, String to, @Decimal long units) {}
 
-  /** A withdrawal that is or was on hold. A visitor's has an empty {@code stallName}. */
+  /**
+   * A withdrawal that is or was on hold. A visitor's has an empty {@code stallName}.
+   *
+   * @param signedMillis when it was signed, by the payer's clock
+   */
   record HeldWithdrawal(
       String withdrawal,
       String account,
@@ -324,7 +328,8 @@ public sealed interface PayoutRequest {
       String to,
       @Decimal long units,
       PayoutStatus status,
-      @Nullable PayoutMethod method) {}
+      @Nullable PayoutMethod method,
+      @Nullable Long signedMillis) {}
 
   record BankOrderSummary(
       String order,

@@ -15,6 +15,7 @@ import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.ledger.WithdrawalRepository.Release;
 import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.site.accounts.custody.Custody;
 import io.meshpay.site.accounts.plan.CustodialStall;
 import io.meshpay.site.contract.PayoutRequest.HeldWithdrawal;
@@ -137,6 +138,7 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
     WithdrawalRecord withdrawal = booked.withdrawal();
     CustodialStall stall = due.payee() == null ? null : site.state().find(due.payee().stall());
     PayoutMethod method = due.isCash() ? PayoutMethod.CASH : PayoutMethod.BANK;
+    WithdrawalOrder order = withdrawal.order();
     return new HeldWithdrawal(
         Long.toString(booked.id()),
         withdrawal.account(),
@@ -145,6 +147,7 @@ record WithdrawalHolds(Custody site, BankOrders orders) {
         withdrawal.visibleRecipient(),
         withdrawal.amount(),
         PayoutStatus.valueOf(booked.state().name()),
-        booked.isUnpaid() ? method : null);
+        booked.isUnpaid() ? method : null,
+        order == null ? null : order.timestampMicros() / 1_000);
   }
 }
