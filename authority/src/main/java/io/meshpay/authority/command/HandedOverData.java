@@ -1,7 +1,10 @@
 package io.meshpay.authority.command;
 
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.FormatGate;
 import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.node.file.FormatLevel;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +36,13 @@ public final class HandedOverData {
       if (!DataDirectory.isBackup(epoch)) {
         DurableFiles.replace(epoch.resolve(DataDirectory.BACKUP), MARKER);
       }
+    }
+  }
+
+  /** Returns the format level of a stopped authority's data. */
+  public static FormatLevel formatLevel(Path data) throws OperatorException {
+    try (FormatGate gate = new FormatGate(data)) {
+      return gate.level();
     }
   }
 

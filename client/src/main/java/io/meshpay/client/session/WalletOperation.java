@@ -15,6 +15,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.Verdict;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
@@ -191,7 +192,7 @@ final class WalletOperation {
    * Has the orders of earlier epochs from this sequence number on certified again, because an epoch
    * that starts from a backup lacks them. Returns whether any was executed.
    */
-  private boolean replay(long first) throws IOException {
+  private boolean replay(long first) throws IOException, WalletException {
     long number = first;
     for (; number < wallet.nextSequenceNumber(); number++) {
       Certificate lost = wallet.evidence().sent(wallet.account(), number);
@@ -199,6 +200,9 @@ final class WalletOperation {
           || lost.epoch() >= calls.committee().epoch()
           || !(calls.deliverFirst(lost, wallet.evidence()) instanceof PaymentOutcome.Confirmed)) {
         break;
+      }
+      if (lost instanceof WithdrawalCertificate withdrawal) {
+        new WithdrawalSettler(wallet, calls).replayReceipt(withdrawal);
       }
     }
     return number > first;

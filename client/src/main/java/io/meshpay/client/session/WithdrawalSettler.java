@@ -4,6 +4,8 @@ import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.wallet.OpenWithdrawal;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.client.wallet.Withdrawal;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.message.Settlement;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,23 @@ final class WithdrawalSettler {
       return new SettlementOutcome.NoReceipt(unconfirmed.answers());
     }
     return outcome;
+  }
+
+  /**
+   * Ends a withdrawal again with its stored receipt, in an epoch that has started from a backup.
+   */
+  void replayReceipt(WithdrawalCertificate lost) throws IOException, WalletException {
+    var unrecorded = SharedDeadlineCalls.SettlementRecorder.NOTHING;
+    for (Withdrawal each : wallet.view().withdrawals()) {
+      Settlement receipt = each.receipt();
+      if (each.order().equals(lost.order())
+          && receipt != null
+          && calls.deliver(receipt, unrecorded) instanceof SettlementOutcome.Ended) {
+        // The gateway has lost it too, and books the receipt that it now finds at a quorum.
+        var details = wallet.view().references().payoutDetails(lost.order());
+        var _ = calls.settle(lost, details, null, unrecorded);
+      }
+    }
   }
 
   private boolean isRevoked(Settlement receipt) {

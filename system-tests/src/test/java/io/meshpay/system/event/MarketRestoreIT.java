@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,6 +138,7 @@ final class MarketRestoreIT {
 
     people.cashOut("cashier-1", paid);
     buyTea(wallet, "2");
+    withdrawOneEuro(wallet);
     buyTea(wallet, "3");
     Committee old = CommitteeFile.read(site.file("gateway-1/committee.json"));
     site.stop(site.servers());
@@ -154,14 +156,14 @@ final class MarketRestoreIT {
     people = new EventPeople(site, new ExpectedBooks(), Seed.random());
     people.console("confirm-restore", Map.of("key", people.newKey()));
 
-    buyTea(wallet, "1"); // The wallet first repeats its two lost payments.
+    buyTea(wallet, "1"); // The wallet first repeats its two lost payments and its withdrawal.
     people.withdrawToBank(idle, EventBank.iban(200));
     paid.cents = 3_000; // With a new phone, nothing shows the lost cash-out.
     paid.nextNumber = 0;
     people.withdrawToBank(paid, EventBank.iban(201));
     Map<String, ?> settle = Map.of("key", people.newKey());
     Poll.until(() -> people.console("settle", settle).path("complete").asBoolean());
-    decideHolds(paid);
+    decideHolds(Set.of(paid.address, TestSite.address(wallet)));
 
     assertTrue(problems().contains("are lost"), problems());
     site.gateway().json(0, "gateway restore", "--finish");
@@ -169,6 +171,7 @@ final class MarketRestoreIT {
     Visitor later = new Visitor(Duration.ZERO);
     people.topUp("cashier-1", later, 700);
     people.cashOut("cashier-1", later);
+    withdrawOneEuro(wallet);
 
     theOldMachineStops();
   }
@@ -178,6 +181,12 @@ final class MarketRestoreIT {
     Path committee = site.file("web-1/committee.json");
     Object[] payment = {"--committee", committee, "--to", stall, "--amount", amount};
     Commands.json(0, "wallet pay", "--wallet", wallet, payment);
+  }
+
+  private void withdrawOneEuro(Path wallet) {
+    Object[] withdrawal = {"--wallet", wallet, "--to", EventBank.iban(202), "--amount", "1"};
+    Commands.json(
+        0, "wallet withdraw", "--committee", site.file("web-1/committee.json"), withdrawal);
   }
 
   /** Ends the restore at each program before the authority's start. */
@@ -195,14 +204,14 @@ final class MarketRestoreIT {
     programsLeft = Integer.MAX_VALUE;
   }
 
-  private void decideHolds(Visitor paid) throws Exception {
-    Poll.until(() -> people.console("payouts", Map.of()).path("held").size() == 3);
+  private void decideHolds(Set<String> paid) throws Exception {
+    Poll.until(() -> people.console("payouts", Map.of()).path("held").size() == 4);
     JsonNode payouts = people.console("payouts", Map.of());
     assertEquals(0, payouts.at("/forBank/payments").asInt());
     for (JsonNode each : payouts.path("held")) {
       String account = each.path("account").asString();
       people.console(
-          account.equals(paid.address) ? "hold-paid" : "hold-release",
+          paid.contains(account) ? "hold-paid" : "hold-release",
           Map.of("key", people.newKey(), "account", account, "number", each.path("number")));
     }
     EventBank bank = new EventBank();

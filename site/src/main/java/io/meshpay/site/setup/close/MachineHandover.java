@@ -1,7 +1,6 @@
 package io.meshpay.site.setup.close;
 
 import io.meshpay.authority.command.HandedOverData;
-import io.meshpay.authority.data.FormatGate;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.committee.setup.CommitteeLayout;
 import io.meshpay.gateway.ledger.LedgerSchema;
@@ -171,8 +170,8 @@ public final class MachineHandover {
     }
     Path authority =
         closed.resolve(manifest.machine().service("authority").orElseThrow().directory());
-    try (FormatGate gate = new FormatGate(authority.resolve(CommitteeLayout.AUTHORITY_DATA))) {
-      return gate.level();
+    try {
+      return HandedOverData.formatLevel(authority.resolve(CommitteeLayout.AUTHORITY_DATA));
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);
     }
