@@ -5,6 +5,7 @@ import static io.meshpay.gateway.ledger.ActionKind.RESTORE;
 import static io.meshpay.gateway.ledger.ActionKind.TILL_REPORTED;
 
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.SiteAction;
 import io.meshpay.gateway.site.Request;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -102,11 +103,16 @@ public record TillReports(Custody site) {
         .toList();
   }
 
-  /** Only a till in service can report, and only deposits and tips change who is owed what. */
+  /**
+   * Only a till in service can report. Only deposits and tips change who is owed what, unless the
+   * authorities have lost sales, which the tills then bring back.
+   */
   private List<String> awaited(List<CustodialStall> stalls, @Nullable SiteAction occasion)
       throws LedgerException {
     List<String> names = new ArrayList<>();
-    if (site.state().returns().everListed().isEmpty() && site.plan().feeOnTips()) {
+    if (site.state().returns().everListed().isEmpty()
+        && site.plan().feeOnTips()
+        && new RecoveryRepository(site.ledger().ledger()).gapStart() == null) {
       return names;
     }
     for (CustodialStall stall : stalls) {

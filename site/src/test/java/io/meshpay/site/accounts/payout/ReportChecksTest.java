@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.gateway.ledger.ActionKind;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Posting;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.site.accounts.SiteFixture;
 import io.meshpay.site.contract.DrawerRequest;
 import io.meshpay.site.contract.HoldingRequest;
@@ -28,6 +29,7 @@ import io.meshpay.site.contract.SalesRequest.MoneyStatus;
 import io.meshpay.site.contract.StallRequest;
 import io.meshpay.site.contract.TillRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -180,6 +182,16 @@ final class ReportChecksTest extends SiteFixture {
     assertCheck("tills", AGREES, MoneyStatus.UNKNOWN);
     recordImport();
     assertCheck("statements", NOT_CHECKED, MoneyStatus.BALANCED);
+  }
+
+  @Test
+  void anOpenGapAwaitsEveryTillEvenWithoutDeposits() throws Exception {
+    restore(backUp());
+    assertCheck("tills", AGREES, MoneyStatus.UNKNOWN);
+    new RecoveryRepository(ledger()).openGap(Instant.EPOCH);
+
+    call(BAR, new TillRequest.Reported(call(BAR, new TillRequest.Login()).reportDue(), null));
+    assertTrue(assertCheck("tills", NOT_CHECKED, MoneyStatus.UNKNOWN).endsWith(": grill, Till"));
   }
 
   @Test
