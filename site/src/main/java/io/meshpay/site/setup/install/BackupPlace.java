@@ -19,6 +19,9 @@ final class BackupPlace implements AutoCloseable {
   static final String DIRECTORY_PREFIX = "meshpay-backups-";
   private static final String NAME = "backup-\\d{8}\\.zip";
 
+  /** The group is the pool, whose disks its datasets share. */
+  private static final String ZFS_DATASET = "^([^/:]+)/.*";
+
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final LinuxHost host;
@@ -100,7 +103,8 @@ final class BackupPlace implements AutoCloseable {
         host.programs()
             .run(List.of("lsblk", "--noheadings", "--inverse", "--raw", "--output=KNAME", source));
     return Stream.concat(
-            Stream.of(source), beneath.code() == 0 ? beneath.output().lines() : Stream.empty())
+            Stream.of(source.replaceFirst(ZFS_DATASET, "$1")),
+            beneath.code() == 0 ? beneath.output().lines() : Stream.empty())
         .toList();
   }
 

@@ -231,7 +231,6 @@ public final class SiteRestore {
     }
     new InstallationCheck(host, manifest).requireEquipment();
     List<Service> services = manifest.machine().servicesExcept("authority");
-    Files.deleteIfExists(LedgerFile.replacedMarkerBeside(gateway.wallet(host.data())));
     Path ownCommittee = gateway.committeeFile(host.data());
     boolean isOwnNewer =
         isOwnMachine
@@ -297,7 +296,13 @@ public final class SiteRestore {
     boolean mustUndo = !host.hasManifest();
     Path password = host.data().resolve(MachineManifest.MESH_PASSWORD_FILE);
     Path savedPassword = work.resolve(MachineManifest.MESH_PASSWORD_FILE);
+    Path marker =
+        LedgerFile.replacedMarkerBeside(SiteBackup.gatewayOf(manifest).wallet(host.data()));
+    Path liftedMarker = work.resolve(marker.getFileName());
     try {
+      if (Files.exists(marker)) { // It keeps the machine off the network.
+        Files.move(marker, liftedMarker);
+      }
       if (Files.exists(savedPassword) && (mustUndo || !Files.exists(password))) {
         var _ = PrivateFiles.update(password, Files.readAllBytes(savedPassword));
       }
@@ -315,7 +320,11 @@ public final class SiteRestore {
       progress.accept("Waiting for the authorities.");
       requireFit(manifest, current.find(committeeFile, manifest.network()));
       mustUndo = false;
+      Files.deleteIfExists(liftedMarker);
     } finally {
+      if (Files.exists(liftedMarker)) {
+        DurableFiles.move(liftedMarker, marker);
+      }
       if (mustUndo) {
         new SystemChanges(host, false).apply(null);
         Files.deleteIfExists(password);

@@ -51,6 +51,8 @@ final class ModelHost {
   Function<List<String>, Exit> meshCommands = _ -> new Exit(0, "");
 
   /** The source of the file system of every path outside the machine. Its own is /dev/sda1. */
+  String ownFileSystem = "/dev/sda1";
+
   String otherFileSystem = "/dev/sdb1";
 
   LinuxHost.Programs certbot = _ -> new Exit(0, "");
@@ -154,7 +156,7 @@ final class ModelHost {
       case "findmnt" ->
           new Exit(
               0,
-              Path.of(command.getLast()).startsWith(host.root()) ? "/dev/sda1" : otherFileSystem);
+              Path.of(command.getLast()).startsWith(host.root()) ? ownFileSystem : otherFileSystem);
       case "lsblk" ->
           command.getLast().startsWith("/dev/")
               ? new Exit(0, command.getLast().replaceFirst("/dev/(([a-z]+).*)", "$1\n$2"))

@@ -330,6 +330,28 @@ final class SiteBackupTest {
   }
 
   @Test
+  void onlyAnotherZfsPoolIsASeparateDisk() throws Exception {
+    desk.ownFileSystem = "rpool/ROOT/debian";
+    desk.otherFileSystem = "rpool/backups";
+    assertMessage("not on a separate disk", () -> backUp(0));
+    desk.otherFileSystem = "usb/backups";
+    assertEquals(2, backUp(0));
+  }
+
+  @Test
+  void aReplacedDeskStaysMarkedUntilAQuorumAnswersItsRestore() throws Exception {
+    var _ = backUp(0);
+    Path marker = Files.writeString(desk.data("gateway-1/gateway.replaced-desk"), "replaced");
+    committee = null;
+    assertMessage("nothing was restored", () -> restore(desk, false));
+    assertTrue(Files.exists(marker));
+
+    committee = TestCommittee.of(1).committee();
+    assertTrue(restore(desk, false));
+    assertFalse(Files.exists(marker));
+  }
+
+  @Test
   void aDamagedBackupIsRefusedOrYieldsIntactFiles() throws Exception {
     var _ = backUp(0);
     Path archive = LinuxHost.list(backups).getFirst();
