@@ -16,6 +16,7 @@ import io.meshpay.site.setup.bundle.MachineManifest.Service;
 import io.meshpay.site.setup.install.LinuxHost;
 import io.meshpay.site.setup.install.SiteBackup;
 import io.meshpay.site.setup.install.SiteRestore;
+import io.meshpay.system.event.EventPeople.TillLogin;
 import io.meshpay.system.event.EventPeople.Visitor;
 import io.meshpay.system.event.ExpectedBooks.StallBook;
 import io.meshpay.system.harness.Commands;
@@ -137,6 +138,8 @@ final class MarketRestoreIT {
     backUp("desk");
 
     people.cashOut("cashier-1", paid);
+    backUpOnOtherDisk();
+    backUpWithoutAuthorities();
     buyTea(wallet, "2");
     withdrawOneEuro(wallet);
     buyTea(wallet, "3");
@@ -151,6 +154,9 @@ final class MarketRestoreIT {
     assertEquals(old.members().size(), next.members().size());
     next.members().forEach(each -> assertEquals(-1, old.indexOf(each.key())));
     assertRefused("ALREADY_RESTORED", "rival", true);
+    swapDisks();
+    assertRefused("OTHER_BACKUP", "spare", true);
+    swapDisks();
     backUp("spare");
     Poll.until(() -> CommitteeFile.read(site.file("web-1/committee.json")).id().equals(next.id()));
     people = new EventPeople(site, new ExpectedBooks(), Seed.random());
@@ -161,6 +167,7 @@ final class MarketRestoreIT {
     paid.cents = 3_000; // With a new phone, nothing shows the lost cash-out.
     paid.nextNumber = 0;
     people.withdrawToBank(paid, EventBank.iban(201));
+    people.confirmReports(new TillLogin(site.login("till/tea/1", "code"), ""));
     Map<String, ?> settle = Map.of("key", people.newKey());
     Poll.until(() -> people.console("settle", settle).path("complete").asBoolean());
     decideHolds(Set.of(paid.address, TestSite.address(wallet)));
@@ -174,6 +181,30 @@ final class MarketRestoreIT {
     withdrawOneEuro(wallet);
 
     theOldMachineStops();
+  }
+
+  /** That backup is later, although it has the same number. */
+  private void backUpOnOtherDisk() throws Exception {
+    Files.createDirectory(directory.resolve("other-stick"));
+    swapDisks();
+    backUp("desk");
+    swapDisks();
+  }
+
+  private void swapDisks() throws IOException {
+    Path unplugged = Files.move(directory.resolve("stick"), directory.resolve("unplugged"));
+    Files.move(directory.resolve("other-stick"), directory.resolve("stick"));
+    Files.move(unplugged, directory.resolve("other-stick"));
+  }
+
+  /** The restore must not take this one for the latest. */
+  private void backUpWithoutAuthorities() throws IOException {
+    Path settings = site.file("authority-1/authority.toml");
+    byte[] intact = Files.readAllBytes(settings);
+    Files.writeString(settings, "damaged");
+    String message = assertThrows(CommandFailure.class, () -> backUp("desk")).getMessage();
+    assertTrue(String.valueOf(message).contains("without-balances.zip"), message);
+    Files.write(settings, intact);
   }
 
   private void buyTea(Path wallet, String amount) throws Exception {

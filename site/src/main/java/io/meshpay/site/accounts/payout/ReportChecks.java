@@ -229,7 +229,7 @@ record ReportChecks(
     if (!silent.isEmpty()) {
       return new Finding(
           NOT_CHECKED,
-          "a restore may have lost the deposits and tips of these tills; add lost products again and reload each on its own device, or revoke it: "
+          "a restore may have lost sales, deposits or tips of these tills; add lost products again and reload each on its own device, or revoke it: "
               + String.join("; ", silent),
           true);
     }

@@ -183,10 +183,13 @@ final class AuthorityRestore {
       return null;
     }
     String claimed = claimedBackup();
-    // The gateway's wallet would be ahead of its account, and could never pay again.
-    if (String.valueOf(archive.getFileName()).compareTo(claimed) > 0) {
+    // A later gateway would be ahead of its account, and could never pay again. Each disk numbers
+    // its own backups, so only one beside the claim is known to be earlier.
+    if (!Files.exists(diskClaim) || String.valueOf(archive.getFileName()).compareTo(claimed) > 0) {
       throw InstallationCheck.refusal(
-          "OTHER_BACKUP", "the authorities have been restored from " + claimed + "; name that one");
+          "OTHER_BACKUP",
+          "the authorities have been restored from %s, on the backup disk that has %s. Name that backup, or one from after that restore"
+              .formatted(claimed, diskClaim.getFileName()));
     }
     Instant time = Instant.parse(Files.readString(saved.resolve(AuthorityBackup.TIME)));
     try (PrimaryLedger ledger =

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class SiteBackup {
   static final String STATUS_FILE = "backup-status.json";
 
+  /** It has no number, so it neither counts as the latest backup nor displaces a complete one. */
+  private static final String WITHOUT_BALANCES = "without-balances.zip";
+
   /** The live ledger, temporary files, and markers that are true only on this machine. */
   private static final Pattern EXCLUDED =
       Pattern.compile(
@@ -202,22 +205,24 @@ public final class SiteBackup {
           i++) {
         Files.delete(earlier.get(i));
       }
-      Path archive = directory.resolve(String.format(Locale.ROOT, "backup-%08d.zip", number));
+      String name = String.format(Locale.ROOT, "backup-%08d.zip", number);
+      Path archive = directory.resolve(problem == null ? name : WITHOUT_BALANCES);
       if (isEncrypted) {
         BackupCipher cipher = BackupCipher.read(settings.resolveSibling(BackupCipher.SECRET_FILE));
         BackupArchive.writeEncrypted(archive, files, counter.name(), cipher, work);
       } else {
         BackupArchive.ZIP.write(archive, files);
       }
+      if (problem != null) {
+        throw problem;
+      }
+      Files.deleteIfExists(directory.resolve(WITHOUT_BALANCES));
       for (Path old : earlier.subList(0, Math.max(0, earlier.size() + 1 - schedule.keep()))) {
         Files.deleteIfExists(old);
       }
       // The backup has still been written, because it can replace a damaged ledger.
       if (!isSafePlace) {
         throw notOnOtherDevice(schedule.place());
-      }
-      if (problem != null) {
-        throw problem;
       }
       return number;
     } finally {
@@ -242,8 +247,8 @@ public final class SiteBackup {
       return null;
     } catch (IOException | OperatorException e) {
       return new IOException(
-          "it lacks the balances, because the authority cannot be copied: "
-              + FailureText.describe(e),
+          "the authority cannot be copied, so only %s was written: %s"
+              .formatted(WITHOUT_BALANCES, FailureText.describe(e)),
           e);
     }
   }
