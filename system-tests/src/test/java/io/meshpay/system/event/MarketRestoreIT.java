@@ -157,6 +157,7 @@ final class MarketRestoreIT {
     swapDisks();
     assertRefused("OTHER_BACKUP", "spare", true);
     swapDisks();
+    refusesBackupWithoutAuthorities();
     backUp("spare");
     Poll.until(() -> CommitteeFile.read(site.file("web-1/committee.json")).id().equals(next.id()));
     people = new EventPeople(site, new ExpectedBooks(), Seed.random());
@@ -205,6 +206,19 @@ final class MarketRestoreIT {
     String message = assertThrows(CommandFailure.class, () -> backUp("desk")).getMessage();
     assertTrue(String.valueOf(message).contains("without-balances.zip"), message);
     Files.write(settings, intact);
+  }
+
+  /** Its ledger is from before the restore, and would hold no payout. */
+  private void refusesBackupWithoutAuthorities() throws IOException {
+    Path archive =
+        FileTrees.walk(directory.resolve("stick")).stream()
+            .filter(each -> each.endsWith("without-balances.zip"))
+            .findFirst()
+            .orElseThrow();
+    SiteRestore restore = new SiteRestore(host("spare"), _ -> {});
+    assertEquals(
+        "OTHER_BACKUP",
+        assertThrows(CommandFailure.class, () -> restore.run(archive, null, null, true)).code());
   }
 
   private void buyTea(Path wallet, String amount) throws Exception {

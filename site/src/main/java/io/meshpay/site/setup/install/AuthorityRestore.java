@@ -65,11 +65,24 @@ final class AuthorityRestore {
 
   /** Returns null unless the backup, which is unpacked in {@code work}, has the whole committee. */
   static @Nullable AuthorityRestore of(
-      LinuxHost host, MachineManifest manifest, Path archive, Path work) throws IOException {
-    return AuthorityBackup.isNeeded(manifest)
-            && Files.exists(work.resolve(AuthorityBackup.DIRECTORY))
-        ? new AuthorityRestore(host, manifest, archive, work)
-        : null;
+      LinuxHost host, MachineManifest manifest, Path archive, Path work)
+      throws IOException, CommandFailure {
+    if (!AuthorityBackup.isNeeded(manifest)) {
+      return null;
+    }
+    if (Files.exists(work.resolve(AuthorityBackup.DIRECTORY))) {
+      return new AuthorityRestore(host, manifest, archive, work);
+    }
+    // Such a file does not show whether it is from before a gap, so it could not open one.
+    for (Path each : LinuxHost.list(host.data())) {
+      if (String.valueOf(each.getFileName()).matches("epoch-\\d+\\.claim")) {
+        throw InstallationCheck.refusal(
+            "OTHER_BACKUP",
+            "%s lacks the balances, which this machine has had to restore before. Name its latest numbered backup. Only if none is left, delete %s, and check every payout yourself"
+                .formatted(archive.getFileName(), each));
+      }
+    }
+    return null;
   }
 
   private List<Service> authoritiesIn(Path directory) {
