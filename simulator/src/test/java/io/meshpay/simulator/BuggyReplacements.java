@@ -102,6 +102,10 @@ public final class BuggyReplacements {
     return ((CardRegistry) registry).usable((String) serial);
   }
 
+  public static String formatWithoutGap(String sql, Object[] parts) {
+    return sql.formatted(parts).replace("id = 'gap'", "FALSE");
+  }
+
   public static Supplier<LogPresence> alwaysAbsent(Object access) {
     return () -> LogPresence.ABSENT;
   }

@@ -337,6 +337,13 @@ enum InjectedBug {
           "io.meshpay.site.accounts.action.SiteState",
           "restores",
           "noRestores")),
+  A_GAP_HOLDS_NO_WITHDRAWAL(
+      InjectedBugSearch.EVENT,
+      new Patch(
+          "io.meshpay.gateway.ledger.WithdrawalRepository",
+          String.class,
+          "formatted",
+          "formatWithoutGap")),
   A_REPEATED_REFUND_RESTORES_NO_ITEMS(
       InjectedBugSearch.EVENT,
       new Patch(

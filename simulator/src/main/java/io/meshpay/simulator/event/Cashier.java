@@ -147,6 +147,9 @@ final class Cashier {
     if (!isRefund && !world.site.change(request).isDone()) {
       return;
     }
+    if (world.isGapOpen) {
+      throw Invariant.NO_OVERPAYMENT.violation(name + " pays " + visitor.name + " in the gap");
+    }
     world
         .claim(
             request.body().required("address").asString(), units(request.body(), "sequenceNumber"))

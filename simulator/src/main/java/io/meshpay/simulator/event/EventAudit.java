@@ -178,6 +178,25 @@ record EventAudit(EventWorld world) {
     }
   }
 
+  /** Checks the accounts that need no physical count, and that the report blames the gap. */
+  void checkOpenGap() {
+    ClientCalls calls = world.phones.calls(FlowSettings.DEFAULT);
+    Map<String, Long> booked =
+        world.gateway.command(ledger -> ledger.journal().balances(EventWorld.EURO.symbol()));
+    requireEqual(
+        "the sum of all accounts", booked.values().stream().mapToLong(Long::longValue).sum(), 0);
+    requireEqual(
+        Posting.CIRCULATION,
+        booked.getOrDefault(Posting.CIRCULATION, 0L),
+        Phone.signedUnits(calls, world.mesh.committee().issuers().getFirst())
+            + Phone.signedUnits(calls, world.keys.feeAccount()));
+    JsonNode report = world.site.query(Call.console("organiser", "final-report")).required();
+    if (report.required("moneyStatus").asString().equals("balanced")
+        || !report.required("problems").toString().contains("The only machine is lost")) {
+      throw Invariant.BOOKS_BALANCE.violation("the final report ignores the open gap");
+    }
+  }
+
   private void checkRestoredTakings(JsonNode report) {
     checkTakings(report);
     // Everything was settled before the restore, so a deposit that is due again is a wrong one.

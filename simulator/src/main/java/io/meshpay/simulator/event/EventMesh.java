@@ -61,7 +61,7 @@ final class EventMesh {
 
   private final EventWorld world;
   private final SplittableRandom random;
-  private final FaultFreeCommittee pipelines;
+  private FaultFreeCommittee pipelines;
   private final List<Authority> authorities = new ArrayList<>();
 
   /** The certificates and receipts that any authority has accepted. */
@@ -73,13 +73,30 @@ final class EventMesh {
   EventMesh(EventWorld world, SimulatedGenesis genesis) throws IOException {
     this.world = world;
     random = world.random("mesh");
+    genesis.members().forEach(_ -> authorities.add(new Authority()));
+    startFrom(0);
+  }
+
+  /** Returns the number of changes so far. */
+  int position() {
+    return changes.size();
+  }
+
+  /** Replaces the authorities with ones that have only the first changes, and no votes. */
+  void startFrom(int position) throws IOException {
+    List<byte[]> saved = changes.stream().limit(position).toList();
     pipelines =
         FaultFreeCommittee.open(
-            genesis,
+            world.genesis,
             world.signatures,
             world.seededRandom,
             world.scheduler.new Clock()::epochMicros);
-    genesis.members().forEach(_ -> authorities.add(new Authority()));
+    authorities.replaceAll(_ -> new Authority());
+    changes.clear();
+    orders.clear();
+    outcomes.clear();
+    saved.forEach(each -> call(0, each));
+    synchronize();
   }
 
   Committee committee() {
@@ -138,10 +155,13 @@ final class EventMesh {
             || template == SettlementDecoder.TEMPLATE_ID;
     if (isChange
         && template(responses.getFirst()) != ErrorDecoder.TEMPLATE_ID
-        && record(authority, decode(bytes))
-        && authorities.size() > 1) {
+        && record(authority, decode(bytes))) {
       changes.add(bytes);
-      world.scheduler.after(random.nextLong(SYNC_MICROS_MAX), this::synchronize);
+      if (authorities.size() > 1) {
+        world.scheduler.after(random.nextLong(SYNC_MICROS_MAX), this::synchronize);
+      } else {
+        authority.synced++;
+      }
     }
     return responses;
   }

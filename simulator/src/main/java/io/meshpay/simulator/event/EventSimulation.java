@@ -143,6 +143,7 @@ public final class EventSimulation {
     holdings.countSafe();
     audit.checkReports();
     restore.run();
+    world.machineLoss.run(treasurer);
   }
 
   private void endSales() {

@@ -62,6 +62,7 @@ final class EventWorld {
   final ModelBank bank;
   final LimitChecker limits;
   final Leftovers leftovers;
+  final MachineLoss machineLoss;
   final MoneyCount count = new MoneyCount();
   final List<Cashier> cashiers = new ArrayList<>();
   final List<Stall> stalls = new ArrayList<>();
@@ -74,10 +75,14 @@ final class EventWorld {
 
   boolean haveReturnsEnded;
 
+  /** Whether a {@link MachineLoss} has happened. */
+  boolean isGapOpen;
+
   private final Map<String, Claim> claims = new HashMap<>();
   private final EventTrace trace;
   private final SplittableRandom faultRandom;
   private final EventScheduler.Clock clock = scheduler.new Clock();
+  private final Set<Fault> plannedFaults;
   private Set<Fault> faults;
   private boolean isPartitioned;
   private long forwardMillis;
@@ -88,7 +93,8 @@ final class EventWorld {
     this.trace = trace;
     trace.attach(scheduler);
     seededRandom = new SeededRandom(seed);
-    faults = scenario.faults(seededRandom).keySet();
+    plannedFaults = scenario.faults(seededRandom).keySet();
+    faults = plannedFaults;
     faultRandom = random("faults");
     SignatureMode mode =
         scenario.signatures() == SignatureMode.REAL ? SignatureMode.REAL : SignatureMode.UNCHECKED;
@@ -136,6 +142,7 @@ final class EventWorld {
       visitors.add(new Visitor(this, visitors.size() + 1));
     }
     gateway = new SiteGateway(this, plan);
+    machineLoss = new MachineLoss(this);
   }
 
   /** Nobody has money at the start. The keys also size the account map. */
@@ -197,6 +204,7 @@ final class EventWorld {
 
   /** Lets faults meet a request that is about to be sent. */
   void onRequest() {
+    machineLoss.backUpIfDue();
     if (strikes(Fault.PARTITION, 25, faultRandom)) {
       soon(this::partition);
     }
@@ -253,6 +261,10 @@ final class EventWorld {
     log("world", "has no more faults");
     faults = Set.of();
     heal();
+  }
+
+  void resumeFaults() {
+    faults = plannedFaults;
   }
 
   /** Returns the gateway's wall clock. */

@@ -33,7 +33,7 @@ final class Leftovers {
 
   private final EventWorld world;
   private final SplittableRandom random;
-  private final Set<PublicKey> crewAccounts = new HashSet<>();
+  final Set<PublicKey> crewAccounts = new HashSet<>();
   private long bookedUnits;
 
   Leftovers(EventWorld world) {

@@ -13,11 +13,14 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +34,7 @@ final class Phone {
   private final EventWorld world;
   private final Signer signer;
   private final ClientCalls calls;
+  private final List<WithdrawalCertificate> withdrawals = new ArrayList<>();
   private long nextNumber;
 
   Phone(EventWorld world, SigningKey key) {
@@ -54,6 +58,24 @@ final class Phone {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Continues on a restored mesh, and repeats its orders from the gap while it has the money. */
+  void resume(List<Order> gap) {
+    nextNumber = world.mesh.orders().stream().filter(each -> each.payer().equals(account)).count();
+    withdrawals.removeIf(each -> each.order().sequenceNumber() >= nextNumber);
+    withdrawals.forEach(this::settle); // The backup may lack the last receipt.
+    for (Order each : gap) {
+      if (each.payer().equals(account)
+          && each.sequenceNumber() == nextNumber
+          && each.amount() <= balanceUnits()) {
+        if (each instanceof TransferOrder sale) {
+          var _ = pay(sale.orderId(), sale.recipient(), sale.amount());
+        } else {
+          var _ = withdraw(((WithdrawalOrder) each).externalRecipient(), each.amount());
+        }
+      }
     }
   }
 
@@ -92,11 +114,17 @@ final class Phone {
         (WithdrawalCertificate)
             execute(
                 listener -> flows.withdraw(order, Evidence.NONE, FlowSettings.DEFAULT, listener));
+    withdrawals.add(certificate);
+    settle(certificate);
+    return order.sequenceNumber();
+  }
+
+  private void settle(WithdrawalCertificate certificate) {
     while (true) {
       Settling settling = new Settling(new CompletableFuture<>());
-      flows.settle(certificate, null, FlowSettings.DEFAULT, settling);
+      world.phones.flows().settle(certificate, null, FlowSettings.DEFAULT, settling);
       if (await(settling.outcome()) instanceof SettlementOutcome.Ended) {
-        return order.sequenceNumber();
+        return;
       }
       world.site.backOff();
     }

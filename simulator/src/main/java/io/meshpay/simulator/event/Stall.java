@@ -105,7 +105,7 @@ final class Stall {
   long cashDepositUnits;
 
   private final Map<UUID, Basket> baskets = new HashMap<>();
-  private final List<Call> sentReports = new ArrayList<>();
+  final List<Call> sentReports = new ArrayList<>();
   private final List<Runnable> unsentBaskets = new ArrayList<>();
   private boolean hasReportedAll;
   private boolean isReturnLimitLow;

@@ -11,6 +11,7 @@ import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.Payout.Payer;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.event.Claim.Fate;
 import io.meshpay.simulator.event.Claim.Transfer;
@@ -367,6 +368,30 @@ final class Treasurer {
         endHold("hold-release", each.withdrawal());
       }
     }
+  }
+
+  /** Tries a bank file and both ways to pay by hand. */
+  void requireNothingPayable() {
+    if (change("bank-file").required().has("file")
+        || due().stream()
+            .map(Due::withdrawal)
+            .anyMatch(each -> reserve(each, Channel.SAFE) || reserve(each, Channel.BANK))) {
+      throw Invariant.NO_OVERPAYMENT.violation("a withdrawal is paid in the gap without a release");
+    }
+  }
+
+  /** Pays an account's held withdrawals from a sequence number on, and returns their sum. */
+  long releaseAndPay(PublicKey account, long firstNumber) {
+    long units = 0;
+    for (Due each : due()) {
+      BookedWithdrawal booked = each.withdrawal();
+      if (booked.withdrawal().account().equals(Address.format(account))
+          && booked.withdrawal().number() >= firstNumber) {
+        endHold("hold-release", booked);
+        units += reserve(booked, Channel.SAFE) ? booked.withdrawal().amount() : 0;
+      }
+    }
+    return units;
   }
 
   private void recordHeld(Due held) {

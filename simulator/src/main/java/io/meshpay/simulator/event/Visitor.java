@@ -2,6 +2,7 @@ package io.meshpay.simulator.event;
 
 import static io.meshpay.simulator.event.SiteClient.units;
 
+import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.gateway.ledger.Channel;
 import io.meshpay.gateway.ledger.KeptWithdrawal;
 import io.meshpay.gateway.ledger.Posting;
@@ -35,16 +36,17 @@ final class Visitor {
   static final String CORRECTION = CASH + "0".repeat(12);
 
   final Party party;
+  final Phone phone;
   private final EventWorld world;
   private final SplittableRandom random;
   private final SigningKey wallet;
-  private final Phone phone;
   private final boolean getsAid;
 
   /** The number of its first crew card, or 0. The crew tries all that other visitors do. */
   private final int crewNumber;
 
   private final List<Stall.Sale> purchases = new ArrayList<>();
+  private final List<CardCode> cards = new ArrayList<>();
   private CardCode card;
   private String pin = "";
   private boolean hasUsedCard;
@@ -69,6 +71,7 @@ final class Visitor {
     } else {
       card = getsAid ? AidCard.of(world.keys, party.name, party.name).code() : world.blankCard();
     }
+    cards.add(card);
     party.accounts.addAll(List.of(phone.account, card.account()));
     party.iban = world.bank.newIban();
   }
@@ -358,6 +361,7 @@ final class Visitor {
             isCrew() != world.strikes(Fault.MISTAKES, 4, random)
                 ? world.leftovers.spareCard()
                 : world.blankCard();
+        cards.add(next);
         party.accounts.add(next.account());
         if (changeCard(cashier, "CARD_REPLACE", "newCard", next.digits())) {
           requireUnusable(card);
@@ -466,6 +470,20 @@ final class Visitor {
     }
   }
 
+  /** Asks for all money that a restored mesh shows, whichever card has it. No cashier may pay. */
+  void askInGap() {
+    Cashier cashier = anyCashier();
+    for (CardCode each : cards) {
+      card = each;
+      if (Phone.signedUnits(world.phones.calls(FlowSettings.DEFAULT), card.account()) > 0) {
+        pin = lookUpCard(cashier).required("hasPin").asBoolean() ? "1234" : "";
+        var _ = changeCard(cashier, "CARD_UNBLOCK", "stubCode", card.stubCode());
+        cashOutCard(cashier, /* isAll= */ true);
+      }
+    }
+    cashOut(/* isCard= */ false, /* isAll= */ true);
+  }
+
   private void countDonation(long units) {
     party.leaveToOrganiser(units, Posting.DONATIONS, "fees/donations");
   }
@@ -492,7 +510,7 @@ final class Visitor {
       return;
     }
     long units = phone.balanceUnits() / (isAll ? 1 : 2);
-    if (units > 0 && SeededRandom.oneIn(8, random)) {
+    if (units > 0 && !world.isGapOpen && SeededRandom.oneIn(8, random)) {
       var _ = phone.withdraw(KeptWithdrawal.DONATION.recipient(), units);
       countDonation(units);
     } else if (units > 0 && SeededRandom.oneIn(3, random)) {
