@@ -13,7 +13,9 @@ import org.apache.ratis.util.AwaitToRun;
  * (checkAndEvictCache). Each new term wakes it, so a stop just after a handover is most at risk.
  *
  * <p>Joining it earlier is not enough, because SegmentedRaftLogWorker.addIOTask closes the whole
- * replica under that lock if it fails. So nobody joins the thread.
+ * replica under that lock if it fails. So nobody joins the thread. That close still hangs if
+ * committed entries are not yet applied, because it joins the StateMachineUpdater, which needs the
+ * lock to read them. It takes an interrupt, or a dead log worker with a full queue.
  */
 final class CacheEviction {
   private static final VarHandle TASK =

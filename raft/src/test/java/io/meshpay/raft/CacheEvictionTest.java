@@ -43,6 +43,9 @@ final class CacheEvictionTest {
       var division = machine.node.addGroup(RaftGroup.valueOf(group), adapter);
       machine.awaitEntry(SEGMENTS);
       var log = (SegmentedRaftLog) division.getRaftLog();
+      // The entry of the new term must be applied too; see the end of CacheEviction's comment.
+      Await.until(division.getInfo()::isLeaderReady);
+      Await.until(() -> division.getInfo().getLastAppliedIndex() == log.getNextIndex() - 1);
       Thread eviction = findEvictionThread();
       Await.until(() -> isIn(eviction, "AwaitForSignal"));
 
